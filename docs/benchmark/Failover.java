@@ -13,21 +13,21 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Measures the time from a signal to a partition's leader to the next acknowledged record, in a cluster of nodes 1 to 3.
+ * Measures failover in a cluster of brokers 1 to 3: the time from killing or suspending a partition's leader to the next acknowledged record.
  *
- * <p>Arguments: BOOTSTRAP PID,PID,PID KILL|STOP leader|controller. Prints the node that was hit, and the milliseconds.
+ * <p>Arguments: BOOTSTRAP PID,PID,PID KILL|STOP leader|controller. Prints the id of the broker that got the signal, and the time in milliseconds.
  */
 public final class Failover {
 
     private static final int NODES = 3;
 
     public static void main(String[] arguments) throws Exception {
-        Properties settings = new Properties();
-        settings.put("bootstrap.servers", arguments[0]);
+        Properties configs = new Properties();
+        configs.put("bootstrap.servers", arguments[0]);
         String signal = arguments[2];
         String topic = "failover-" + System.nanoTime();
         int victim;
-        try (Admin admin = Admin.create(settings)) {
+        try (Admin admin = Admin.create(configs)) {
             while (admin.describeCluster().nodes().get().size() < NODES) {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
@@ -38,18 +38,18 @@ public final class Failover {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
         }
-        if (signal.equals("STOP")) { // By default a producer waits 30 s for a node that hangs, whatever the cluster does.
-            settings.putAll(Map.of("request.timeout.ms", "1000", "socket.connection.setup.timeout.ms", "1000"));
+        if (signal.equals("STOP")) { // By default, a producer waits 30 s for a hung broker, however fast the cluster fails over.
+            configs.putAll(Map.of("request.timeout.ms", "1000", "socket.connection.setup.timeout.ms", "1000"));
         }
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer())) {
             long warmUpEnd = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
             for (int record = 0; record < 300 && System.nanoTime() - warmUpEnd < 0; record++) {
                 producer.send(new ProducerRecord<>(topic, "before")).get();
             }
-            long since = System.nanoTime();
+            long startNanos = System.nanoTime();
             new ProcessBuilder("kill", "-" + signal, arguments[1].split(",")[victim - 1]).inheritIO().start().waitFor();
             producer.send(new ProducerRecord<>(topic, "after")).get();
-            System.out.println(victim + " " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - since));
+            System.out.println(victim + " " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
         }
     }
 
@@ -57,7 +57,7 @@ public final class Failover {
         return node % NODES + 1;
     }
 
-    /** Apache Kafka names a random broker as the controller, and the true one as its quorum's leader. Milena has no quorum. */
+    /** Apache Kafka reports a random broker as the controller, and the active controller as the quorum leader. Milena has no metadata quorum. */
     private static int controller(Admin admin) throws Exception {
         try {
             return admin.describeMetadataQuorum().quorumInfo().get().leaderId();

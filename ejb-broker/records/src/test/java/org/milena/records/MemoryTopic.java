@@ -17,7 +17,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.Partition;
 import org.milena.broker.api.operation.TopicOperations.TopicDescription;
 
-/** The broker's operations on one topic in memory. */
+/** A fake of the broker's record operations, backed by one topic in memory. */
 final class MemoryTopic implements RecordOperations {
 
     static final Caller CALLER = new Caller("kim", Caller.Origin.CONSOLE, "127.0.0.1");
@@ -27,9 +27,9 @@ final class MemoryTopic implements RecordOperations {
     final Map<Integer, OperationException> failures = new HashMap<>();
     final List<RecordQuery> reads = new ArrayList<>();
     final List<NewRecord> sent = new ArrayList<>();
-    /** Offsets at the end of each partition that an open transaction holds back. */
+    /** The number of offsets between the last stable offset and the end of each partition, as if a transaction were open. */
     int heldBack;
-    /** A page ends after so many records, whatever was asked for. */
+    /** The maximum number of records in a page, regardless of the query's limit. */
     int pageSize = 1000;
     /** Runs before each read. */
     Runnable beforeRead = () -> { };
@@ -55,45 +55,45 @@ final class MemoryTopic implements RecordOperations {
                         : CompletableFuture.failedFuture(new UnsupportedOperationException(method.getName())));
     }
 
-    private synchronized long first(int partition) {
+    private synchronized long logStartOffset(int partition) {
         return firsts.getOrDefault(partition, 0L);
     }
 
-    private synchronized long end(int partition) {
-        return partitions.get(partition).isEmpty() ? first(partition) : partitions.get(partition).lastKey() + 1;
+    private synchronized long logEndOffset(int partition) {
+        return partitions.get(partition).isEmpty() ? logStartOffset(partition) : partitions.get(partition).lastKey() + 1;
     }
 
     @Override
     public CompletionStage<Offsets> offsets(Caller caller, String topic, int partition) {
-        return answer(partition, () -> new Offsets(first(partition), end(partition), end(partition) - heldBack));
+        return respond(partition, () -> new Offsets(logStartOffset(partition), logEndOffset(partition), logEndOffset(partition) - heldBack));
     }
 
     @Override
     public synchronized CompletionStage<Long> offsetAt(Caller caller, String topic, int partition, Instant time) {
-        return answer(partition, () -> partitions.get(partition).values().stream().filter(stored -> !stored.timestamp().isBefore(time))
-                .map(StoredRecord::offset).findFirst().orElse(end(partition)));
+        return respond(partition, () -> partitions.get(partition).values().stream().filter(stored -> !stored.timestamp().isBefore(time))
+                .map(StoredRecord::offset).findFirst().orElse(logEndOffset(partition)));
     }
 
     @Override
     public CompletionStage<RecordPage> read(Caller caller, RecordQuery query) {
         beforeRead.run();
-        return answer(query.partition(), () -> page(query));
+        return respond(query.partition(), () -> page(query));
     }
 
     private synchronized RecordPage page(RecordQuery query) {
         reads.add(query);
-        if (query.from() < first(query.partition()) || query.from() > end(query.partition())) {
+        if (query.from() < logStartOffset(query.partition()) || query.from() > logEndOffset(query.partition())) {
             throw new OperationException(1, "OFFSET_OUT_OF_RANGE", false, "There is no offset " + query.from());
         }
-        long end = end(query.partition()) - heldBack;
-        List<StoredRecord> records = partitions.get(query.partition()).tailMap(query.from()).values().stream().filter(stored -> stored.offset() < end)
-                .limit(Math.min(pageSize, query.limit())).toList();
-        return new RecordPage(records, records.isEmpty() ? end : records.get(records.size() - 1).offset() + 1, end);
+        long stableEnd = logEndOffset(query.partition()) - heldBack;
+        List<StoredRecord> records = partitions.get(query.partition()).tailMap(query.from()).values().stream()
+                .filter(stored -> stored.offset() < stableEnd).limit(Math.min(pageSize, query.limit())).toList();
+        return new RecordPage(records, records.isEmpty() ? stableEnd : records.get(records.size() - 1).offset() + 1, stableEnd);
     }
 
-    private <T> CompletionStage<T> answer(int partition, Supplier<T> answer) {
+    private <T> CompletionStage<T> respond(int partition, Supplier<T> response) {
         OperationException failure = failures.get(partition);
-        return failure != null ? CompletableFuture.failedFuture(failure) : CompletableFuture.supplyAsync(answer);
+        return failure != null ? CompletableFuture.failedFuture(failure) : CompletableFuture.supplyAsync(response);
     }
 
     @Override

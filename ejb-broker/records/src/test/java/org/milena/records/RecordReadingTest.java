@@ -7,51 +7,51 @@ import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Reading pages forwards, and the newest records. */
+/** Tests reading a topic forwards page by page, and reading its newest records. */
 class RecordReadingTest {
 
-    private static final Executor HERE = Runnable::run;
+    private static final Executor SAME_THREAD = Runnable::run;
 
     private final StoredPartitions stored = new StoredPartitions();
 
-    private RecordWalk walk(int most, Position... from) {
-        return new RecordWalk(stored.reader(), HERE, List.of(from), most).read().toCompletableFuture().join();
+    private RecordWalk scan(int limit, Position... from) {
+        return new RecordWalk(stored.reader(), SAME_THREAD, List.of(from), limit).read().toCompletableFuture().join();
     }
 
     private static Position at(int partition, long offset) {
         return new Position(partition, offset, false);
     }
 
-    private static List<String> names(List<Message> found) {
+    private static List<String> offsets(List<Message> found) {
         return found.stream().map(record -> record.partition() + ":" + record.stored().offset()).toList();
     }
 
     @Test
-    void readsPartitionsOneAfterTheOtherAndTellsWhereToGoOn() {
+    void readsPartitionsInOrderAndReturnsTheNextPositions() {
         IntStream.range(0, 5).forEach(i -> stored.add(0, i, i, 1).add(1, i * 2L, i, 1));
-        RecordWalk first = walk(7, at(0, 1), at(1, 0));
-        assertThat(names(first.found())).containsExactly("0:1", "0:2", "0:3", "0:4", "1:0", "1:2", "1:4");
+        RecordWalk first = scan(7, at(0, 1), at(1, 0));
+        assertThat(offsets(first.found())).containsExactly("0:1", "0:2", "0:3", "0:4", "1:0", "1:2", "1:4");
         assertThat(first.isAtEnd()).isFalse();
         assertThat(first.positions()).containsExactly(new Position(0, 5, true), at(1, 5));
-        RecordWalk rest = walk(7, at(0, 5), at(1, 5));
-        assertThat(names(rest.found())).containsExactly("1:6", "1:8");
+        RecordWalk rest = scan(7, at(0, 5), at(1, 5));
+        assertThat(offsets(rest.found())).containsExactly("1:6", "1:8");
         assertThat(rest.isAtEnd()).isTrue();
     }
 
     @Test
-    void anAnswerHasABoundInBytes() {
+    void aResultIsLimitedInBytes() {
         IntStream.range(0, 30).forEach(i -> stored.add(0, i, i, 1 << 20));
-        RecordWalk walk = walk(1000, at(0, 0));
-        assertThat(walk.found()).hasSizeBetween(8, 10);
-        assertThat(walk.isAtEnd()).isFalse();
+        RecordWalk scan = scan(1000, at(0, 0));
+        assertThat(scan.found()).hasSizeBetween(8, 10);
+        assertThat(scan.isAtEnd()).isFalse();
     }
 
-    private List<String> newest(int most, Integer... partitions) {
-        return names(new NewestRecords(stored.reader(), HERE, most).of(List.of(partitions)).toCompletableFuture().join().records());
+    private List<String> newest(int limit, Integer... partitions) {
+        return offsets(new NewestRecords(stored.reader(), SAME_THREAD, limit).of(List.of(partitions)).toCompletableFuture().join().records());
     }
 
-    private NewestRecords.Page before(int most, List<Position> ends) {
-        return new NewestRecords(stored.reader(), HERE, most).before(ends).toCompletableFuture().join();
+    private NewestRecords.Page before(int limit, List<Position> ends) {
+        return new NewestRecords(stored.reader(), SAME_THREAD, limit).before(ends).toCompletableFuture().join();
     }
 
     @Test
@@ -60,12 +60,12 @@ class RecordReadingTest {
         NewestRecords.Page first = before(3, List.of(at(0, 2), at(1, 2)));
         NewestRecords.Page second = before(3, first.older());
         assertThat(first.truncated()).isFalse();
-        assertThat(names(second.records())).containsExactly("0:0");
+        assertThat(offsets(second.records())).containsExactly("0:0");
         assertThat(second.older()).isEmpty();
 
         NewestRecords.Page gap = before(1, List.of(at(2, 30_000)));
         assertThat(gap.truncated()).isTrue();
-        assertThat(names(before(1, gap.older()).records())).containsExactly("2:0");
+        assertThat(offsets(before(1, gap.older()).records())).containsExactly("2:0");
     }
 
     @Test
@@ -76,21 +76,21 @@ class RecordReadingTest {
     }
 
     @Test
-    void findsTheNewestBehindGaps() {
+    void findsTheNewestRecordsAcrossOffsetGaps() {
         stored.add(0, 3, 1, 1).add(0, 5, 2, 1).add(0, 1000, 3, 1).end(0, 5000);
         assertThat(newest(2, 0)).containsExactly("0:5", "0:1000");
         assertThat(newest(3, 0)).containsExactly("0:3", "0:5", "0:1000");
     }
 
     @Test
-    void crossesALongGapInFewReadsAndStopsAtItsBound() {
+    void crossesALongGapInFewReadsAndStopsAtTheScanLimit() {
         stored.add(0, 0, 1, 1).end(0, 20_000).add(1, 0, 1, 1).end(1, 1_000_000);
         assertThat(newest(1, 0, 1)).containsExactly("0:0");
         assertThat(stored.reads).isLessThanOrEqualTo(30);
     }
 
     @Test
-    void keepsTheLastOfLargeRecords() {
+    void keepsOnlyTheNewestOfRecordsThatExceedTheByteLimit() {
         IntStream.range(0, 20).forEach(i -> stored.add(0, i, i, 3 << 20));
         assertThat(newest(10, 0)).containsExactly("0:18", "0:19");
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 
-/** Makes records for tests. */
+/** Creates records for tests. */
 public final class Records {
 
     private Records() {

@@ -23,7 +23,7 @@ import org.milena.testing.Seeds;
 @Timeout(120)
 class SearchTest {
 
-    private static final Instant ZERO = Instant.EPOCH;
+    private static final Instant EPOCH = Instant.EPOCH;
 
     @Test
     void findsTheNewestAndTheOldestOfAllPartitionsByTime() throws Exception {
@@ -35,7 +35,7 @@ class SearchTest {
     }
 
     @Test
-    void findsTheNewestThatMatchHoweverFarBack() throws Exception {
+    void findsTheNewestMatchesFarFromTheLogEnd() throws Exception {
         MemoryTopic topic = orders(2, 20_000);
 
         Search search = search(topic, query(Start.NEWEST, 3, new Filter("", "", "", "", "value.n % 5000 == 7")));
@@ -45,7 +45,7 @@ class SearchTest {
     }
 
     @Test
-    void findsTheOneNewestRecordBehindALongGapInFewReads() throws Exception {
+    void findsTheNewestRecordAcrossALongGapInFewReads() throws Exception {
         MemoryTopic topic = orders(1, 5000);
         topic.add(0, record(100_000, "open", "transaction"));
         topic.heldBack = 1;
@@ -54,9 +54,9 @@ class SearchTest {
         assertThat(topic.reads).hasSizeLessThan(30);
     }
 
-    /** Whatever the pages, gaps and times: as if all records had been sorted and cut. */
+    /** For any page size, offset gaps and timestamps, the result must equal that of sorting all records and applying the limit. */
     @Test
-    void findsWhatASortWouldFind() throws Exception {
+    void returnsTheSameRecordsAsAFullSort() throws Exception {
         long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
@@ -92,33 +92,34 @@ class SearchTest {
 
         assertThat(offsets(search(topic, new SearchQuery("orders", Set.of(1), Start.OFFSET, 7, null, null, 2, Filter.NONE))))
                 .containsExactly("1:7", "1:8");
-        assertThat(offsets(search(topic, new SearchQuery("orders", Set.of(), Start.TIME, 0, ZERO.plusMillis(5), ZERO.plusMillis(8), 9, Filter.NONE))))
+        assertThat(offsets(search(topic,
+                new SearchQuery("orders", Set.of(), Start.TIME, 0, EPOCH.plusMillis(5), EPOCH.plusMillis(8), 9, Filter.NONE))))
                 .containsExactly("1:2", "0:3", "1:3");
         assertThat(offsets(search(topic, new SearchQuery("orders", Set.of(0), Start.OFFSET, 99, null, null, 2, Filter.NONE)))).isEmpty();
     }
 
     @Test
-    void goesOnWhereRecordsWereDeletedMeanwhile() throws Exception {
+    void continuesWhenRecordsAreDeletedDuringTheSearch() throws Exception {
         MemoryTopic topic = orders(1, 5000);
         topic.beforeRead = () -> {
             if (topic.reads.size() == 1) {
                 topic.firsts.put(0, 3500L);
             }
         };
-        Filter none = new Filter("nowhere", "", "", "", "");
+        Filter matchesNothing = new Filter("nowhere", "", "", "", "");
 
-        assertThat(search(topic, query(Start.OLDEST, 9, none)).progress()).satisfies(progress -> {
+        assertThat(search(topic, query(Start.OLDEST, 9, matchesNothing)).progress()).satisfies(progress -> {
             assertThat(progress.state()).isEqualTo(Search.State.DONE);
             assertThat(progress.records()).isEqualTo(2500);
             assertThat(progress.passed()).isEqualTo(progress.total());
         });
         topic.reads.clear();
         topic.firsts.clear();
-        assertThat(search(topic, query(Start.NEWEST, 9, none)).progress().state()).isEqualTo(Search.State.DONE);
+        assertThat(search(topic, query(Start.NEWEST, 9, matchesNothing)).progress().state()).isEqualTo(Search.State.DONE);
     }
 
     @Test
-    void aPartitionThatCantBeReadIsSaidAndTheOthersAreSearched() throws Exception {
+    void anUnreadablePartitionIsReportedAndTheOthersAreSearched() throws Exception {
         MemoryTopic topic = orders(2, 20);
         topic.failures.put(1, new OperationException(5, "LEADER_NOT_AVAILABLE", true, "Partition orders-1 has no leader"));
         topic.heldBack = 3;
@@ -134,13 +135,13 @@ class SearchTest {
     }
 
     @Test
-    void aFaultThatPassesIsNotSeen() throws Exception {
+    void aTransientErrorIsRetriedAndNotReported() throws Exception {
         MemoryTopic topic = orders(1, 2000);
-        OperationException slow = new OperationException(7, "REQUEST_TIMED_OUT", true, "The disk is too slow now");
+        OperationException timeout = new OperationException(7, "REQUEST_TIMED_OUT", true, "The disk is too slow now");
         int[] calls = new int[1];
         topic.beforeRead = () -> {
             if (++calls[0] % 3 != 0) {
-                topic.failures.put(0, slow);
+                topic.failures.put(0, timeout);
             } else {
                 topic.failures.clear();
             }
@@ -154,11 +155,11 @@ class SearchTest {
     }
 
     @Test
-    void keepsNoMoreThanMemoryIsSetAsideFor() throws Exception {
+    void resultsStayWithinTheMemoryLimit() throws Exception {
         MemoryTopic topic = new MemoryTopic(1);
-        String long1 = "x".repeat(1 << 20);
+        String largeValue = "x".repeat(1 << 20);
         for (int i = 0; i < 20; i++) {
-            topic.add(0, record(i, "k", long1));
+            topic.add(0, record(i, "k", largeValue));
         }
 
         Search search = search(topic, query(Start.NEWEST, 20, Filter.NONE));
@@ -169,32 +170,32 @@ class SearchTest {
     }
 
     @Test
-    void aCancelledSearchKeepsWhatItFound() throws Exception {
+    void aCancelledSearchKeepsItsResults() throws Exception {
         MemoryTopic topic = orders(1, 5000);
         Search search = newSearch(topic, query(Start.OLDEST, 5000, new Filter("k", "", "", "", "")));
 
-        assertThat(search.advance(() -> false, worked -> search.cancel(), System::nanoTime)).isFalse();
+        assertThat(search.advance(() -> false, busyNanos -> search.cancel(), System::nanoTime)).isFalse();
 
         assertThat(search.state()).isEqualTo(Search.State.CANCELLED);
         assertThat(search.messages()).hasSize(1000);
-        assertThat(search.advance(() -> false, worked -> { }, System::nanoTime)).as("it does not begin again").isFalse();
+        assertThat(search.advance(() -> false, busyNanos -> { }, System::nanoTime)).as("a cancelled search does not resume").isFalse();
     }
 
     @Test
-    void refusesWhatCantBeSearched() {
+    void rejectsInvalidQueries() {
         assertThatThrownBy(() -> query(Start.NEWEST, 0, Filter.NONE)).hasMessage("The limit must be between 1 and 10000, not 0");
         assertThatThrownBy(() -> new SearchQuery("orders", Set.of(), Start.OFFSET, -1, null, null, 1, Filter.NONE)).hasMessageContaining("not -1");
-        assertThatThrownBy(() -> new SearchQuery("orders", Set.of(), Start.TIME, 0, ZERO, ZERO, 1, Filter.NONE))
+        assertThatThrownBy(() -> new SearchQuery("orders", Set.of(), Start.TIME, 0, EPOCH, EPOCH, 1, Filter.NONE))
                 .hasMessageContaining("later than the start time");
         assertThatThrownBy(() -> newSearch(orders(1, 1), query(Start.NEWEST, 1, new Filter("", "", "", "", "valu"))))
                 .isInstanceOf(ExpressionException.class);
     }
 
-    /** Record n is in partition n modulo their number, n milliseconds after the epoch. */
+    /** Creates a topic in which record n is in partition {@code n % partitions} and has a timestamp of n milliseconds after the epoch. */
     static MemoryTopic orders(int partitions, int count) {
         MemoryTopic topic = new MemoryTopic(partitions);
         for (int n = 0; n < count; n++) {
-            topic.add(n % partitions, record(n / partitions, ZERO.plusMillis(n), "k" + n, "{\"n\":" + n + "}"));
+            topic.add(n % partitions, record(n / partitions, EPOCH.plusMillis(n), "k" + n, "{\"n\":" + n + "}"));
         }
         return topic;
     }
@@ -204,12 +205,12 @@ class SearchTest {
     }
 
     private static Search newSearch(MemoryTopic topic, SearchQuery query) throws ExpressionException {
-        return new Search("kim", query, new RecordSource(topic, topic.topics(), CALLER, "orders"), new ContentReader(null), ZERO);
+        return new Search("kim", query, new RecordSource(topic, topic.topics(), CALLER, "orders"), new ContentReader(null), EPOCH);
     }
 
     static Search search(MemoryTopic topic, SearchQuery query) throws Exception {
         Search search = newSearch(topic, query);
-        assertThat(search.advance(() -> false, worked -> { }, System::nanoTime)).isFalse();
+        assertThat(search.advance(() -> false, busyNanos -> { }, System::nanoTime)).isFalse();
         return search;
     }
 

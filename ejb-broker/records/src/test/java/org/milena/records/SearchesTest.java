@@ -25,60 +25,60 @@ import org.milena.testing.Wait;
 @Timeout(120)
 class SearchesTest {
 
-    private static final Filter NOWHERE = new Filter("nowhere", "", "", "", "");
+    private static final Filter MATCHES_NOTHING = new Filter("nowhere", "", "", "", "");
 
     private final MemoryTopic topic = orders(1, 10_000);
     private final AtomicLong nanos = new AtomicLong();
     /** Fair, so that a thread that starts its next search cannot take the permit of one that is already waiting. */
-    private final Semaphore pages = new Semaphore(0, true);
-    private final AtomicInteger atATime = new AtomicInteger();
-    private final AtomicInteger mostAtATime = new AtomicInteger();
+    private final Semaphore pagePermits = new Semaphore(0, true);
+    private final AtomicInteger concurrent = new AtomicInteger();
+    private final AtomicInteger maxConcurrent = new AtomicInteger();
     private final ConcurrentLinkedQueue<Thread> threads = new ConcurrentLinkedQueue<>();
     private final Searches searches = new Searches(topic, topic.topics(), new ContentReader(null), task -> {
         Thread thread = new Thread(task);
         threads.add(thread);
         return thread;
-    }, worked -> {
-        mostAtATime.accumulateAndGet(atATime.incrementAndGet(), Math::max);
-        pages.acquire();
-        atATime.decrementAndGet();
+    }, busyNanos -> {
+        maxConcurrent.accumulateAndGet(concurrent.incrementAndGet(), Math::max);
+        pagePermits.acquire();
+        concurrent.decrementAndGet();
     }, nanos::get);
 
     @AfterEach
     void close() throws InterruptedException {
         searches.close();
         for (Thread thread : threads) {
-            thread.join(TimeUnit.SECONDS.toMillis(30)); // it has done its work, and may not have ended yet
+            thread.join(TimeUnit.SECONDS.toMillis(30)); // The thread has finished its tasks, but may not have terminated yet.
         }
         assertThat(threads).as("threads end with the application").noneMatch(Thread::isAlive);
     }
 
     @Test
-    void twoAreDoneAtATimeAndEachHasItsTurn() throws Exception {
+    void twoSearchesRunAtATimeAndYieldToQueuedOnes() throws Exception {
         List<Search> all = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            all.add(start("kim", NOWHERE));
+            all.add(start("kim", MATCHES_NOTHING));
         }
-        Wait.until("two searches are running", () -> pages.getQueueLength() == 2);
+        Wait.until("two searches are running", () -> pagePermits.getQueueLength() == 2);
         assertThat(all.stream().map(Search::state))
                 .containsExactly(Search.State.RUNNING, Search.State.RUNNING, Search.State.WAITING, Search.State.WAITING);
         assertThat(all.stream().map(searches::place)).containsExactly(0, 0, 1, 2);
 
         nanos.addAndGet(3_000_000_000L);
-        pages.release(2);
+        pagePermits.release(2);
         Wait.until("the waiting searches have their turn",
                 () -> all.get(2).state() == Search.State.RUNNING && all.get(3).state() == Search.State.RUNNING);
         assertThat(all.get(0).state()).isEqualTo(Search.State.WAITING);
 
-        pages.release(1000);
+        pagePermits.release(1000);
         Wait.until("all searches are done", () -> all.stream().allMatch(search -> search.state() == Search.State.DONE));
         assertThat(all).allSatisfy(search -> assertThat(search.progress().records()).isEqualTo(10_000));
-        assertThat(mostAtATime).hasValue(2);
+        assertThat(maxConcurrent).hasValue(2);
     }
 
     @Test
-    void aSearchIsFoundAgainByItsUserOnlyAndForgottenAfterAWhile() throws Exception {
-        pages.release(1000);
+    void aSearchIsVisibleOnlyToItsUserAndExpiresWhenIdle() throws Exception {
+        pagePermits.release(1000);
         Search search = start("kim", Filter.NONE);
         Wait.until("the search is done", () -> search.state() == Search.State.DONE);
 
@@ -96,25 +96,26 @@ class SearchesTest {
     }
 
     @Test
-    void aUserHasFiveAndAllHaveTwenty() throws Exception {
-        Search first = start("kim", NOWHERE);
+    void searchesAreLimitedToFivePerUserAndTwentyInTotal() throws Exception {
+        Search first = start("kim", MATCHES_NOTHING);
         for (int i = 0; i < 5; i++) {
-            start("kim", NOWHERE);
+            start("kim", MATCHES_NOTHING);
         }
         assertThat(first.state()).isEqualTo(Search.State.CANCELLED);
         assertThat(searches.find("kim", first.id())).isEmpty();
         for (int i = 5; i < Searches.MAX_UNFINISHED; i++) {
-            start("user" + i, NOWHERE);
+            start("user" + i, MATCHES_NOTHING);
         }
-        assertThatThrownBy(() -> start("lee", NOWHERE)).isInstanceOf(BusyException.class).hasMessageStartingWith("20 searches are already running");
+        assertThatThrownBy(() -> start("lee", MATCHES_NOTHING)).isInstanceOf(BusyException.class)
+                .hasMessageStartingWith("20 searches are already running");
     }
 
     @Test
-    void anErrorEndsTheSearchWithAWord() throws Exception {
+    void anUnexpectedExceptionFailsTheSearchAndIsReported() throws Exception {
         topic.beforeRead = () -> {
             throw new IllegalStateException("broken");
         };
-        Search search = start("kim", NOWHERE);
+        Search search = start("kim", MATCHES_NOTHING);
         Wait.until("the search has failed", () -> search.state() == Search.State.FAILED);
         assertThat(search.progress().problems()).containsExactly("java.lang.IllegalStateException: broken");
     }

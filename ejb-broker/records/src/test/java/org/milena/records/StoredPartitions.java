@@ -11,16 +11,16 @@ import java.util.concurrent.CompletionStage;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.RecordOperations;
 
-/** Partitions in memory. A page of them has few records, so that it takes several. */
+/** A fake of the broker's record operations, backed by partitions in memory. Pages are small, so that a test needs several reads. */
 final class StoredPartitions implements RecordOperations {
 
-    private static final int PAGE = 3;
+    private static final int PAGE_SIZE = 3;
 
     final Map<Integer, TreeMap<Long, StoredRecord>> records = new TreeMap<>();
     final Map<Integer, Long> ends = new TreeMap<>();
     int reads;
 
-    /** @param offset may leave a gap behind the last one */
+    /** @param offset may leave a gap after the previous record */
     StoredPartitions add(int partition, long offset, long time, int bytes) {
         byte[] value = "v".repeat(bytes).getBytes(StandardCharsets.UTF_8);
         records.computeIfAbsent(partition, none -> new TreeMap<>())
@@ -29,7 +29,7 @@ final class StoredPartitions implements RecordOperations {
         return end(partition, offset + 1);
     }
 
-    /** With nothing to be shown before it, such as the end of a transaction. */
+    /** Sets the partition's end offset. The offsets between the last record and the end hold nothing visible, as with transaction markers. */
     StoredPartitions end(int partition, long end) {
         records.computeIfAbsent(partition, none -> new TreeMap<>());
         ends.put(partition, end);
@@ -52,7 +52,7 @@ final class StoredPartitions implements RecordOperations {
         List<StoredRecord> page = new ArrayList<>();
         long next = query.from();
         for (StoredRecord record : records.get(query.partition()).tailMap(query.from()).values()) {
-            if (page.size() == Math.min(PAGE, query.limit())) {
+            if (page.size() == Math.min(PAGE_SIZE, query.limit())) {
                 return CompletableFuture.completedStage(new RecordPage(page, next, end));
             }
             page.add(record);

@@ -19,8 +19,8 @@ class TailTest {
     private final Tails tails = new Tails(topic, topic.topics(), new ContentReader(null));
 
     @Test
-    void showsTheLastAndThenWhatComes() throws Exception {
-        Tail.View first = look(Filter.NONE);
+    void returnsTheLatestRecordsAndThenNewOnes() throws Exception {
+        Tail.View first = poll(Filter.NONE);
         assertThat(first.messages()).hasSize(20);
         assertThat(offsets(first)).startsWith("1:499", "0:499", "1:498");
         assertThat(first.skipped()).isZero();
@@ -28,53 +28,53 @@ class TailTest {
         topic.add(1, record(500, "new", "1"));
         topic.add(0, record(500, "new", "2"));
         topic.add(0, record(501, "new", "3"));
-        assertThat(offsets(look(Filter.NONE))).hasSize(23).startsWith("0:501", "1:500", "0:500");
-        assertThat(look(Filter.NONE).messages()).as("nothing twice").hasSize(23);
+        assertThat(offsets(poll(Filter.NONE))).hasSize(23).startsWith("0:501", "1:500", "0:500");
+        assertThat(poll(Filter.NONE).messages()).as("no duplicates").hasSize(23);
     }
 
     @Test
-    void saysWhatItSkippedAndKeepsFew() throws Exception {
-        look(Filter.NONE);
+    void countsSkippedRecordsAndRetainsOnlyTheLimit() throws Exception {
+        poll(Filter.NONE);
         for (int i = 0; i < 5000; i++) {
             topic.add(0, record(500 + i, "new", "x"));
         }
 
-        Tail.View view = look(Filter.NONE);
+        Tail.View view = poll(Filter.NONE);
 
         assertThat(view.skipped()).isEqualTo(4000);
         assertThat(offsets(view)).hasSize(50).startsWith("0:5499", "0:5498");
     }
 
     @Test
-    void filters() throws Exception {
+    void returnsOnlyMatchingRecords() throws Exception {
         Filter filter = new Filter("", "", "", "", "key == 'wanted'");
-        assertThat(look(filter).messages()).isEmpty();
+        assertThat(poll(filter).messages()).isEmpty();
         topic.add(0, record(500, "other", "x"));
         topic.add(0, record(501, "wanted", "x"));
 
-        assertThat(offsets(look(filter))).containsExactly("0:501");
+        assertThat(offsets(poll(filter))).containsExactly("0:501");
     }
 
     @Test
-    void followsATopicThatIsMadeAgain() throws Exception {
-        look(Filter.NONE);
+    void followsARecreatedTopic() throws Exception {
+        poll(Filter.NONE);
         topic.partitions.forEach(partition -> partition.clear());
         topic.add(0, record(0, "again", "x"));
 
-        assertThat(offsets(look(Filter.NONE))).contains("0:0");
+        assertThat(offsets(poll(Filter.NONE))).contains("0:0");
     }
 
     @Test
-    void aPartitionThatDoesNotAnswerIsCounted() throws Exception {
+    void anUnavailablePartitionIsCounted() throws Exception {
         topic.failures.put(1, new OperationException(5, "LEADER_NOT_AVAILABLE", true, "Partition orders-1 has no leader"));
 
-        Tail.View view = look(Filter.NONE);
+        Tail.View view = poll(Filter.NONE);
 
         assertThat(view.unavailable()).isEqualTo(1);
         assertThat(offsets(view)).hasSize(20).allMatch(offset -> offset.startsWith("0:"));
     }
 
-    private Tail.View look(Filter filter) throws Exception {
+    private Tail.View poll(Filter filter) throws Exception {
         return tails.follow(CALLER, query(Start.NEWEST, 50, filter)).look();
     }
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** Builds the EAR of a later release out of this one: its level is higher, and it has one more migration of the schema. */
+/** Builds the EAR of a simulated later release from the current one. It has a higher feature level and one more database schema migration. */
 public final class NextRelease {
 
     public static final int LEVEL = 999;
@@ -24,52 +24,52 @@ public final class NextRelease {
     private static final String MIGRATION = "V999__next.sql";
 
     private final FileSystem ear;
-    private final Path work;
+    private final Path workDir;
 
-    private NextRelease(FileSystem ear, Path work) {
+    private NextRelease(FileSystem ear, Path workDir) {
         this.ear = ear;
-        this.work = work;
+        this.workDir = workDir;
     }
 
-    /** @param work an empty directory, which also gets the result */
-    public static Path build(Path current, Path work) throws IOException {
-        Path next = Files.copy(current, work.resolve("milena.ear"));
+    /** @param workDir an empty directory, in which the new EAR is created */
+    public static Path build(Path current, Path workDir) throws IOException {
+        Path next = Files.copy(current, workDir.resolve("milena.ear"));
         try (FileSystem ear = FileSystems.newFileSystem(next)) {
-            new NextRelease(ear, work).change();
+            new NextRelease(ear, workDir).patchEar();
         }
         return next;
     }
 
-    private void change() throws IOException {
+    private void patchEar() throws IOException {
         for (Path jar : files(ear.getPath("/"), ".jar")) {
-            Files.copy(jar, work.resolve(jar.getFileName().toString()));
+            Files.copy(jar, workDir.resolve(jar.getFileName().toString()));
         }
-        // The compiler copies the level into the classes that use it.
+        // The feature level is a compile-time constant, so every class that uses it must be recompiled.
         recompile("ejb-broker/core", "lib/milena-broker-core.jar", "final int LEVEL = |Membership\\.LEVEL");
         recompile("ejb-broker/ejb", "milena-ejb-broker.jar", "Membership\\.LEVEL");
-        Path migrations = Files.createDirectories(work.resolve("persistence/org/milena/persistence/migration"));
+        Path migrations = Files.createDirectories(workDir.resolve("persistence/org/milena/persistence/migration"));
         Files.writeString(migrations.resolve(MIGRATION), "create table milena_next (id int primary key);");
         recompile("persistence", "lib/milena-persistence.jar", "SCRIPTS = ");
     }
 
-    private static String edited(String source) {
+    private static String patchSource(String source) {
         return source.replaceFirst("final int LEVEL = \\d+", "final int LEVEL = " + LEVEL)
                 .replace("SCRIPTS = List.of(", "SCRIPTS = List.of(\"" + MIGRATION + "\", ");
     }
 
-    /** Compiles the sources of a module in which the pattern is found, and puts the result into its jar. */
+    /** Patches and compiles the module's source files that contain the pattern, and updates the module's jar in the EAR with the result. */
     private void recompile(String module, String jar, String pattern) throws IOException {
-        Path classes = Files.createDirectories(work.resolve(module));
+        Path classes = Files.createDirectories(workDir.resolve(module));
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "--release", "17", "-d", classes.toString(), "-cp",
-                files(work, ".jar").stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+                files(workDir, ".jar").stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
         for (Path source : files(Path.of("../..", module, "src/main/java"), ".java")) {
             String text = Files.readString(source);
             if (Pattern.compile(pattern).matcher(text).find()) {
-                arguments.add(Files.writeString(work.resolve(source.getFileName()), edited(text)).toString());
+                arguments.add(Files.writeString(workDir.resolve(source.getFileName()), patchSource(text)).toString());
             }
         }
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new))).as("javac in " + module).isZero();
-        Path copy = work.resolve(Path.of(jar).getFileName());
+        Path copy = workDir.resolve(Path.of(jar).getFileName());
         try (FileSystem archive = FileSystems.newFileSystem(copy)) {
             for (Path file : files(classes, "")) {
                 Files.copy(file, archive.getPath(classes.relativize(file).toString()), StandardCopyOption.REPLACE_EXISTING);

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.ServerStarts;
 
-/** Several servers, each a host of its own, that are one cluster over one PostgreSQL: {@code arquillian-tests/cluster/nodes}. Needs root. */
+/**
+ * A cluster of application servers that share one PostgreSQL database, controlled through the script {@code arquillian-tests/cluster/nodes}. Each
+ * server (node) runs one broker in its own network namespace. Nodes are numbered from 1. Requires root.
+ */
 public final class Nodes implements AutoCloseable {
 
     /** The root of this checkout. */
@@ -32,22 +35,22 @@ public final class Nodes implements AutoCloseable {
     private final Path build;
     private final List<String> services;
 
-    /** Starts WildFly servers. The directory must not exist, or hold what an earlier cluster of as many nodes has left. */
+    /** Starts WildFly servers. The directory must either not exist or hold the data of an earlier cluster with the same number of nodes. */
     public Nodes(Path dir, int count) throws IOException, InterruptedException {
         this(dir, count, System.getProperty("milena.test.wildfly"));
     }
 
-    /** @param server the home of a WildFly or of a Payara */
+    /** @param server the home directory of a WildFly or Payara installation */
     public Nodes(Path dir, int count, String server) throws IOException, InterruptedException {
         this(dir, count, server, THIS_BUILD, List.of());
     }
 
     /**
-     * @param build    the built checkout whose archives the nodes begin with
+     * @param build    the built checkout whose archives are deployed initially
      * @param services "connect", "sql", both or neither
      */
     public Nodes(Path dir, int count, String server, Path build, List<String> services) throws IOException, InterruptedException {
-        requireHosts();
+        requirePrerequisites();
         this.server = server;
         this.build = build.toAbsolutePath();
         this.services = services;
@@ -56,7 +59,7 @@ public final class Nodes implements AutoCloseable {
         try {
             run("up", String.valueOf(count));
         } catch (IOException e) {
-            try (Nodes started = this) { // servers that did start would keep the addresses from the next test
+            try (Nodes started = this) { // Stop the servers that did start, or the next test would find their addresses in use.
                 throw e;
             }
         }
@@ -70,7 +73,7 @@ public final class Nodes implements AutoCloseable {
         return "http://10.98.0." + node + ":" + (18080 + 100 * node) + "/milena";
     }
 
-    /** Of a WildFly. Listeners in its {@code milena.properties} replace the plaintext one at the next start. */
+    /** Returns the data directory of a WildFly node. Listeners set in its {@code milena.properties} replace the plaintext one at the next start. */
     public Path dataDir(int node) {
         return dir.resolve("node-" + node + "/data/milena");
     }
@@ -79,8 +82,8 @@ public final class Nodes implements AutoCloseable {
         return "jdbc:postgresql://10.98.0.254:20990/postgres";
     }
 
-    /** Skips the test where hosts can't be made, or fails where all tools are required. */
-    private static void requireHosts() {
+    /** Skips the test if root, {@code ip} or PostgreSQL is missing. With {@code -Dmilena.clients.required=true}, fails it instead. */
+    private static void requirePrerequisites() {
         String missing = !"root".equals(System.getProperty("user.name")) ? "root" : Stream.of("/usr/sbin/ip", "/usr/lib/postgresql")
                 .filter(file -> !Files.exists(Path.of(file))).findFirst().orElse(null);
         if (missing != null) {
@@ -90,76 +93,80 @@ public final class Nodes implements AutoCloseable {
         }
     }
 
-    /** How often the partitions of users' topics have been given a leader, their first included: epochs in which nobody wrote don't count. */
+    /**
+     * Returns the number of leader elections in the partitions of non-internal topics, including the initial ones. It is read from the leader epoch
+     * checkpoints, so epochs in which nothing was written are not counted.
+     */
     public long elections() throws IOException {
         Map<String, Long> epochs = new HashMap<>();
         for (Path logs : logs().values()) {
             try (Stream<Path> partitions = Files.list(logs)) {
                 for (Path file : partitions.map(partition -> partition.resolve("leader-epoch-checkpoint")).filter(Files::exists).toList()) {
                     long lines = Files.readAllLines(file).size();
-                    epochs.merge(file.getParent().getFileName().toString(), lines - 2, Math::max); // version and count first
+                    // The first two lines hold the version and the number of entries.
+                    epochs.merge(file.getParent().getFileName().toString(), lines - 2, Math::max);
                 }
             }
         }
         return epochs.entrySet().stream().filter(each -> !each.getKey().startsWith("__")).mapToLong(Map.Entry::getValue).sum();
     }
 
-    /** How many lines of all nodes' logs match. */
+    /** Returns the number of lines that match the regular expression in the server logs of all nodes. */
     public long logged(String pattern) throws IOException {
-        long found = 0;
+        long matches = 0;
         for (int node = 1; node <= count; node++) {
             try (Stream<String> lines = Files.lines(dir.resolve("node-" + node + ".log"))) {
-                found += lines.filter(Pattern.compile(pattern).asPredicate()).count();
+                matches += lines.filter(Pattern.compile(pattern).asPredicate()).count();
             }
         }
-        return found;
+        return matches;
     }
 
-    /** Where each node has its logs. */
+    /** Returns the log directory ({@code log.dirs}) of each node. */
     public Map<Integer, Path> logs() {
         return IntStream.rangeClosed(1, count).boxed().collect(Collectors.toMap(node -> node, node -> dir.resolve("disk-" + node + "/logs")));
     }
 
-    /** Ends like a process that crashes. */
+    /** Kills the server with SIGKILL, to simulate a crash. */
     public void kill(int node) throws IOException, InterruptedException {
         run("kill", String.valueOf(node));
     }
 
-    /** As its operator does it. */
+    /** Shuts the server down gracefully. */
     public void stop(int node) throws IOException, InterruptedException {
         run("stop", String.valueOf(node));
     }
 
-    /** Returns when they serve clients. */
+    /** Starts the servers and waits until they accept client connections. */
     public void start(int... nodes) throws IOException, InterruptedException {
         run("start", IntStream.of(nodes).mapToObj(String::valueOf).toArray(String[]::new));
     }
 
-    /** Gives a WildFly that is stopped another version of the archive with this file name. */
+    /** Replaces an archive (the EAR or a WAR) of a stopped WildFly with this version of it. */
     public void install(int node, Path archive) throws IOException, InterruptedException {
         run("install", String.valueOf(node), archive.toAbsolutePath().toString());
     }
 
-    /** Takes the EAR out of a WildFly that goes on running. */
+    /** Undeploys the EAR from a WildFly, which keeps running. */
     public void undeploy(int node) throws IOException, InterruptedException {
         run("undeploy", String.valueOf(node));
     }
 
-    /** Returns when it serves clients. */
+    /** Deploys the EAR and waits until the broker accepts client connections. */
     public void deploy(int node) throws IOException, InterruptedException {
         run("deploy", String.valueOf(node));
     }
 
-    /** What the JDK's {@code jcmd} says of a node's JVM. */
+    /** Runs the JDK's {@code jcmd} against a node's JVM and returns its output. */
     public String jcmd(int node, String command) throws IOException, InterruptedException {
         Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                 Files.readString(dir.resolve("node-" + node + "/pid")).strip(), command).redirectErrorStream(true).start();
-        String said = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(jcmd.waitFor()).as(said).isZero();
-        return said;
+        String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(jcmd.waitFor()).as(output).isZero();
+        return output;
     }
 
-    /** The process does nothing any more, but is there. */
+    /** Suspends the server's process with SIGSTOP until {@link #resume} is called. */
     public void hang(int node) throws IOException, InterruptedException {
         run("hang", String.valueOf(node));
     }
@@ -172,19 +179,19 @@ public final class Nodes implements AutoCloseable {
         run("database", up ? "start" : "stop");
     }
 
-    /** What one sends to the other is lost from now on; either may be "database". */
+    /** Drops all packets in one direction until {@link #heal} is called. Each argument is a node number or "database". */
     public void cut(String from, String to) throws IOException, InterruptedException {
         run("cut", from, to);
     }
 
-    /** No packet is lost any more. */
+    /** Restores all network links. */
     public void heal() throws IOException, InterruptedException {
         run("heal");
     }
 
-    /** "fill", "free", "fail", or "replace" by an empty one while the node is stopped. */
-    public void disk(int node, String what) throws IOException, InterruptedException {
-        run("disk", String.valueOf(node), what);
+    /** @param action "fill", "free", "fail", or "replace", which installs an empty disk and requires that the node is stopped */
+    public void disk(int node, String action) throws IOException, InterruptedException {
+        run("disk", String.valueOf(node), action);
     }
 
     @Override
@@ -197,8 +204,8 @@ public final class Nodes implements AutoCloseable {
                 + " -Dmilena.sql.checkpoint.dir=" + dir.resolve("checkpoints") + " -Dmilena.sql.engine.jvm.options=-XX:TieredStopAtLevel=1";
     }
 
-    private void run(String what, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), what, dir.toString()));
+    private void run(String action, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), action, dir.toString()));
         command.addAll(List.of(arguments));
         Path output = Files.createTempFile("nodes", ".out");
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
@@ -208,19 +215,19 @@ public final class Nodes implements AutoCloseable {
         process.environment().put("BUILD", build.toString());
         process.environment().put("SERVICES", String.join(" ", services));
         process.environment().put("MILENA_TEST_STARTS", ServerStarts.FILE.toString());
-        // The optimizing compiler alone would take half of the machine after each start.
+        // Without these options, the optimizing JIT compiler alone would use half of the machine's CPU after each start.
         process.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", AppServer.SHORT_LIVED_JVM) + " -XX:MetaspaceSize=512m"
-                + " -XX:SoftRefLRUPolicyMSPerMB=0"); // soft references to an undeployed class loader are no leak
+                + " -XX:SoftRefLRUPolicyMSPerMB=0"); // Soft references to an undeployed class loader must not count as a leak.
         process.environment().put("MIN_HEAP", "512m");
         if (!services.isEmpty()) {
             process.environment().put("HEAP", "1g");
         }
         Process running = process.start();
-        boolean ended = running.waitFor(10, TimeUnit.MINUTES);
-        String said = Files.readString(output);
+        boolean exited = running.waitFor(10, TimeUnit.MINUTES);
+        String outputText = Files.readString(output);
         Files.delete(output);
-        if (!ended || running.exitValue() != 0) {
-            throw new IOException(command + ": " + said);
+        if (!exited || running.exitValue() != 0) {
+            throw new IOException(command + ": " + outputText);
         }
     }
 }

@@ -22,9 +22,9 @@ import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
 /**
- * Three WildFly servers that are one cluster, and faults that the seed orders, while applications of all kinds are at work ({@link Loads}). Nothing
- * that was acknowledged is lost, doubled or torn, and all replicas are the same. {@code -Dseed=} repeats a run,
- * {@code -Dmilena.cluster.minutes=60} goes on for an hour; see also {@link SegmentCaches}.
+ * Injects faults into a cluster of three WildFly servers, in an order that the seed determines, while all {@link Loads} run. Verifies that no
+ * acknowledged write is lost, duplicated or partially applied, and that all replicas are identical. {@code -Dseed=} repeats a run, and
+ * {@code -Dmilena.cluster.minutes=60} keeps it going for an hour. See also {@link SegmentCaches}.
  */
 @NeedsMachine
 @LongRun
@@ -35,35 +35,35 @@ class ClusterFaultsTest {
     private final Random random = Seeds.random();
 
     @Test
-    void whatWasAcknowledgedSurvivesWhateverFails() throws Exception {
+    void acknowledgedWritesSurviveEveryFault() throws Exception {
         List<Fault> faults = List.of(Fault.values());
         long minutes = Long.getLong("milena.cluster.minutes", 0);
-        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only servers of our own are killed");
-        Path dir = Path.of(System.getProperty("milena.test.target", "target"), "cluster-" + System.currentTimeMillis()); // of this run alone
+        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "the test only kills servers that it has started");
+        Path dir = Path.of(System.getProperty("milena.test.target", "target"), "cluster-" + System.currentTimeMillis()); // unique to this run
         try (Nodes nodes = new Nodes(dir, NODES); Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             Cluster.get(admin.createTopics(Loads.TOPICS.stream().map(name -> new NewTopic(name, Loads.PARTITIONS, (short) NODES)).toList()).all());
             try (Loads loads = new Loads(nodes, random.nextLong()); SegmentCaches caches = new SegmentCaches(admin, NODES, random.nextLong())) {
-                Faults strikes = new Faults(nodes, NODES, admin, random, loads);
+                Faults injector = new Faults(nodes, NODES, admin, random, loads);
                 List<Fault> order = new ArrayList<>(faults);
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
-                for (int turn = 0; turn < order.size() || System.nanoTime() < end; turn++) {
-                    if (turn % order.size() == 0) { // each once before any comes again
+                for (int round = 0; round < order.size() || System.nanoTime() < end; round++) {
+                    if (round % order.size() == 0) { // Every fault is injected once before any is repeated.
                         Collections.shuffle(order, random);
                     }
                     loads.awaitProgress();
-                    strikes.strike(order.get(turn % order.size()));
+                    injector.strike(order.get(round % order.size()));
                 }
                 loads.awaitProgress();
                 loads.finish();
                 loads.verify();
                 long batches = new Replicas(nodes.bootstrap(), nodes.logs())
                         .verify(Stream.concat(Loads.TOPICS.stream(), Stream.of("__consumer_offsets", "__transaction_state")).toList());
-                System.out.println("ClusterFaultsTest: " + strikes.struck() + "; " + loads.summary() + "; " + batches
-                        + " batches the same in all replicas; " + nodes.elections()
+                System.out.println("ClusterFaultsTest: " + injector.struck() + "; " + loads.summary() + "; " + batches
+                        + " batches identical in all replicas; " + nodes.elections()
                         + " elections, " + nodes.logged("Truncating partition .* to match leader") + " truncations; " + caches);
                 assertThat(caches.hasStruck()).as("a cache was wiped").isTrue();
                 assertThat(nodes.logged("The segment cache failed")).isZero();
-                assertThat(strikes.struck()).containsOnlyKeys(faults);
+                assertThat(injector.struck()).containsOnlyKeys(faults);
             }
         }
     }

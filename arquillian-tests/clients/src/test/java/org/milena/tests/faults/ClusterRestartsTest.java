@@ -38,26 +38,26 @@ import org.milena.tests.broker.NextRelease;
 import org.milena.tests.broker.Nodes;
 
 /**
- * Three WildFly servers that are one cluster, and what operators and machines do to them on ordinary days: each is restarted, redeployed or upgraded
- * in turn, or one hangs. Kafka's clients have the settings they have by default.
+ * Routine events in a cluster of three WildFly servers: a rolling restart, redeployment and upgrade, and a server that hangs. The Kafka clients use
+ * their default configs.
  */
 @LongRun
 @NeedsMachine
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class) // class loaders are counted before other tests replace the EAR
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class) // The class loader leak test must run before other tests replace the EAR.
 class ClusterRestartsTest {
 
     private static final int NODES = 3;
     private static final String TOPIC = "t";
-    /** What lives after a full collection. */
-    private static final String HEAP = "GC.class_histogram";
+    /** The {@code jcmd} command that lists the objects that survive a full garbage collection. */
+    private static final String HEAP_HISTOGRAM = "GC.class_histogram";
     private static final String ONE_PER_CLASS_LOADER = "org.milena.broker.api.BrokerStatus";
 
     private static Nodes nodes;
 
     @BeforeAll
     static void start() throws Exception {
-        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only servers of our own are stopped");
-        Path dir = Path.of(System.getProperty("milena.test.target", "target"), "restarts-" + System.currentTimeMillis()); // of this run alone
+        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "the test only stops servers that it has started");
+        Path dir = Path.of(System.getProperty("milena.test.target", "target"), "restarts-" + System.currentTimeMillis()); // unique to this run
         nodes = new Nodes(dir, NODES);
         try (Admin admin = admin(nodes.bootstrap())) {
             Cluster.get(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
@@ -77,7 +77,7 @@ class ClusterRestartsTest {
     }
 
     @Test
-    void clientsDoNotNoticeThatEachServerIsRestarted() throws Exception {
+    void aRollingRestartDoesNotDisruptClients() throws Exception {
         try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
             awaitInSync(admin);
             for (int node = 1; node <= NODES; node++) {
@@ -97,18 +97,19 @@ class ClusterRestartsTest {
         }
     }
 
-    /** Each in turn, so that one of them coordinates JGroups when it goes, and one has been sent the others' chunks. */
+    /** Undeploys each broker in turn, so that one is the JGroups coordinator at the time, and one has received cache chunks from the others. */
     @Test
     @Order(1)
-    void aMemberThatIsUndeployedLeavesNothingInItsServer() throws Exception {
+    void anUndeployedBrokerLeaksNoThreadsOrClassLoader() throws Exception {
         try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
             for (int node : List.of(1, 2, 3, 1)) {
                 awaitInSync(admin);
-                await("server " + node + " shares a cache", () -> nodes.jcmd(node, HEAP).contains("org.milena.broker.cache.store.GroupStore"));
+                await("server " + node + " shares a cache",
+                        () -> nodes.jcmd(node, HEAP_HISTOGRAM).contains("org.milena.broker.cache.store.GroupStore"));
                 clients.awaitProgress();
                 nodes.undeploy(node);
                 assertThat(nodes.jcmd(node, "Thread.print")).doesNotContain("\"milena-", "\"jgroups", "\"Rx");
-                await("server " + node + " has released the class loader", () -> !nodes.jcmd(node, HEAP).contains(ONE_PER_CLASS_LOADER));
+                await("server " + node + " has released the class loader", () -> !nodes.jcmd(node, HEAP_HISTOGRAM).contains(ONE_PER_CLASS_LOADER));
                 nodes.deploy(node);
             }
             awaitInSync(admin);
@@ -117,26 +118,26 @@ class ClusterRestartsTest {
     }
 
     @Test
-    void twoReleasesAreOneClusterUntilAllHaveTheNewOne(@TempDir Path work) throws Exception {
+    void theFeatureLevelRisesOnlyAfterAllBrokersAreUpgraded(@TempDir Path work) throws Exception {
         Path current = Path.of(System.getProperty("milena.test.ear"));
         Path next = NextRelease.build(current, work);
-        String raised = "The cluster now uses feature level " + NextRelease.LEVEL;
+        String levelRaised = "The cluster now uses feature level " + NextRelease.LEVEL;
         try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
-            replace(1, next, admin, clients);
+            restartWith(1, next, admin, clients);
             assertThat(nodes.logged("schema of the metadata database is now at version 999")).isOne();
-            replace(1, current, admin, clients);
+            restartWith(1, current, admin, clients);
             for (int node = 1; node <= NODES; node++) {
-                assertThat(nodes.logged(raised)).isZero();
-                replace(node, next, admin, clients);
+                assertThat(nodes.logged(levelRaised)).isZero();
+                restartWith(node, next, admin, clients);
             }
-            await("the new level is in use", () -> nodes.logged(raised) > 0);
+            await("the new level is in use", () -> nodes.logged(levelRaised) > 0);
 
-            assertThatThrownBy(() -> replace(1, current, admin, clients)).hasMessageContaining("This release is too old to join the cluster");
-            replace(1, next, admin, clients);
+            assertThatThrownBy(() -> restartWith(1, current, admin, clients)).hasMessageContaining("This release is too old to join the cluster");
+            restartWith(1, next, admin, clients);
         }
     }
 
-    private static void replace(int node, Path ear, Admin admin, DefaultClients clients) throws Exception {
+    private static void restartWith(int node, Path ear, Admin admin, DefaultClients clients) throws Exception {
         nodes.stop(node);
         nodes.install(node, ear);
         nodes.start(node);
@@ -144,8 +145,8 @@ class ClusterRestartsTest {
         clients.awaitProgress();
     }
 
-    private static void report(String what, DefaultClients clients) {
-        System.out.println("ClusterRestartsTest: " + what + ", longest waits in ms " + clients.longestWaits());
+    private static void report(String phase, DefaultClients clients) {
+        System.out.println("ClusterRestartsTest: " + phase + ", longest waits in ms " + clients.longestWaits());
         clients.reset();
     }
 
@@ -157,9 +158,9 @@ class ClusterRestartsTest {
         await("all replicas are in sync", () -> partitions(admin).stream().allMatch(partition -> partition.isr().size() == NODES));
     }
 
-    /** A request to a broker that hangs times out, and the next one goes to another broker. */
-    private static void await(String what, Callable<Boolean> condition) {
-        Wait.until(what, ExternalProcess.PATIENCE, () -> {
+    /** Retries after a timeout: a request to a hung broker times out, and the next one goes to another broker. */
+    private static void await(String description, Callable<Boolean> condition) {
+        Wait.until(description, ExternalProcess.PATIENCE, () -> {
             try {
                 return condition.call();
             } catch (TimeoutException hungBroker) {
@@ -168,9 +169,12 @@ class ClusterRestartsTest {
         });
     }
 
-    /** The time is printed. What clients wait for that had asked the server when it hung is their own request.timeout.ms, and not measured here. */
+    /**
+     * Prints the failover time. It excludes the wait of clients with a request in flight to the hung broker, which depends on their own
+     * {@code request.timeout.ms}.
+     */
     @Test
-    void aServerThatHangsIsReplaced() throws Exception {
+    void leadersAndCoordinatorsFailOverFromAHungBroker() throws Exception {
         int controller;
         try (Admin admin = admin(nodes.bootstrap())) {
             awaitInSync(admin);
@@ -184,18 +188,19 @@ class ClusterRestartsTest {
                 awaitInSync(admin);
                 group = groupCoordinatedBy(hung, admin);
                 nodes.hang(hung);
-                long since = System.nanoTime();
+                long hungNanos = System.nanoTime();
                 try {
-                    await("others lead", () -> partitions(admin).stream().noneMatch(p -> p.leader() == null || p.leader().id() == hung));
-                    await("another coordinates", () -> coordinator(group, admin).filter(id -> id != hung).isPresent());
-                    long replaced = System.nanoTime();
-                    write(others);
+                    await("other brokers lead all partitions",
+                            () -> partitions(admin).stream().noneMatch(p -> p.leader() == null || p.leader().id() == hung));
+                    await("another broker coordinates the group", () -> coordinator(group, admin).filter(id -> id != hung).isPresent());
+                    long failedOverNanos = System.nanoTime();
+                    produceToAllPartitions(others);
                     commit(others, group);
-                    long served = System.nanoTime();
+                    long servedNanos = System.nanoTime();
                     System.out.println("ClusterRestartsTest: server " + hung + (hung == controller ? ", the controller," : "")
-                            + " was replaced after "
-                            + TimeUnit.NANOSECONDS.toMillis(replaced - since) + " ms, all was written and committed after "
-                            + TimeUnit.NANOSECONDS.toMillis(served - since) + " ms");
+                            + " failed over after "
+                            + TimeUnit.NANOSECONDS.toMillis(failedOverNanos - hungNanos) + " ms, produce and offset commit succeeded after "
+                            + TimeUnit.NANOSECONDS.toMillis(servedNanos - hungNanos) + " ms");
                 } finally {
                     nodes.resume(hung);
                 }
@@ -218,7 +223,7 @@ class ClusterRestartsTest {
         return Optional.ofNullable(Cluster.get(admin.describeConsumerGroups(List.of(group)).all()).get(group).coordinator()).map(node -> node.id());
     }
 
-    private static void write(String bootstrap) throws Exception {
+    private static void produceToAllPartitions(String bootstrap) throws Exception {
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap), new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             for (int partition = 0; partition < NODES; partition++) {

@@ -1,24 +1,24 @@
 package org.milena.tests.faults;
 
-/** What may go wrong in a cluster. */
+/** The faults that {@link Faults} injects into a cluster. A split is a network partition. */
 enum Fault {
     KILL_LEADER, KILL_FOLLOWER, KILL_CONTROLLER, KILL_ALL,
-    /** Of a random node, as its operator does it. */
+    /** A random node is shut down gracefully and started again. */
     RESTART,
     HANG,
-    /** For two minutes. */
+    /** The database is down for two minutes. */
     DATABASE_AWAY,
-    /** One node reaches nothing. */
+    /** One node is isolated from the other nodes and from the database. */
     SPLIT,
-    /** One node reaches the database, as the others do, and no other node. */
+    /** One node is isolated from the other nodes, but all nodes reach the database. */
     SPLIT_BETWEEN_NODES,
-    /** One node has the database on its side, and the two others have each other. */
+    /** One node reaches only the database, and the other two reach only each other. */
     SPLIT_WITH_DATABASE,
-    /** Each node reaches the database alone. */
+    /** Every node reaches the database but no other node. */
     SPLIT_OF_ALL,
-    /** What a node sends to another node, or to the database, is lost; what it is sent arrives. */
+    /** The packets from one node to another node or to the database are dropped; those in the opposite direction arrive. */
     ONE_WAY_SPLIT,
     FULL_DISK,
-    /** Nothing can be written any more; the node then gets an empty disk. */
+    /** All writes to a node's disk fail. The node is then restarted with an empty disk. */
     BROKEN_DISK
 }

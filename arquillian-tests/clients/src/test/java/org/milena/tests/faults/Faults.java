@@ -15,40 +15,40 @@ import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
-/** Lets faults strike a cluster, heals them, and counts. */
+/** Injects faults into a cluster, repairs them, and counts them. */
 final class Faults {
 
     private final Nodes nodes;
-    private final int count;
+    private final int nodeCount;
     private final Admin admin;
     private final Random random;
     private final Loads loads;
     private final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
 
-    /** @param loads must get on although one node, or one node's disk, is missing */
-    Faults(Nodes nodes, int count, Admin admin, Random random, Loads loads) {
+    /** @param loads the workloads, which must make progress while one node or one node's disk is unavailable */
+    Faults(Nodes nodes, int nodeCount, Admin admin, Random random, Loads loads) {
         this.nodes = nodes;
-        this.count = count;
+        this.nodeCount = nodeCount;
         this.admin = admin;
         this.random = random;
         this.loads = loads;
     }
 
-    /** How often each fault has come. */
+    /** Returns how often each fault has been injected. */
     Map<Fault, Integer> struck() {
         return struck;
     }
 
     void strike(Fault fault) throws Exception {
-        pause(1000); // the random moment
-        int node = 1 + random.nextInt(count);
+        sleepUpTo(1000); // Inject the fault at a random moment.
+        int node = 1 + random.nextInt(nodeCount);
         System.out.println("ClusterFaultsTest: " + fault);
         switch (fault) {
-            case KILL_LEADER -> killed(leader());
-            case KILL_FOLLOWER -> killed(1 + leader() % count);
-            case KILL_CONTROLLER -> killed(Cluster.get(admin.describeCluster().controller()).id());
+            case KILL_LEADER -> killAndRestart(leader());
+            case KILL_FOLLOWER -> killAndRestart(1 + leader() % nodeCount);
+            case KILL_CONTROLLER -> killAndRestart(Cluster.get(admin.describeCluster().controller()).id());
             case KILL_ALL -> {
-                for (int each = 1; each <= count; each++) {
+                for (int each = 1; each <= nodeCount; each++) {
                     nodes.kill(each);
                 }
                 nodes.start(1, 2, 3);
@@ -59,14 +59,14 @@ final class Faults {
             }
             case HANG -> {
                 nodes.hang(node);
-                pause(9000); // it may or may not be missed
+                sleepUpTo(9000); // The broker may or may not be fenced in this time.
                 nodes.resume(node);
             }
-            case DATABASE_AWAY -> withoutDatabase();
+            case DATABASE_AWAY -> databaseOutage();
             case SPLIT, SPLIT_BETWEEN_NODES, SPLIT_WITH_DATABASE, SPLIT_OF_ALL -> split(fault, node);
             case ONE_WAY_SPLIT -> {
-                nodes.cut(String.valueOf(node), List.of("database", String.valueOf(1 + node % count)).get(random.nextInt(2)));
-                pause(15_000);
+                nodes.cut(String.valueOf(node), List.of("database", String.valueOf(1 + node % nodeCount)).get(random.nextInt(2)));
+                sleepUpTo(15_000);
                 nodes.heal();
             }
             case FULL_DISK -> {
@@ -93,40 +93,40 @@ final class Faults {
                 () -> Cluster.get(admin.describeTopics(List.of("t")).allTopicNames()).get("t").partitions().get(0).leader(), Objects::nonNull).id();
     }
 
-    private void killed(int node) throws Exception {
+    private void killAndRestart(int node) throws Exception {
         nodes.kill(node);
         loads.awaitProgress();
         nodes.start(node);
     }
 
-    /** The clients are on the database's side, and must get on where two nodes are there together. */
+    /** Partitions the network. The clients are on the database's side, and must make progress if two connected nodes remain on that side. */
     private void split(Fault fault, int node) throws Exception {
-        String alone = String.valueOf(node);
-        String second = String.valueOf(1 + node % count);
-        String third = String.valueOf(1 + (node + 1) % count);
-        separate(alone, second, third);
+        String isolated = String.valueOf(node);
+        String second = String.valueOf(1 + node % nodeCount);
+        String third = String.valueOf(1 + (node + 1) % nodeCount);
+        disconnect(isolated, second, third);
         switch (fault) {
-            case SPLIT -> separate("database", alone);
-            case SPLIT_WITH_DATABASE -> separate("database", second, third);
-            case SPLIT_OF_ALL -> separate(second, third);
+            case SPLIT -> disconnect("database", isolated);
+            case SPLIT_WITH_DATABASE -> disconnect("database", second, third);
+            case SPLIT_OF_ALL -> disconnect(second, third);
             default -> { }
         }
         if (fault == Fault.SPLIT || fault == Fault.SPLIT_BETWEEN_NODES) {
             loads.awaitProgress();
         } else {
-            pause(20_000);
+            sleepUpTo(20_000);
         }
         nodes.heal();
     }
 
-    private void separate(String one, String... others) throws Exception {
+    private void disconnect(String one, String... others) throws Exception {
         for (String other : others) {
             nodes.cut(one, other);
             nodes.cut(other, one);
         }
     }
 
-    private void withoutDatabase() throws Exception {
+    private void databaseOutage() throws Exception {
         Wait.until("full ISRs, which cannot change without the database", ExternalProcess.PATIENCE, () -> isInSync(admin));
         nodes.database(false);
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
@@ -142,7 +142,7 @@ final class Faults {
                 .allMatch(partition -> partition.isr().size() == partition.replicas().size());
     }
 
-    private void pause(int atMost) throws InterruptedException, IOException {
-        TimeUnit.MILLISECONDS.sleep(random.nextInt(atMost));
+    private void sleepUpTo(int maxMs) throws InterruptedException, IOException {
+        TimeUnit.MILLISECONDS.sleep(random.nextInt(maxMs));
     }
 }

@@ -9,7 +9,7 @@ import org.milena.broker.faults.XaLoad;
 import org.milena.tests.broker.Nodes;
 import org.postgresql.xa.PGXADataSource;
 
-/** Applications of all kinds at once: idempotent and transactional producers, consumer and share groups, and transactions with a database. */
+/** Runs all workloads concurrently: idempotent and transactional producers, consumer and share groups, and XA transactions with a database. */
 final class Loads implements AutoCloseable {
 
     static final int PARTITIONS = 3;
@@ -35,13 +35,13 @@ final class Loads implements AutoCloseable {
         distributed = new XaLoad(bootstrap, "booked", PARTITIONS, database, seed);
     }
 
-    /** Each has got on since now. */
+    /** Waits until every workload has made progress since this call. */
     void awaitProgress() throws Exception {
         awaitProgressWithoutDatabase();
         distributed.awaitProgress();
     }
 
-    /** Likewise, but for those that write to the database as well. */
+    /** Like {@link #awaitProgress}, but ignores the XA workload, which also writes to the database. */
     void awaitProgressWithoutDatabase() throws Exception {
         records.awaitProgress();
         transactions.awaitProgress();
@@ -76,7 +76,7 @@ final class Loads implements AutoCloseable {
     @Override
     public void close() throws Exception {
         try (records; transactions; classic; consumer; queue; distributed) {
-            // each, whatever another's close does
+            // Closes every workload, even if closing another one fails.
         }
     }
 }

@@ -16,8 +16,8 @@ import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
 /**
- * Three Payara servers that are one cluster. What clients then see is the same as with WildFly, where {@link ClusterFaultsTest} looks at it more
- * closely: this is about what the server does with a broker that has others beside it.
+ * Verifies that brokers form a cluster when they run in three Payara servers. Clients see the same behaviour as with WildFly, which
+ * {@link ClusterFaultsTest} tests in more depth.
  */
 @LongRun
 @NeedsMachine
@@ -27,9 +27,9 @@ class PayaraClusterTest {
     private static final int PARTITIONS = 3;
 
     @Test
-    void keepsWhatWasAcknowledgedWhenAServerIsKilledOrStopped() throws Exception {
-        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only servers of our own are killed");
-        Path dir = Path.of(System.getProperty("milena.test.target", "target"), "payara-cluster-" + System.currentTimeMillis()); // of this run alone
+    void acknowledgedWritesSurviveAKilledOrStoppedServer() throws Exception {
+        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "the test only kills servers that it has started");
+        Path dir = Path.of(System.getProperty("milena.test.target", "target"), "payara-cluster-" + System.currentTimeMillis()); // unique to this run
         try (Nodes nodes = new Nodes(dir, NODES, System.getProperty("milena.test.payara"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             Cluster.get(admin.createTopics(List.of(new NewTopic("t", PARTITIONS, (short) NODES).configs(Map.of("min.insync.replicas", "2")))).all());

@@ -15,17 +15,17 @@ import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Has the segment caches of a cluster off, on, or wiped at random moments, as {@code -Dmilena.cluster.cache=} says. */
+/** Keeps the segment caches of a cluster off or on, or wipes them at random moments, as selected by {@code -Dmilena.cluster.cache=}. */
 final class SegmentCaches implements AutoCloseable {
 
-    /** Wiped is the default: a cache is on for most of that time, and off for some. */
+    /** The default is WIPED, in which the caches are on, but a random one is briefly turned off from time to time. */
     enum Mode { OFF, ON, WIPED }
 
-    private static final String LIMIT = "milena.segment.cache.bytes";
-    private static final int PATIENCE_MS = 5_000;
-    /** Longer than a broker takes to notice a new limit. */
+    private static final String CACHE_BYTES_CONFIG = "milena.segment.cache.bytes";
+    private static final int ALTER_TIMEOUT_MS = 5_000;
+    /** How long a cache is turned off to wipe it. Longer than a broker takes to apply a new cache size. */
     private static final long OFF_MS = 2_000;
-    private static final int LONGEST_ON_MS = 30_000;
+    private static final int MAX_ON_MS = 30_000;
 
     private final Mode mode = Mode.valueOf(System.getProperty("milena.cluster.cache", "wiped").toUpperCase(Locale.ROOT));
     private final ScheduledExecutorService wiper = Executors.newSingleThreadScheduledExecutor();
@@ -38,9 +38,10 @@ final class SegmentCaches implements AutoCloseable {
         this.admin = admin;
         this.nodes = nodes;
         this.random = new Random(seed);
-        // Without "always", a warm page cache would keep readers away from what is stored.
-        ConfigEntry forAll = mode == Mode.OFF ? new ConfigEntry(LIMIT, "0") : new ConfigEntry("milena.segment.cache.always", "true");
-        alter("", forAll, new AlterConfigsOptions());
+        // Without "always", reads would bypass the segment cache while the page cache is warm.
+        ConfigEntry clusterDefault = mode == Mode.OFF ? new ConfigEntry(CACHE_BYTES_CONFIG, "0")
+                : new ConfigEntry("milena.segment.cache.always", "true");
+        alter("", clusterDefault, new AlterConfigsOptions());
         if (mode == Mode.WIPED) {
             wiper.execute(this::wipe);
         }
@@ -49,20 +50,20 @@ final class SegmentCaches implements AutoCloseable {
     private void wipe() {
         String node = String.valueOf(1 + random.nextInt(nodes));
         try {
-            limit(node, "0");
+            setCacheBytes(node, "0");
             wipes.incrementAndGet();
             TimeUnit.MILLISECONDS.sleep(OFF_MS);
-            limit(node, "-1");
-        } catch (ExecutionException struck) {
-            // That node, or the database, is away: the cache stays as it is until its next turn.
+            setCacheBytes(node, "-1");
+        } catch (ExecutionException unavailable) {
+            // The node or the database is unavailable. The cache keeps its current size until this node is picked again.
         } catch (InterruptedException closed) {
             return;
         }
-        wiper.schedule(this::wipe, random.nextInt(LONGEST_ON_MS), TimeUnit.MILLISECONDS);
+        wiper.schedule(this::wipe, random.nextInt(MAX_ON_MS), TimeUnit.MILLISECONDS);
     }
 
-    private void limit(String node, String bytes) throws ExecutionException, InterruptedException {
-        alter(node, new ConfigEntry(LIMIT, bytes), new AlterConfigsOptions().timeoutMs(PATIENCE_MS));
+    private void setCacheBytes(String node, String bytes) throws ExecutionException, InterruptedException {
+        alter(node, new ConfigEntry(CACHE_BYTES_CONFIG, bytes), new AlterConfigsOptions().timeoutMs(ALTER_TIMEOUT_MS));
     }
 
     private void alter(String node, ConfigEntry entry, AlterConfigsOptions options) throws ExecutionException, InterruptedException {
@@ -70,7 +71,7 @@ final class SegmentCaches implements AutoCloseable {
                 List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))), options).all().get();
     }
 
-    /** Whether the mode has had its effect. */
+    /** Returns false only if the mode is WIPED and no cache has been wiped yet. */
     boolean hasStruck() {
         return mode != Mode.WIPED || wipes.get() > 0;
     }

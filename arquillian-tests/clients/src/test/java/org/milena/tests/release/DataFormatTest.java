@@ -36,8 +36,8 @@ import org.milena.testing.Wait;
 import org.milena.tests.broker.Standalone;
 
 /**
- * Opens a data directory of format 1 as the first release, 0.1, left it when it was killed: logs, internal topics, metadata database and
- * settings. {@link ReleaseWriter} filled it.
+ * Starts a broker on a data directory of format 1, as release 0.1 left it when it was killed: logs, internal topics, metadata database and configs.
+ * {@link ReleaseWriter} wrote the data.
  */
 class DataFormatTest {
 
@@ -72,14 +72,14 @@ class DataFormatTest {
     }
 
     @Test
-    void theTopicsAreThereAndDeletedOnesAreNot() throws Exception {
+    void topicsExistAndDeletedTopicsStayDeleted() throws Exception {
         assertThat(admin.listTopics().names().get())
                 .containsExactlyInAnyOrder("codecs", "segmented", "compacted", "accounts", "doubted", "busy", "again");
         assertThat(read("again", false)).extracting(ConsumerRecord::value).containsExactly("of the second topic");
     }
 
     @Test
-    void recordsOfEachCodecAreWhole() {
+    void recordsOfEachCodecAreIntact() {
         List<ConsumerRecord<String, String>> read = read("codecs", false);
 
         assertThat(read).hasSize(Released.CODECS.size() * Released.RECORDS_PER_CODEC);
@@ -97,7 +97,7 @@ class DataFormatTest {
     }
 
     @Test
-    void logsOfManySegmentsAreWhole() {
+    void logsWithManySegmentsAreIntact() {
         assertThat(read("segmented", false)).extracting(ConsumerRecord::key)
                 .containsExactlyElementsOf(IntStream.range(0, Released.SEGMENTED_RECORDS).mapToObj(i -> "s" + i).toList());
         List<ConsumerRecord<String, String>> busy = read("busy", false);
@@ -118,7 +118,7 @@ class DataFormatTest {
     }
 
     @Test
-    void transactionsEndedAsTheyWereToAndAnOpenOneIsAbortedByItsSuccessor() throws Exception {
+    void transactionsKeepTheirOutcomeAndANewProducerAbortsTheOpenOne() throws Exception {
         try (KafkaProducer<String, String> successor = Released.producer(server.bootstrap(), Map.of("transactional.id", "absent"))) {
             successor.initTransactions();
             successor.beginTransaction();
@@ -144,7 +144,7 @@ class DataFormatTest {
     }
 
     @Test
-    void groupsHaveTheirOffsets() throws Exception {
+    void groupsKeepTheirCommittedOffsets() throws Exception {
         TopicPartition first = new TopicPartition("codecs", 0);
         assertThat(committed("classic").get(first).offset()).isEqualTo(7);
         assertThat(committed("classic").get(first).metadata()).isEqualTo("of classic");
@@ -158,27 +158,27 @@ class DataFormatTest {
     }
 
     @Test
-    void settingsOfTopicsGroupsAndBrokersHold() throws Exception {
-        assertThat(setting(ConfigResource.Type.TOPIC, "accounts", "max.message.bytes")).isEqualTo("2000000");
-        assertThat(setting(ConfigResource.Type.TOPIC, "accounts", "retention.ms")).isEqualTo("-1");
-        assertThat(setting(ConfigResource.Type.GROUP, "modern", "consumer.session.timeout.ms")).isEqualTo("50000");
-        assertThat(setting(ConfigResource.Type.BROKER, "1", "offsets.retention.minutes")).isEqualTo("2147483647");
+    void topicGroupAndBrokerConfigsArePreserved() throws Exception {
+        assertThat(config(ConfigResource.Type.TOPIC, "accounts", "max.message.bytes")).isEqualTo("2000000");
+        assertThat(config(ConfigResource.Type.TOPIC, "accounts", "retention.ms")).isEqualTo("-1");
+        assertThat(config(ConfigResource.Type.GROUP, "modern", "consumer.session.timeout.ms")).isEqualTo("50000");
+        assertThat(config(ConfigResource.Type.BROKER, "1", "offsets.retention.minutes")).isEqualTo("2147483647");
     }
 
-    private static String setting(ConfigResource.Type type, String name, String key) throws Exception {
+    private static String config(ConfigResource.Type type, String name, String key) throws Exception {
         ConfigResource resource = new ConfigResource(type, name);
         return admin.describeConfigs(Set.of(resource)).all().get(60, TimeUnit.SECONDS).get(resource).get(key).value();
     }
 
-    /** Markers follow the response to a commit. */
+    /** Waits for the records to become visible, because the transaction markers are written after the response to a commit. */
     private static void awaitCommitted(String topic, String... values) {
         Wait.untilAsserted("the records of " + topic, () -> assertThat(read(topic, true)).extracting(ConsumerRecord::value).containsExactly(values));
     }
 
-    /** All records from the beginning up to the end as of now. */
-    private static List<ConsumerRecord<String, String>> read(String topic, boolean committed) {
+    /** Reads all records from the log start offset to the current end offset. */
+    private static List<ConsumerRecord<String, String>> read(String topic, boolean readCommitted) {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", server.bootstrap(),
-                "isolation.level", committed ? "read_committed" : "read_uncommitted"), new StringDeserializer(), new StringDeserializer())) {
+                "isolation.level", readCommitted ? "read_committed" : "read_uncommitted"), new StringDeserializer(), new StringDeserializer())) {
             return org.milena.tests.broker.Cluster.readAll(consumer, topic);
         }
     }

@@ -26,8 +26,8 @@ import org.milena.client.ResourceManager;
 import org.milena.connector.OutboundRecord;
 
 /**
- * Fills the data directory of a release for {@link DataFormatTest}. Argument: the address of a broker that runs nothing else. It goes on writing
- * to topic {@code busy} until the broker is killed, as it is to be.
+ * Writes the data of a release for {@link DataFormatTest}. The argument is the address of a broker that has no other clients. At the end, the program
+ * keeps producing to topic {@code busy}, and the broker must be killed while it does.
  */
 public final class ReleaseWriter {
 
@@ -64,8 +64,8 @@ public final class ReleaseWriter {
         alter(ConfigResource.Type.GROUP, "modern", "consumer.session.timeout.ms", "50000");
     }
 
-    private void create(String topic, int partitions, Map<String, String> settings) throws Exception {
-        admin.createTopics(List.of(new NewTopic(topic, Optional.of(partitions), Optional.empty()).configs(settings))).all().get();
+    private void create(String topic, int partitions, Map<String, String> configs) throws Exception {
+        admin.createTopics(List.of(new NewTopic(topic, Optional.of(partitions), Optional.empty()).configs(configs))).all().get();
     }
 
     private void alter(ConfigResource.Type type, String name, String key, String value) throws Exception {
@@ -112,11 +112,11 @@ public final class ReleaseWriter {
         admin.alterConsumerGroupOffsets("bare", Map.of(new TopicPartition("codecs", 1), new OffsetAndMetadata(9, "by hand"))).all().get();
     }
 
-    private void commit(String group, Map<String, Object> settings, long offset) {
-        Map<String, Object> all = new HashMap<>(Map.of("bootstrap.servers", bootstrap, ConsumerConfig.GROUP_ID_CONFIG, group,
+    private void commit(String group, Map<String, Object> overrides, long offset) {
+        Map<String, Object> configs = new HashMap<>(Map.of("bootstrap.servers", bootstrap, ConsumerConfig.GROUP_ID_CONFIG, group,
                 "enable.auto.commit", "false"));
-        all.putAll(settings);
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer())) {
+        configs.putAll(overrides);
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("codecs"));
             while (consumer.assignment().isEmpty()) {
                 consumer.poll(Duration.ofMillis(100));
@@ -142,7 +142,7 @@ public final class ReleaseWriter {
         KafkaProducer<String, String> open = Released.producer(bootstrap, Map.of("transactional.id", "absent", "transaction.timeout.ms", 900_000));
         open.initTransactions();
         open.beginTransaction();
-        open.send(new ProducerRecord<>("accounts", 0, null, null, "open")).get(); // and nobody ends it: the broker will
+        open.send(new ProducerRecord<>("accounts", 0, null, null, "open")).get(); // The transaction is left open for the broker to abort.
     }
 
     private void branchInDoubt() throws Exception {
@@ -155,7 +155,7 @@ public final class ReleaseWriter {
         }
     }
 
-    /** Waits until the cleaner has left less than was written to topic {@code compacted}. */
+    /** Waits until the log cleaner has removed at least the first quarter of topic {@code compacted}. */
     private void awaitCompaction() throws Exception {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", bootstrap), new StringDeserializer(),
                 new StringDeserializer())) {

@@ -18,8 +18,8 @@ class ContentReaderTest {
     private final ContentReader reader = new ContentReader(null);
 
     @Test
-    void guessesWhatItIs() {
-        assertThat(auto("{\"b\":1,\"a\":[],\"c\":[true,{}]}")).isEqualTo(Shown.as(Format.JSON, """
+    void detectsTheFormat() {
+        assertThat(decodeAuto("{\"b\":1,\"a\":[],\"c\":[true,{}]}")).isEqualTo(Shown.as(Format.JSON, """
                 {
                   "b": 1,
                   "a": [],
@@ -28,17 +28,17 @@ class ContentReaderTest {
                     {}
                   ]
                 }"""));
-        assertThat(auto("주문 7")).isEqualTo(Shown.as(Format.TEXT, "주문 7"));
-        assertThat(auto("42").format()).isEqualTo(Format.TEXT);
-        assertThat(auto("{not json}").format()).isEqualTo(Format.TEXT);
-        assertThat(show(ByteBuffer.allocate(8).putLong(65).array(), Format.AUTO)).isEqualTo(Shown.as(Format.LONG, "65"));
-        assertThat(show(null, Format.AUTO).text()).isNull();
-        assertThat(show(new byte[0], Format.AUTO)).isEqualTo(Shown.as(Format.TEXT, ""));
+        assertThat(decodeAuto("주문 7")).isEqualTo(Shown.as(Format.TEXT, "주문 7"));
+        assertThat(decodeAuto("42").format()).isEqualTo(Format.TEXT);
+        assertThat(decodeAuto("{not json}").format()).isEqualTo(Format.TEXT);
+        assertThat(decode(ByteBuffer.allocate(8).putLong(65).array(), Format.AUTO)).isEqualTo(Shown.as(Format.LONG, "65"));
+        assertThat(decode(null, Format.AUTO).text()).isNull();
+        assertThat(decode(new byte[0], Format.AUTO)).isEqualTo(Shown.as(Format.TEXT, ""));
     }
 
     @Test
-    void jsonStaysAsItIsWritten() {
-        assertThat(auto("{\"n\":1.50,\"n\":12345678901234567890123,\"s\":\"a\\\"[,]:{ \\u0041\"}").text()).isEqualTo("""
+    void prettyPrintingPreservesJsonTokens() {
+        assertThat(decodeAuto("{\"n\":1.50,\"n\":12345678901234567890123,\"s\":\"a\\\"[,]:{ \\u0041\"}").text()).isEqualTo("""
                 {
                   "n": 1.50,
                   "n": 12345678901234567890123,
@@ -47,39 +47,39 @@ class ContentReaderTest {
     }
 
     @Test
-    void nothingIsHiddenInText() {
-        assertThat(auto("8=FIX.4.4\u00019=12\u0001\n\u001b[31m \u202egnp.exe \u200b \u0085 👩‍💻").text())
+    void invisibleCharactersInTextAreEscaped() {
+        assertThat(decodeAuto("8=FIX.4.4\u00019=12\u0001\n\u001b[31m \u202egnp.exe \u200b \u0085 👩‍💻").text())
                 .isEqualTo("8=FIX.4.4␁9=12␁\n␛[31m <U+202E>gnp.exe <U+200B> <U+0085> 👩‍💻");
     }
 
     @Test
-    void saysWhyItIsNotShownAsWanted() {
+    void reportsWhyTheRequestedFormatCannotBeUsed() {
         byte[] latin = {'K', (byte) 0xe4, 's', 'e'};
-        assertThat(show(latin, Format.TEXT)).isEqualTo(Shown.as(Format.HEX, "4b e4 73 65").with("The bytes are not valid UTF-8"));
-        assertThat(show(bytes("{\"a\":}"), Format.JSON).problem()).startsWith("Invalid JSON: ").contains("line");
-        assertThat(show(bytes("x"), Format.SCHEMA).problem()).isEqualTo("No schema registry is available");
+        assertThat(decode(latin, Format.TEXT)).isEqualTo(Shown.as(Format.HEX, "4b e4 73 65").with("The bytes are not valid UTF-8"));
+        assertThat(decode(bytes("{\"a\":}"), Format.JSON).problem()).startsWith("Invalid JSON: ").contains("line");
+        assertThat(decode(bytes("x"), Format.SCHEMA).problem()).isEqualTo("No schema registry is available");
     }
 
     @Test
-    void showsLongBytesWithPlaceAndLetters() {
-        assertThat(show(bytes("Hello, records!\n+"), Format.HEX).text()).isEqualTo("""
+    void showsBytesAsAHexDumpOrBase64() {
+        assertThat(decode(bytes("Hello, records!\n+"), Format.HEX).text()).isEqualTo("""
                 00000000  48 65 6c 6c 6f 2c 20 72 65 63 6f 72 64 73 21 0a  Hello, records!.
                 00000010  2b                                               +""");
-        assertThat(show(bytes("Hi?>"), Format.BASE64).text()).isEqualTo("SGk/Pg==");
+        assertThat(decode(bytes("Hi?>"), Format.BASE64).text()).isEqualTo("SGk/Pg==");
     }
 
     @Test
-    void whatWasCutInACharacterIsText() {
+    void textTruncatedWithinACharacterIsStillText() {
         byte[] bytes = bytes("가나다");
-        Content cut = new Content(Arrays.copyOf(bytes, 7), bytes.length);
-        assertThat(reader.show(cut, Format.AUTO)).isEqualTo(Shown.as(Format.TEXT, "가나"));
-        assertThat(reader.show(Content.of(cut.bytes()), Format.AUTO).format()).isEqualTo(Format.HEX);
+        Content truncated = new Content(Arrays.copyOf(bytes, 7), bytes.length);
+        assertThat(reader.show(truncated, Format.AUTO)).isEqualTo(Shown.as(Format.TEXT, "가나"));
+        assertThat(reader.show(Content.of(truncated.bytes()), Format.AUTO).format()).isEqualTo(Format.HEX);
     }
 
     @Test
-    void endlessBracketsAreText() {
-        assertThat(auto("[".repeat(500_000)).format()).isEqualTo(Format.TEXT);
-        assertThat(auto("[".repeat(1000) + "]".repeat(1000)).format()).isEqualTo(Format.TEXT);
+    void deeplyNestedJsonIsTreatedAsText() {
+        assertThat(decodeAuto("[".repeat(500_000)).format()).isEqualTo(Format.TEXT);
+        assertThat(decodeAuto("[".repeat(1000) + "]".repeat(1000)).format()).isEqualTo(Format.TEXT);
         assertThat(reader.value(Content.of(bytes("[".repeat(1000) + "]".repeat(1000))))).isInstanceOf(String.class);
     }
 
@@ -93,36 +93,36 @@ class ContentReaderTest {
     }
 
     @Test
-    void showsEscapedLettersAndCopiesTheOriginal() {
+    void unescapesPrintableCharactersAndKeepsTheOriginalText() {
         String json = "[\"\\ubd80\\uc0b0 \\ud83d\\ude00 \\\\u00e4 \\u202e \\ud800\"]\r\n";
         Content content = Content.of(bytes(json));
 
-        assertThat(auto(json).text()).isEqualTo("[\n  \"부산 😀 \\\\u00e4 \\u202e \\ud800\"\n]");
+        assertThat(decodeAuto(json).text()).isEqualTo("[\n  \"부산 😀 \\\\u00e4 \\u202e \\ud800\"\n]");
         assertThat(ContentReader.preview(content, reader.decode(content, Format.AUTO), 6)).isEqualTo("[\"부산 …");
         assertThat(reader.original(content, Format.AUTO)).isEqualTo(json);
     }
 
     @Test
     void decodesNumbersAndUuids() {
-        assertThat(show(new byte[] {-1, -1, -1, -7}, Format.AUTO)).isEqualTo(Shown.as(Format.INTEGER, "-7"));
-        assertThat(show(bytes("ABCD"), Format.AUTO).text()).isEqualTo("ABCD");
-        assertThat(show(bytes("ABCD"), Format.INTEGER).text()).isEqualTo("1094861636");
-        assertThat(show(bytes("ABCD"), Format.LONG)).isEqualTo(Shown.as(Format.TEXT, "ABCD").with("A Long has 8 bytes, not 4"));
-        assertThat(show(HexFormat.of().parseHex("123e4567e89b42d3a456426614174000"), Format.AUTO))
+        assertThat(decode(new byte[] {-1, -1, -1, -7}, Format.AUTO)).isEqualTo(Shown.as(Format.INTEGER, "-7"));
+        assertThat(decode(bytes("ABCD"), Format.AUTO).text()).isEqualTo("ABCD");
+        assertThat(decode(bytes("ABCD"), Format.INTEGER).text()).isEqualTo("1094861636");
+        assertThat(decode(bytes("ABCD"), Format.LONG)).isEqualTo(Shown.as(Format.TEXT, "ABCD").with("A Long has 8 bytes, not 4"));
+        assertThat(decode(HexFormat.of().parseHex("123e4567e89b42d3a456426614174000"), Format.AUTO))
                 .isEqualTo(Shown.as(Format.UUID, "123e4567-e89b-42d3-a456-426614174000"));
-        assertThat(show(new byte[16], Format.AUTO).format()).isEqualTo(Format.HEX);
+        assertThat(decode(new byte[16], Format.AUTO).format()).isEqualTo(Format.HEX);
     }
 
-    private Shown auto(String text) {
-        return show(bytes(text), Format.AUTO);
+    private Shown decodeAuto(String text) {
+        return decode(bytes(text), Format.AUTO);
     }
 
-    private Shown show(byte[] bytes, Format format) {
+    private Shown decode(byte[] bytes, Format format) {
         return reader.show(Content.of(bytes), format);
     }
 
     @Test
-    void decodingDoesNotMultiplyAPayload() throws Exception {
+    void theSizeOfDecodedJsonIsLimited() throws Exception {
         String text = "{'type':'array','items':{'type':'record','name':'R','fields':[{'name':'"
                 + "n".repeat(10_000) + "','type':'null'}]}}";
         RegisteredSchema schema = new RegisteredSchema(1, Schemas.parse(SchemaType.AVRO, text.replace('\'', '"'), List.of()));

@@ -18,7 +18,7 @@ class ContentWriterTest {
     }
 
     @Test
-    void saysWhatIsWrong() {
+    void reportsWhyInputIsInvalid() {
         assertThatThrownBy(() -> ContentWriter.write("{\"a\":}", Format.JSON))
                 .hasMessage("unexpected } at line 1, column 6");
         assertThatThrownBy(() -> ContentWriter.write("{'a':1}", Format.JSON)).hasMessageStartingWith("unexpected character ' at line 1");
@@ -37,7 +37,7 @@ class ContentWriterTest {
     }
 
     @Test
-    void whatIsChangedByHandKeepsItsBytes() {
+    void bytesSurviveARoundTripThroughEditableText() {
         for (byte[] bytes : new byte[][] {bytes("{\"a\":1}\n"), bytes("a\r\nb"), {0, 1, -1}, {}, {-1, 0, 0, 1}, new byte[8]}) {
             Format format = ContentWriter.formatFor(bytes);
             assertThat(ContentWriter.write(ContentWriter.text(bytes, format), format)).isEqualTo(bytes);

@@ -51,8 +51,8 @@ class ExternalRegistryTest {
               {"name":"tags","type":{"type":"array","items":"string"}},
               {"name":"price","type":"shop.Money"}]}""";
 
-    private final Map<String, String> answers = new ConcurrentHashMap<>();
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final Map<String, String> responses = new ConcurrentHashMap<>();
+    private final List<String> requestedPaths = new CopyOnWriteArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
     private HttpServer server;
     private volatile String requiredLogin;
@@ -64,11 +64,11 @@ class ExternalRegistryTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String path = exchange.getRequestURI().getRawPath();
-            asked.add(path);
-            String answer = answers.getOrDefault(exchange.getRequestURI().toString(), answers.get(path));
+            requestedPaths.add(path);
+            String response = responses.getOrDefault(exchange.getRequestURI().toString(), responses.get(path));
             boolean refused = requiredLogin != null && !requiredLogin.equals(exchange.getRequestHeaders().getFirst("Authorization"));
-            byte[] body = (answer == null ? "{\"error_code\":40403}" : answer).getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(refused ? 401 : path.startsWith("/broken") ? 503 : answer == null ? 404 : 200, body.length);
+            byte[] body = (response == null ? "{\"error_code\":40403}" : response).getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(refused ? 401 : path.startsWith("/broken") ? 503 : response == null ? 404 : 200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -92,8 +92,9 @@ class ExternalRegistryTest {
 
     @Test
     void readsAvroWithASchemaThatRefersToASoftDeletedOne() throws IOException {
-        answers.put("/registry/schemas/ids/7", answer(ORDER, ",\"references\":[{\"name\":\"shop.Money\",\"subject\":\"shop/money\",\"version\":3}]"));
-        answers.put("/registry/subjects/shop%2Fmoney/versions/3?deleted=true", answer(MONEY, ",\"id\":6"));
+        responses.put("/registry/schemas/ids/7",
+                schemaJson(ORDER, ",\"references\":[{\"name\":\"shop.Money\",\"subject\":\"shop/money\",\"version\":3}]"));
+        responses.put("/registry/subjects/shop%2Fmoney/versions/3?deleted=true", schemaJson(MONEY, ",\"id\":6"));
         Content order = order();
 
         Shown shown = reader.show(order, Format.AUTO);
@@ -113,15 +114,15 @@ class ExternalRegistryTest {
                   }
                 }""", "Avro, schema 7", null));
         assertThat(reader.value(order)).isInstanceOfSatisfying(Map.class, value -> assertThat(value.get("id")).isEqualTo(5L));
-        assertThat(asked).as("each schema is asked for once").hasSize(2);
+        assertThat(requestedPaths).as("each schema is requested once").hasSize(2);
     }
 
     @Test
     void aSearchFindsDecodedFieldsOrReportsWhyItCouldNotDecode() throws Exception {
         StoredRecord order = Records.record(0, Instant.EPOCH, null, order().bytes());
         RecordMatcher matcher = new RecordMatcher(new Filter("", "\"amount\": 12.30", "", "2026-12-24T06", ""), reader, () -> false);
-        answers.put("/registry/schemas/ids/7", answer("", ",\"schemaType\":\"THRIFT\""));
-        answers.put("/registry/schemas/ids/8", answer(ORDER.replace("\"shop.Money\"", MONEY), ""));
+        responses.put("/registry/schemas/ids/7", schemaJson("", ",\"schemaType\":\"THRIFT\""));
+        responses.put("/registry/schemas/ids/8", schemaJson(ORDER.replace("\"shop.Money\"", MONEY), ""));
 
         assertThat(matcher.matches(0, order)).isFalse();
         assertThat(matcher.skipped()).extracting(Skipped::detail).containsExactly("The schema has the unsupported type THRIFT");
@@ -131,7 +132,7 @@ class ExternalRegistryTest {
 
     @Test
     void readsJsonSchema() {
-        answers.put("/registry/schemas/ids/8", answer("{}", ",\"schemaType\":\"JSON\""));
+        responses.put("/registry/schemas/ids/8", schemaJson("{}", ",\"schemaType\":\"JSON\""));
         Content content = framed(8, "{\"a\":1}".getBytes(StandardCharsets.UTF_8));
 
         assertThat(reader.show(content, Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "{\n  \"a\": 1\n}", "JSON Schema, schema 8", null));
@@ -139,7 +140,7 @@ class ExternalRegistryTest {
     }
 
     @Test
-    void aNumberIsNoSchema() {
+    void aLongIsNotMistakenForASchemaId() {
         Content number = Content.of(ByteBuffer.allocate(8).putLong(65).array());
 
         assertThat(reader.show(number, Format.AUTO)).isEqualTo(Shown.as(Format.LONG, "65"));
@@ -147,9 +148,9 @@ class ExternalRegistryTest {
     }
 
     @Test
-    void bytesThatDontGoWithTheirSchemaAreShownWithTheReason() {
-        answers.put("/registry/schemas/ids/9", answer("\"string\"", ""));
-        answers.put("/registry/schemas/ids/10", answer("{\"type\":\"array\",\"items\":\"null\"}", ""));
+    void bytesThatDoNotMatchTheirSchemaAreShownWithTheReason() {
+        responses.put("/registry/schemas/ids/9", schemaJson("\"string\"", ""));
+        responses.put("/registry/schemas/ids/10", schemaJson("{\"type\":\"array\",\"items\":\"null\"}", ""));
 
         assertThat(reader.show(framed(9, zigzag(1L << 30)), Format.AUTO).problem())
                 .startsWith("Avro, schema 9: the bytes do not match the schema (").contains("1073741824");
@@ -157,7 +158,7 @@ class ExternalRegistryTest {
     }
 
     @Test
-    void aRegistryThatIsDownIsSaidOnceAndTheBytesAreShown() {
+    void anUnreachableRegistryIsReportedAndTheBytesAreShown() {
         server.stop(0);
         Content content = framed(11, new byte[] {2, 'x'});
 
@@ -166,14 +167,14 @@ class ExternalRegistryTest {
         assertThat(shown.format()).isEqualTo(Format.HEX);
         assertThat(shown.text()).isEqualTo("00 00 00 00 0b 02 78");
         assertThat(shown.problem()).startsWith("The schema registry at http://127.0.0.1:").contains("/registry cannot be reached");
-        assertThat(reader.show(framed(12, new byte[1]), Format.AUTO).problem()).as("of another schema, without asking again")
+        assertThat(reader.show(framed(12, new byte[1]), Format.AUTO).problem()).as("another schema gets the same error")
                 .isEqualTo(shown.problem());
     }
 
     @Test
-    void asksAgainAfterAWhile() {
+    void aMissingSchemaIsRequestedAgainAfterADelay() {
         assertThatThrownBy(() -> schema(13)).hasMessage("The schema registry has no schema 13");
-        answers.put("/registry/schemas/ids/13", answer("\"long\"", ""));
+        responses.put("/registry/schemas/ids/13", schemaJson("\"long\"", ""));
         assertThatThrownBy(() -> schema(13)).isInstanceOf(RegistryClientException.class);
         nanos.addAndGet(16_000_000_000L);
 
@@ -190,25 +191,25 @@ class ExternalRegistryTest {
     @Test
     void triesEachUrlAndStaysWithTheOneThatResponds() {
         connect(null, "registry:8081", url("/broken"), url("/registry"));
-        answers.put("/registry/schemas/ids/1", answer("\"long\"", ""));
-        answers.put("/registry/schemas/ids/2", answer("\"int\"", ""));
+        responses.put("/registry/schemas/ids/1", schemaJson("\"long\"", ""));
+        responses.put("/registry/schemas/ids/2", schemaJson("\"int\"", ""));
 
         schema(1);
         schema(2);
 
-        assertThat(asked).containsExactly("/broken/schemas/ids/1", "/registry/schemas/ids/1", "/registry/schemas/ids/2");
+        assertThat(requestedPaths).containsExactly("/broken/schemas/ids/1", "/registry/schemas/ids/1", "/registry/schemas/ids/2");
     }
 
     @Test
     void logsInAndDoesNotRepeatARefusedLoginForEverySchema() {
         requiredLogin = "Basic a2ltOnNlY3JldA==";
-        answers.put("/registry/schemas/ids/1", answer("\"long\"", ""));
+        responses.put("/registry/schemas/ids/1", schemaJson("\"long\"", ""));
         assertThatThrownBy(() -> schema(1)).hasMessageContaining("requires a login. Set milena.schema.registry.basic.auth.user.info");
 
         connect("Bearer wrong", url("/registry"));
         assertThatThrownBy(() -> schema(1)).hasMessageContaining("refused the login").hasMessageNotContaining("wrong");
         assertThatThrownBy(() -> schema(2)).hasMessageContaining("refused the login");
-        assertThat(asked).hasSize(2);
+        assertThat(requestedPaths).hasSize(2);
 
         connect(requiredLogin, url("/registry"));
         assertThat(schema(1).id()).isEqualTo(1);
@@ -216,7 +217,7 @@ class ExternalRegistryTest {
 
     @Test
     void cachedSchemasSurviveAnOutage() {
-        answers.put("/registry/schemas/ids/1", answer("\"long\"", ""));
+        responses.put("/registry/schemas/ids/1", schemaJson("\"long\"", ""));
         schema(1);
         server.stop(0);
 
@@ -225,37 +226,38 @@ class ExternalRegistryTest {
     }
 
     @Test
-    void largeSchemasDisplaceOthersFromTheCache() {
+    void largeSchemasEvictOthersFromTheCache() {
         for (int id = 1; id <= 3; id++) {
-            answers.put("/registry/schemas/ids/" + id, answer("\"long\"" + " ".repeat(900_000), ""));
+            responses.put("/registry/schemas/ids/" + id, schemaJson("\"long\"" + " ".repeat(900_000), ""));
             schema(id);
         }
-        asked.clear();
+        requestedPaths.clear();
 
         schema(3);
         schema(1);
 
-        assertThat(asked).containsExactly("/registry/schemas/ids/1");
+        assertThat(requestedPaths).containsExactly("/registry/schemas/ids/1");
     }
 
     @Test
     void acceptsInvalidNamesAndDefaults() {
-        answers.put("/registry/schemas/ids/3", answer("""
+        responses.put("/registry/schemas/ids/3", schemaJson("""
                 {"type":"record","name":"old-order","fields":[{"name":"unit price","type":"int","default":"none"}]}""", ""));
 
         assertThat(reader.decode(framed(3, zigzag(4)), Format.AUTO).text()).isEqualTo("{\"unit price\":4}");
     }
 
     @Test
-    void aTopLevelBytesSchemaHasNoLength() {
-        answers.put("/registry/schemas/ids/4", answer("\"bytes\"", ""));
+    void aTopLevelBytesValueHasNoLengthPrefix() {
+        responses.put("/registry/schemas/ids/4", schemaJson("\"bytes\"", ""));
 
         assertThat(reader.decode(framed(4, new byte[] {-1, 0}), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "\"/wA=\"", "Avro, schema 4", null));
     }
 
     @Test
     void aMissingReferenceIsNamed() {
-        answers.put("/registry/schemas/ids/7", answer(ORDER, ",\"references\":[{\"name\":\"shop.Money\",\"subject\":\"money\",\"version\":3}]"));
+        responses.put("/registry/schemas/ids/7",
+                schemaJson(ORDER, ",\"references\":[{\"name\":\"shop.Money\",\"subject\":\"money\",\"version\":3}]"));
 
         assertThat(reader.show(framed(7, new byte[1]), Format.AUTO).problem())
                 .isEqualTo("The schema registry has no version 3 of the referenced subject money");
@@ -263,7 +265,7 @@ class ExternalRegistryTest {
 
     @Test
     void aLongThatBeginsWithTheIdOfASchemaStaysALong() {
-        answers.put("/registry/schemas/ids/1", answer(MONEY, ""));
+        responses.put("/registry/schemas/ids/1", schemaJson(MONEY, ""));
 
         assertThat(reader.show(Content.of(ByteBuffer.allocate(8).putLong(20_000_000).array()), Format.AUTO))
                 .isEqualTo(Shown.as(Format.LONG, "20000000"));
@@ -271,8 +273,9 @@ class ExternalRegistryTest {
 
     @Test
     void readsTheSchemaIdOrGuidFromAHeader() throws Exception {
-        answers.put("/registry/schemas/ids/5", answer("\"int\"", ""));
-        answers.put("/registry/schemas/guids/00112233-4455-6677-8899-aabbccddeeff", answer("\"string\"", ",\"id\":5")); // of another context
+        responses.put("/registry/schemas/ids/5", schemaJson("\"int\"", ""));
+        // A different schema with the same id, from another schema context.
+        responses.put("/registry/schemas/guids/00112233-4455-6677-8899-aabbccddeeff", schemaJson("\"string\"", ",\"id\":5"));
         StoredRecord stored = new StoredRecord(0, Instant.EPOCH, new byte[] {'A'}, 1, new byte[] {4, 'o', 'k'}, 3, List.of(
                 header("__key_schema_id", "0000000005"), header("__value_schema_id", "0100112233445566778899aabbccddeeff")));
 
@@ -291,8 +294,8 @@ class ExternalRegistryTest {
 
     @Test
     void producesDecodesAndSearchesProtobuf() throws Exception {
-        answers.put("/registry/subjects/orders-value/versions/latest", answer("", ",\"id\":20"));
-        answers.put("/registry/schemas/ids/20", answer("""
+        responses.put("/registry/subjects/orders-value/versions/latest", schemaJson("", ",\"id\":20"));
+        responses.put("/registry/schemas/ids/20", schemaJson("""
                 syntax = "proto3"; package shop; message Ping { bool up = 1; } message Order { int64 id = 1; string city = 2; }""",
                 ",\"schemaType\":\"PROTOBUF\""));
         RegisteredSchema schema = registry.version("orders-value", null);
@@ -311,8 +314,8 @@ class ExternalRegistryTest {
 
     @Test
     void anIdIsReadInTheContextOfTheTopicsSubject() {
-        answers.put("/registry/schemas/ids/1", answer("\"int\"", ""));
-        answers.put("/registry/schemas/ids/1?subject=paris-value", answer("\"boolean\"", ""));
+        responses.put("/registry/schemas/ids/1", schemaJson("\"int\"", ""));
+        responses.put("/registry/schemas/ids/1?subject=paris-value", schemaJson("\"boolean\"", ""));
         byte[] bytes = framed(1, new byte[] {1}).bytes();
         StoredRecord stored = Records.record(0, Instant.EPOCH, bytes, bytes);
 
@@ -325,7 +328,7 @@ class ExternalRegistryTest {
 
     @Test
     void aSchemaWithAWriteRuleDecodesButDoesNotEncode() {
-        answers.put("/registry/schemas/ids/1", answer("\"int\"", """
+        responses.put("/registry/schemas/ids/1", schemaJson("\"int\"", """
                 ,"ruleSet":{"domainRules":[{"name":"positive","type":"CEL","mode":"WRITE"}]}"""));
 
         assertThat(reader.decode(framed(1, zigzag(4)), Format.AUTO).text()).isEqualTo("4");
@@ -333,12 +336,12 @@ class ExternalRegistryTest {
     }
 
     @Test
-    void aTopicsPageDoesNotRepeatARefusedLogin() {
+    void subjectLookupsDoNotRepeatARefusedLogin() {
         requiredLogin = "Bearer right";
 
         assertThatThrownBy(() -> registry.version("orders-key", null)).hasMessageContaining("requires a login");
         assertThatThrownBy(() -> registry.version("orders-value", null)).hasMessageContaining("requires a login");
-        assertThat(asked).hasSize(1);
+        assertThat(requestedPaths).hasSize(1);
     }
 
     private RegisteredSchema schema(int id) {
@@ -373,13 +376,13 @@ class ExternalRegistryTest {
 
     private static byte[] zigzag(long value) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (long left = value << 1; left != 0; left >>>= 7) {
-            out.write((int) (left & 0x7f | (left > 0x7f ? 0x80 : 0)));
+        for (long remaining = value << 1; remaining != 0; remaining >>>= 7) {
+            out.write((int) (remaining & 0x7f | (remaining > 0x7f ? 0x80 : 0)));
         }
         return out.toByteArray();
     }
 
-    private static String answer(String schema, String more) {
-        return "{\"schema\":\"" + schema.replace("\"", "\\\"").replace("\n", " ") + "\"" + more + "}";
+    private static String schemaJson(String schema, String extraFields) {
+        return "{\"schema\":\"" + schema.replace("\"", "\\\"").replace("\n", " ") + "\"" + extraFields + "}";
     }
 }

@@ -52,7 +52,7 @@ class RecordMatcherTest {
     }
 
     @Test
-    void aBinaryHeaderDoesNotMakeAMessageUndecoded() throws ExpressionException {
+    void aBinaryHeaderDoesNotCountAsADecodingFailure() throws ExpressionException {
         RecordMatcher matcher = new RecordMatcher(new Filter("", "", "", "Jürgen", ""), reader, () -> false);
         assertThat(matcher.matches(0, record(1, Instant.EPOCH, "k", "{}", new Header("binary", new byte[] {-1, 0, 1})))).isFalse();
         assertThat(matcher.skipped()).isEmpty();
@@ -90,7 +90,7 @@ class RecordMatcherTest {
     }
 
     @Test
-    void aWrongExpressionIsAnsweredWithPlaceAndReason() {
+    void anInvalidExpressionIsRejectedWithPositionAndReason() {
         assertThatThrownBy(() -> matcher("value.id == 1 &&\n valu.id == 2")).isInstanceOfSatisfying(ExpressionException.class, e -> {
             assertThat(e.line()).isEqualTo(2);
             assertThat(e.column()).isEqualTo(2);
@@ -101,14 +101,14 @@ class RecordMatcherTest {
         assertThatThrownBy(() -> matcher("x".repeat(5000))).isInstanceOf(ExpressionException.class).hasMessageContaining("4000");
     }
 
-    /** Each of these would take gigabytes of memory, or hours. */
+    /** Without limits, each of these expressions would take gigabytes of memory or hours of CPU time. */
     @ParameterizedTest
     @ValueSource(strings = {
         "[value + value].exists(a, [a + a].exists(b, [b + b].exists(c, size(c) > 0)))",
         "value.l.all(a, value.l.all(b, value.l.all(c, value.l.all(d, a + b + c + d > 0))))",
         "value.l.exists(a, [bytes(value.t)].exists(b, size(b) < 0))",
     })
-    void anExpressionCantTakeAllThereIs(String expression) throws ExpressionException {
+    void anExpressionCannotExhaustMemoryOrCpu(String expression) throws ExpressionException {
         String list = "{\"t\":\"x\",\"l\":[" + "1,".repeat(999) + "1]}";
         RecordMatcher matcher;
         try {
@@ -122,7 +122,7 @@ class RecordMatcherTest {
     }
 
     @Test
-    void anOversizedLiteralPatternIsRefusedWithItsPlace() {
+    void anOversizedLiteralPatternIsRejectedWithItsPosition() {
         assertThatThrownBy(() -> matcher("offset > 0 &&\n key.matches('((ä{1000}){1000}){1000}')"))
                 .isInstanceOfSatisfying(ExpressionException.class, e -> assertThat(List.of(e.line(), e.column())).containsExactly(2, 14))
                 .hasMessageStartingWith("The regular expression is not valid: it is too large");
@@ -141,7 +141,7 @@ class RecordMatcherTest {
     }
 
     @Test
-    void aCancelledSearchEndsAMatchInProgress() throws ExpressionException {
+    void aCancelledSearchAbortsARegexMatchInProgress() throws ExpressionException {
         AtomicInteger checkpoints = new AtomicInteger();
         RecordMatcher matcher = new RecordMatcher(new Filter("", "", "", "", "key.matches('[äö]+ü')"), reader,
                 () -> checkpoints.incrementAndGet() > 20, STOPPED_CLOCK);
@@ -159,13 +159,13 @@ class RecordMatcherTest {
     }
 
     @Test
-    void textIsNotPutTogether() {
+    void concatenationAndMapAreNotSupported() {
         assertThatThrownBy(() -> matcher("key == 'a' + 'b'")).hasMessageContaining("no matching overload");
         assertThatThrownBy(() -> matcher("value.l.map(x, x) == []")).isInstanceOf(ExpressionException.class);
     }
 
     @Test
-    void aCancelledSearchEndsItsExpression() throws ExpressionException {
+    void aCancelledSearchAbortsTheEvaluation() throws ExpressionException {
         RecordMatcher matcher = new RecordMatcher(new Filter("", "", "", "", "value.id == 42"), reader, () -> true);
         assertThat(matcher.matches(0, ORDER)).isFalse();
     }

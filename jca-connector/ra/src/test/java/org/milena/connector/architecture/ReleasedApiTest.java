@@ -29,7 +29,7 @@ import org.milena.connector.RecordDeserializer;
 import org.milena.connector.RecordListener;
 import org.milena.connector.RecordSerializer;
 
-/** Applications that were compiled against a release link and run: whatever its API had is there, with the same types. */
+/** Checks binary compatibility with applications compiled against a release: every member of its API still exists, with the same types. */
 class ReleasedApiTest {
 
     private static final JavaClasses API = new ClassFileImporter().withImportOption(location -> !location.contains("/connector/ra/"))
@@ -37,20 +37,21 @@ class ReleasedApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.1", "0.2", "0.3"})
-    void whatAReleaseHadIsThere(String commit) throws IOException {
-        Set<String> today = new TreeSet<>();
+    void theApiOfEachReleaseStillExists(String version) throws IOException {
+        Set<String> currentApi = new TreeSet<>();
         API.stream()
                 .filter(type -> type.getPackageName().equals(MilenaConnection.class.getPackageName()))
-                .map(type -> type.reflect()).filter(type -> Modifier.isPublic(type.getModifiers())).forEach(type -> describe(type, today));
-        Files.write(Files.createDirectories(Path.of("target", "release")).resolve("api.txt"), today); // the list to freeze for a new release
+                .map(type -> type.reflect()).filter(type -> Modifier.isPublic(type.getModifiers())).forEach(type -> describe(type, currentApi));
+        // For a new release, this file is copied to the test resources.
+        Files.write(Files.createDirectories(Path.of("target", "release")).resolve("api.txt"), currentApi);
 
-        try (InputStream released = ReleasedApiTest.class.getResourceAsStream("/release/api-" + commit + ".txt")) {
-            assertThat(today).containsAll(new String(released.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+        try (InputStream released = ReleasedApiTest.class.getResourceAsStream("/release/api-" + version + ".txt")) {
+            assertThat(currentApi).containsAll(new String(released.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
         }
     }
 
     @Test
-    void applicationsHaveToImplementNoMoreThanThen() {
+    void callbackInterfacesGainNoAbstractMethods() {
         for (Class<?> implemented : List.of(RecordListener.class, BatchListener.class, RecordSerializer.class, RecordDeserializer.class)) {
             assertThat(Arrays.stream(implemented.getMethods()).filter(method -> Modifier.isAbstract(method.getModifiers())))
                     .as(implemented.getName()).hasSize(1);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a bean's activation properties may be, as the servers hand them over. */
+/** Tests the validation of a message-driven bean's activation properties, set in the way that application servers set them. */
 class ActivationSpecTest {
 
     private static BatchActivationSpec spec() {
@@ -27,14 +27,14 @@ class ActivationSpecTest {
         return spec;
     }
 
-    /** As WildFly does it: what can't be converted, or set, is left as it is, and nobody is told. */
+    /** Sets a property as WildFly does: a value that cannot be converted or set is silently ignored. */
     private static void set(BatchActivationSpec spec, PropertyDescriptor property, String text) {
         try {
             PropertyEditor editor = PropertyEditorManager.findEditor(property.getPropertyType());
             editor.setAsText(text);
             property.getWriteMethod().invoke(spec, editor.getValue());
         } catch (ReflectiveOperationException | RuntimeException e) {
-            // so it goes on
+            // WildFly ignores the failure too.
         }
     }
 
@@ -57,12 +57,12 @@ class ActivationSpecTest {
 
     @ParameterizedTest
     @MethodSource("numbers")
-    void aNumberThatCanNotBeReadIsRefusedByName(PropertyDescriptor property) throws Exception {
-        for (String wrong : new String[] {"abc", "10s", "1.5", "2147483648"}) {
+    void anInvalidNumberIsRejectedWithThePropertyName(PropertyDescriptor property) throws Exception {
+        for (String invalid : new String[] {"abc", "10s", "1.5", "2147483648"}) {
             BatchActivationSpec spec = spec();
-            set(spec, property, wrong);
+            set(spec, property, invalid);
             assertThatThrownBy(spec::validate).isInstanceOf(InvalidPropertyException.class)
-                    .hasMessageMatching(property.getName() + " must be a whole number from [01] to 2147483647, not \"" + wrong + "\"");
+                    .hasMessageMatching(property.getName() + " must be a whole number from [01] to 2147483647, not \"" + invalid + "\"");
         }
         BatchActivationSpec spec = spec();
         set(spec, property, "-1");
@@ -75,20 +75,20 @@ class ActivationSpecTest {
     }
 
     @Test
-    void anEmptyPropertyIsNone() throws Exception {
+    void anEmptyOptionalPropertyIsValid() throws Exception {
         BatchActivationSpec spec = spec();
-        List<String> needed = List.of("groupId", "topics", "deadLetterTopic", "bootstrapServers");
+        List<String> required = List.of("groupId", "topics", "deadLetterTopic", "bootstrapServers");
         for (PropertyDescriptor property : properties()) {
-            if (property.getWriteMethod() != null && !needed.contains(property.getName())) {
+            if (property.getWriteMethod() != null && !required.contains(property.getName())) {
                 set(spec, property, "");
             }
         }
         spec.validate();
     }
 
-    /** The documented default, by which operators find the connector in the broker's log. */
+    /** The default is documented, and operators use it to find the connector in the broker's log. */
     @Test
-    void theConnectorGoesByItsOwnClientId() {
+    void theDefaultClientIdNamesTheConnector() {
         assertThat(spec().getClientId()).isEqualTo("milena-connector");
         assertThat(new MilenaManagedConnectionFactory().getClientId()).isEqualTo("milena-connector");
     }

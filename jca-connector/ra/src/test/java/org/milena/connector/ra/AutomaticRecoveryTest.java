@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.milena.client.ResourceManager;
 import org.milena.client.ServerProcess;
 
-/** When the connector changes Payara's setting, and what the log says of it. */
+/** Tests when the connector enables Payara's automatic transaction recovery, and what it logs. */
 class AutomaticRecoveryTest {
 
     private static final String NAME = "configs.config.server-config.transaction-service.automatic-recovery";
 
-    /** As Payara keeps it: off, unless somebody has turned it on. */
-    private static final class Domain implements AutomaticRecovery.Setting {
+    /** The setting of a Payara domain, which is off by default. */
+    private static final class FakePayaraSetting implements AutomaticRecovery.Setting {
 
         private boolean on;
         private boolean leftToOperator;
@@ -57,7 +57,7 @@ class AutomaticRecoveryTest {
         }
     }
 
-    private final Domain domain = new Domain();
+    private final FakePayaraSetting setting = new FakePayaraSetting();
     private final List<String> log = new ArrayList<>();
     private final Logger logger = Logger.getLogger(AutomaticRecovery.class.getName());
     private final Handler handler = new Handler() {
@@ -77,80 +77,80 @@ class AutomaticRecoveryTest {
     };
 
     @BeforeEach
-    void listen() {
+    void captureLog() {
         logger.setLevel(Level.INFO);
         logger.addHandler(handler);
     }
 
     @AfterEach
-    void stopListening() {
+    void stopCapturingLog() {
         logger.removeHandler(handler);
         logger.setLevel(null);
     }
 
-    /** A start of the server. */
+    /** Simulates a start of the application server. */
     private AutomaticRecovery start() {
-        return new AutomaticRecovery(domain, Runnable::run);
+        return new AutomaticRecovery(setting, Runnable::run);
     }
 
     @Test
-    void aNewDomainIsMadeToRecoverWhenTheFirstBranchBegins() throws XAException {
+    void recoveryIsEnabledInANewDomainWhenTheFirstBranchStarts() throws XAException {
         AutomaticRecovery recovery = start();
         BranchResource resource = new BranchResource(new ResourceManager(new ServerProcess("server", "1"), "i"), null, 60_000, recovery);
-        assertThat(domain.on).as("before the transaction manager has read the setting").isFalse();
+        assertThat(setting.on).as("before the transaction manager has read the setting").isFalse();
         assertThat(recovery.isLeftToOperator()).isFalse();
         resource.start(new FakeEndpoints.FakeXid(1), XAResource.TMNOFLAGS);
-        assertThat(domain.on).isTrue();
+        assertThat(setting.on).isTrue();
         assertThat(recovery.command()).isNull();
         assertThat(log).containsExactly("INFO The connector has enabled Payara's automatic transaction recovery, effective from the next start. "
                 + "Without it, transactions that a crash leaves in doubt block their partitions indefinitely. To disable it permanently, run "
                 + "\"asadmin set " + NAME + "=false\"");
         recovery.branchBegins();
         start().branchBegins();
-        assertThat(log).as("said once").hasSize(1);
+        assertThat(log).as("logged only once").hasSize(1);
     }
 
     @Test
-    void whatAnOperatorHasTurnedOffStaysOff() {
+    void recoveryStaysOffAfterAnOperatorDisablesIt() {
         start().branchBegins();
         log.clear();
-        domain.on = false;
+        setting.on = false;
         AutomaticRecovery recovery = start();
         recovery.branchBegins();
-        assertThat(domain.on).isFalse();
+        assertThat(setting.on).isFalse();
         assertThat(recovery.command()).isEqualTo("asadmin set " + NAME + "=true");
         assertThat(recovery.isLeftToOperator()).isTrue();
         assertThat(log).isEmpty();
     }
 
     @Test
-    void whoTurnedItOnCanTurnItOff() {
-        domain.on = true;
+    void anOperatorWhoEnabledRecoveryCanDisableIt() {
+        setting.on = true;
         start().branchBegins();
         assertThat(log).as("nothing has changed").isEmpty();
-        domain.on = false;
+        setting.on = false;
         start().branchBegins();
-        assertThat(domain.on).isFalse();
+        assertThat(setting.on).isFalse();
     }
 
     @Test
-    void aConfigurationThatCannotBeChangedIsLeftWithAWarning() {
-        domain.readOnly = true;
+    void aReadOnlyConfigurationCausesAWarning() {
+        setting.readOnly = true;
         start().branchBegins();
         assertThat(log).containsExactly("WARNING The connector cannot enable Payara's automatic transaction recovery, so transactions that a crash "
                 + "leaves in doubt block their partitions indefinitely. Run \"asadmin set " + NAME + "=true\", which takes effect at the next start");
     }
 
     @Test
-    void aBranchBeginsAlsoWhileTheAdapterStops() {
-        new AutomaticRecovery(domain, task -> {
+    void aBranchCanStartWhileTheAdapterIsStopping() {
+        new AutomaticRecovery(setting, task -> {
             throw new RejectedExecutionException("The resource adapter has stopped");
         }).branchBegins();
-        assertThat(domain.on).isFalse();
+        assertThat(setting.on).isFalse();
     }
 
     @Test
-    void anotherServerHasNoSuchSetting() {
+    void nothingHappensOnAServerOtherThanPayara() {
         AutomaticRecovery recovery = new AutomaticRecovery(null, Runnable::run);
         recovery.branchBegins();
         assertThat(recovery.command()).isNull();

@@ -24,7 +24,7 @@ import org.milena.connector.MilenaConnectionFactory;
 import org.milena.connector.RecordListener;
 import org.milena.testing.Wait;
 
-/** Topics that an application declares, as a server hands them to the adapter. */
+/** Tests the topics that an application declares, passed to the resource adapter in the way that an application server passes them. */
 @Timeout(120)
 class DeclaredTopicTest {
 
@@ -58,7 +58,7 @@ class DeclaredTopicTest {
         return DeclaredTopic.of(properties);
     }
 
-    /** 0: there is none. */
+    /** Returns the topic's partition count, or 0 if the topic does not exist. */
     private int partitions(String topic) throws Exception {
         try (Admin admin = Admin.create(broker.properties())) {
             return admin.listTopics().names().get().contains(topic)
@@ -75,9 +75,9 @@ class DeclaredTopicTest {
         }
     }
 
-    /** As WildFly does it, which starts the adapter afterwards. */
+    /** The adapter has not been started here, because WildFly configures declared topics before it starts the adapter. */
     @Test
-    void itIsMadeWhenTheServerHasConfiguredIt() throws Exception {
+    void theTopicIsCreatedOnceTheServerHasConfiguredIt() throws Exception {
         DeclaredTopic orders = topic("orders", " 5 ", "retention.ms=4711, cleanup.policy=[compact,delete]");
         orders.setResourceAdapter(adapter);
         assertThat(orders.name()).isEqualTo("orders");
@@ -86,7 +86,7 @@ class DeclaredTopicTest {
     }
 
     @Test
-    void oneThatIsThereIsLeftAsItIsAndAWarningTellsHowItDiffersOnce() throws Exception {
+    void anExistingTopicIsUnchangedAndTheDifferenceIsLoggedOnce() throws Exception {
         topic("there", "3", null).setResourceAdapter(adapter);
         try (Logged log = new Logged(TopicDeclaration.class.getName())) {
             topic("there", "6", null).setResourceAdapter(adapter);
@@ -99,12 +99,12 @@ class DeclaredTopicTest {
     }
 
     @Test
-    void theBrokerMayComeLater() throws Exception {
-        DeclaredTopic later = topic("later", "5", null);
+    void creationIsRetriedUntilTheBrokerIsAvailable() throws Exception {
+        DeclaredTopic declared = topic("later", "5", null);
         int port = broker.port();
         broker.close();
         try (Logged log = new Logged(TopicDeclaration.class.getName())) {
-            later.setResourceAdapter(adapter);
+            declared.setResourceAdapter(adapter);
             assertThat(log.messages()).singleElement().asString().startsWith("The declared topic later cannot be created yet: ")
                     .endsWith("Creation is retried, and message-driven beans wait for the topic");
             assertThat(log.levels()).containsExactly(Level.WARNING);
@@ -113,16 +113,16 @@ class DeclaredTopicTest {
         List<String> seen = new CopyOnWriteArrayList<>();
         try (InboundFixture server = new InboundFixture(broker, new RecordActivationSpec(), "later")) {
             server.deploy((RecordListener<String, String>) record -> seen.add(record.value()), false);
-            Wait.until("the topic is created", () -> server.adapter.clients() != null && made("later"));
+            Wait.until("the topic is created", () -> server.adapter.clients() != null && exists("later"));
             assertThat(partitions("later")).isEqualTo(5);
             InboundFixture.send(broker, "later", 4, "v");
             Wait.until("the delivery", () -> seen.equals(List.of("v")));
         }
     }
 
-    /** A server starts what is deployed on it side by side: at each start an application may be there before the broker. */
+    /** An application server starts its deployments in parallel, so at any start an application may be ready before the broker. */
     @Test
-    void thatTheBrokerOfTheSameServerIsStillStartingIsNoWarning() throws Exception {
+    void aLocalBrokerThatIsStillStartingCausesNoWarning() throws Exception {
         try (Logged log = new Logged(TopicDeclaration.class.getName())) {
             DeclaredTopic.of(Map.of("topic", "soon")).setResourceAdapter(adapter);
             assertThat(log.messages()).singleElement().asString()
@@ -131,7 +131,7 @@ class DeclaredTopicTest {
         }
     }
 
-    private boolean made(String topic) {
+    private boolean exists(String topic) {
         try {
             return partitions(topic) > 0;
         } catch (Exception e) {
@@ -140,7 +140,7 @@ class DeclaredTopicTest {
     }
 
     @Test
-    void aBeanThatSendsToItBeforeItIsThereMakesItAsDeclared() throws Exception {
+    void sendingToAMissingTopicCreatesItAsDeclared() throws Exception {
         adapter.start(new FakeServer());
         topic("deleted", "5", null).setResourceAdapter(adapter);
         try (Admin admin = Admin.create(broker.properties())) {
@@ -154,11 +154,11 @@ class DeclaredTopicTest {
             admin.deleteTopics(List.of("deleted")).all().get();
         }
         send("deleted");
-        assertThat(partitions("deleted")).as("nobody declares it any more").isEqualTo(2);
+        assertThat(partitions("deleted")).as("the topic is no longer declared").isEqualTo(2);
     }
 
     @Test
-    void aWrongDeclarationFailsTheDeploymentWithItsReason() {
+    void anInvalidDeclarationFailsTheDeploymentWithTheReason() {
         assertThatThrownBy(() -> topic(null, "1", null).setResourceAdapter(adapter)).isInstanceOf(ResourceException.class)
                 .hasMessage("A declared topic needs the property topic, which is the name of the Kafka topic");
         assertThatThrownBy(() -> topic("wrong", "0", null).setResourceAdapter(adapter)).isInstanceOf(ResourceException.class)
@@ -168,11 +168,11 @@ class DeclaredTopicTest {
                         + "as in retention.ms=604800000,cleanup.policy=[compact,delete]; not \"retention.ms\"");
         assertThatThrownBy(() -> topic("wrong", "1", "retention=1").setResourceAdapter(adapter)).isInstanceOf(ResourceException.class)
                 .hasMessageStartingWith("Topic wrong cannot be created as declared: ").hasMessageContaining("retention");
-        assertThat(TopicDeclaration.definition(broker.bootstrap(), "wrong")).as("the application is not there").isNull();
+        assertThat(TopicDeclaration.definition(broker.bootstrap(), "wrong")).as("a failed deployment leaves no declaration").isNull();
     }
 
     @Test
-    void beansNameTopicsByTheirNamesAtTheBrokerOrInJndi() throws Exception {
+    void beansReferToTopicsByKafkaNameOrJndiName() throws Exception {
         assertThat(DeclaredTopics.names(null, Map.of())).isNull();
         assertThat(DeclaredTopics.names("orders, returns", Map.of())).isEqualTo("orders, returns");
         assertThat(DeclaredTopics.names("orders, java:app/returns", Map.of("java:app/returns", topic("back", null, null)))).isEqualTo("orders,back");

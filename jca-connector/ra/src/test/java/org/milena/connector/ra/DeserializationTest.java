@@ -18,19 +18,19 @@ import org.milena.client.ConsumedRecord;
 import org.milena.connector.RecordDeserializer;
 import org.milena.connector.RecordHeader;
 
-/** The application's deserializers, as they are made, called and closed. */
+/** Tests how an application's deserializers are created, called and closed. */
 class DeserializationTest {
 
     private static final List<Object> CREATED = new ArrayList<>();
     private static final List<Object> CLOSED = new ArrayList<>();
 
     @BeforeEach
-    void forget() {
+    void reset() {
         CREATED.clear();
         CLOSED.clear();
     }
 
-    private static Deserialization of(Class<?> keys, Class<?> values) {
+    private static Deserialization deserialization(Class<?> keys, Class<?> values) {
         RecordActivationSpec spec = new RecordActivationSpec();
         spec.setKeyDeserializer(keys == null ? null : keys.getName());
         spec.setValueDeserializer(values.getName());
@@ -46,12 +46,15 @@ class DeserializationTest {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Kafka's default methods lead to the one without headers: who calls that one brings such a deserializer to its end, as that of CloudEvents. */
-    public static class Typed implements Deserializer<String> {
+    /**
+     * A Kafka deserializer that only works with headers, like the one for CloudEvents. Kafka's default methods delegate to the overload without
+     * headers, so a caller that ends up in that overload fails.
+     */
+    public static class NeedsHeaders implements Deserializer<String> {
 
         private String field = "not configured";
 
-        public Typed() {
+        public NeedsHeaders() {
             CREATED.add(this);
         }
 
@@ -82,11 +85,11 @@ class DeserializationTest {
     }
 
     @Test
-    void kafkasDeserializersHaveTheHeadersAndNeverSeeNull() throws Exception {
-        try (Deserialization all = of(Typed.class, Typed.class); RecordReader reader = all.begin()) {
+    void kafkaDeserializersReceiveHeadersAndAreNotCalledForNull() throws Exception {
+        try (Deserialization pool = deserialization(NeedsHeaders.class, NeedsHeaders.class); RecordReader reader = pool.begin()) {
             DeliveredRecord record = reader.read(record("k", "value"), 1);
             assertThat(record.key()).isEqualTo("key of t [type=order, none=null, seen by=key] 1");
-            assertThat(record.value()).as("with what the key's has changed")
+            assertThat(record.value()).as("includes the header that the key deserializer added")
                     .isEqualTo("value of t [type=order, none=null, seen by=key, seen by=value] 5");
             assertThat(record.headers()).extracting(RecordHeader::key).containsExactly("type", "none");
             DeliveredRecord tombstone = reader.read(record(null, null), 1);
@@ -96,28 +99,28 @@ class DeserializationTest {
     }
 
     @Test
-    void aDeserializerOfBuffersGetsOne() throws Exception {
-        try (Deserialization all = of(null, ByteBufferDeserializer.class); RecordReader reader = all.begin()) {
+    void aByteBufferDeserializerIsSupported() throws Exception {
+        try (Deserialization pool = deserialization(null, ByteBufferDeserializer.class); RecordReader reader = pool.begin()) {
             assertThat(reader.read(record("k", "value"), 1).value()).isEqualTo(ByteBuffer.wrap(bytes("value")));
         }
     }
 
-    /** Of no interface. */
-    public static final class Plain {
+    /** Has the method of a Kafka deserializer, but implements no interface. */
+    public static final class DuckTyped {
         public String deserialize(String topic, byte[] data) {
             return topic + data.length;
         }
     }
 
     @Test
-    void oneThatIsOnlyLikeKafkasIsCalledForWhatIsThere() throws Exception {
-        try (Deserialization all = of(null, Plain.class); RecordReader reader = all.begin()) {
+    void aDuckTypedDeserializerIsCalledOnlyForNonNullData() throws Exception {
+        try (Deserialization pool = deserialization(null, DuckTyped.class); RecordReader reader = pool.begin()) {
             assertThat(reader.read(record("k", "value"), 1).value()).isEqualTo("t5");
             assertThat(reader.read(record("k", null), 1).value()).isNull();
         }
     }
 
-    public static final class Own implements RecordDeserializer<String>, Closeable {
+    public static final class TombstoneAware implements RecordDeserializer<String>, Closeable {
 
         @Override
         public String deserialize(String topic, byte[] data) {
@@ -132,39 +135,40 @@ class DeserializationTest {
     }
 
     @Test
-    void theConnectorsOwnKindIsToldOfTombstones() throws Exception {
-        try (Deserialization all = of(null, Own.class); RecordReader reader = all.begin()) {
+    void aRecordDeserializerIsAlsoCalledForTombstones() throws Exception {
+        try (Deserialization pool = deserialization(null, TombstoneAware.class); RecordReader reader = pool.begin()) {
             assertThat(reader.read(record("k", null), 1).value()).isEqualTo("deleted");
         }
         assertThat(CLOSED).hasSize(1);
     }
 
     @Test
-    void eachThreadHasItsInstanceUntilItGivesItBackAndAllAreClosedAtTheEnd() throws Exception {
-        Deserialization all = of(Typed.class, Typed.class);
-        assertThat(CREATED).as("at the deployment, so that it tells what is wrong").hasSize(2);
-        RecordReader one = all.begin();
-        RecordReader other = all.begin();
+    void instancesAreLeasedExclusivelyReusedAndFinallyClosed() throws Exception {
+        Deserialization pool = deserialization(NeedsHeaders.class, NeedsHeaders.class);
+        assertThat(CREATED).as("created at deployment, so that errors are reported early").hasSize(2);
+        RecordReader one = pool.begin();
+        RecordReader other = pool.begin();
         assertThat(other).isNotSameAs(one);
         assertThat(CREATED).hasSize(4);
         other.close();
-        assertThat(all.begin()).isSameAs(other);
+        assertThat(pool.begin()).isSameAs(other);
         one.close();
-        all.close();
-        assertThat(CLOSED).as("but for what is in use").hasSize(2);
+        pool.close();
+        assertThat(CLOSED).as("instances in use stay open").hasSize(2);
         other.close();
         assertThat(CLOSED).containsExactlyInAnyOrderElementsOf(CREATED);
     }
 
-    public static final class Unfit extends Typed {
-        public Unfit(int size) {
+    public static final class NoDefaultConstructor extends NeedsHeaders {
+        public NoDefaultConstructor(int size) {
         }
     }
 
     @Test
-    void whatIsThereAlreadyIsClosedWhereTheOtherCanNotBeMade() {
-        assertThatThrownBy(() -> of(Typed.class, Unfit.class)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("valueDeserializer: " + Unfit.class.getName() + " needs a public constructor without arguments");
+    void theKeyDeserializerIsClosedIfTheValueOneCannotBeCreated() {
+        assertThatThrownBy(() -> deserialization(NeedsHeaders.class, NoDefaultConstructor.class)).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("valueDeserializer: " + NoDefaultConstructor.class.getName()
+                        + " needs a public constructor without arguments");
         assertThat(CLOSED).isEqualTo(CREATED).hasSize(1);
     }
 }

@@ -39,7 +39,7 @@ import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordListener;
 import org.milena.testing.Wait;
 
-/** What a former run of a server has left in doubt: who is asked to end it, when, and what the log says. */
+/** Tests the recovery of XA branches that a previous run of an application server left in doubt: when passes are triggered, and what is logged. */
 @Timeout(120)
 class PromptRecoveryTest {
 
@@ -80,7 +80,7 @@ class PromptRecoveryTest {
     }
 
     @BeforeEach
-    void listen() {
+    void captureLog() {
         logger.addHandler(handler);
     }
 
@@ -94,7 +94,7 @@ class PromptRecoveryTest {
         return clients.acquire(new ClientSettings(broker.bootstrap(), ClientConfig.DEFAULT));
     }
 
-    /** Branches that are prepared when their process dies. */
+    /** Prepares the branches and abandons them, as if their process had crashed. */
     private void leaveInDoubt(String server, Xid... xids) throws Exception {
         try (Clients clients = new Clients(threads, null, new AutomaticRecovery(null, threads))) {
             Cluster cluster = client(clients).cluster();
@@ -106,16 +106,16 @@ class PromptRecoveryTest {
         }
     }
 
-    /** Ends what it has met in the pass before, as WildFly's does. */
-    private static final class Manager implements PromptRecovery.Passes {
+    /** Rolls back the branches that it found in the previous recovery pass, as WildFly's transaction manager does. */
+    private static final class FakeTransactionManager implements PromptRecovery.Passes {
 
         private final ResourceManager manager;
         private final Cluster cluster;
-        private final CountDownLatch over = new CountDownLatch(1);
+        private final CountDownLatch rolledBack = new CountDownLatch(1);
         private final AtomicInteger passes = new AtomicInteger();
-        private List<Xid> met = List.of();
+        private List<Xid> foundInLastPass = List.of();
 
-        private Manager(ResourceManager manager, Cluster cluster) {
+        private FakeTransactionManager(ResourceManager manager, Cluster cluster) {
             this.manager = manager;
             this.cluster = cluster;
         }
@@ -124,11 +124,11 @@ class PromptRecoveryTest {
         public Future<?> begin() {
             passes.incrementAndGet();
             try {
-                for (Xid each : met) {
+                for (Xid each : foundInLastPass) {
                     manager.rollback(cluster, each);
-                    over.countDown();
+                    rolledBack.countDown();
                 }
-                met = List.of(manager.recover(cluster));
+                foundInLastPass = List.of(manager.recover(cluster));
                 return CompletableFuture.completedFuture(null);
             } catch (XAException e) {
                 throw new IllegalStateException(e);
@@ -142,7 +142,7 @@ class PromptRecoveryTest {
     }
 
     @Test
-    void theTransactionManagerIsAskedUntilNothingIsInDoubtAndNoLonger() throws Exception {
+    void recoveryPassesRunOnlyUntilNoBranchIsInDoubt() throws Exception {
         leaveInDoubt("asked", new FakeEndpoints.FakeXid(1));
         try (Clients clients = new Clients(threads, null, new AutomaticRecovery(null, threads))) {
             Cluster cluster = client(clients).cluster();
@@ -150,16 +150,16 @@ class PromptRecoveryTest {
             Xid own = new FakeEndpoints.FakeXid(2);
             manager.begin(cluster, own, 60_000).send(List.of(OutboundRecord.to("left").value("own")));
             manager.prepare(cluster, own);
-            assertThat(manager.leftInDoubt(cluster)).as("its own is being decided").hasSize(1);
+            assertThat(manager.leftInDoubt(cluster)).as("the branch of the current run does not count").hasSize(1);
             manager.commit(cluster, own, false);
-            Manager transactions = new Manager(manager, cluster);
-            try (PromptRecovery recovery = new PromptRecovery(transactions, threads)) {
+            FakeTransactionManager txManager = new FakeTransactionManager(manager, cluster);
+            try (PromptRecovery recovery = new PromptRecovery(txManager, threads)) {
                 recovery.watch(manager, cluster);
                 recovery.watch(manager, cluster);
-                transactions.over.await();
+                txManager.rolledBack.await();
                 Wait.until("the end of recovery is logged", () -> log.contains("No XA branch of asked is in doubt any longer"));
             }
-            assertThat(transactions.passes).hasValue(2);
+            assertThat(txManager.passes).hasValue(2);
             assertThat(log).anySatisfy(line -> assertThat(line).contains("left 1 XA branch(es) of asked in doubt", "Recovery has been requested"));
         }
     }
@@ -172,8 +172,8 @@ class PromptRecoveryTest {
         try (Clients clients = new Clients(threads, null, new AutomaticRecovery(null, threads))) {
             Cluster cluster = client(clients).cluster();
             ResourceManager manager = new ResourceManager(new ServerProcess("corrected", "second"), "i");
-            Manager transactions = new Manager(manager, cluster);
-            try (PromptRecovery recovery = new PromptRecovery(transactions, threads)) {
+            FakeTransactionManager txManager = new FakeTransactionManager(manager, cluster);
+            try (PromptRecovery recovery = new PromptRecovery(txManager, threads)) {
                 recovery.watch(manager, clients.acquire(new ClientSettings(broker.bootstrap(), ClientConfig.DEFAULT, refused)).cluster());
                 recovery.watch(manager, cluster);
                 Wait.until("the end of recovery is logged", () -> log.contains("No XA branch of corrected is in doubt any longer"));
@@ -182,39 +182,39 @@ class PromptRecoveryTest {
         }
     }
 
-    /** H2 ends one branch in a pass: two passes end ours and its first, and two more its others. */
+    /** H2 completes one branch per pass. Two passes complete Milena's branches and H2's first one, and two more complete H2's other two. */
     @Test
     void eachFurtherTransactionGetsAPassForItsDatabase() throws Exception {
         leaveInDoubt("several", new FakeEndpoints.FakeXid(3), new FakeEndpoints.FakeXid(4), new FakeEndpoints.FakeXid(5));
-        assertThat(passesAfterTheStartOf("several")).isEqualTo(4);
+        assertThat(passesAfterRestart("several")).isEqualTo(4);
     }
 
     @Test
-    void nobodyIsAskedWhereNothingIsInDoubt() throws Exception {
-        assertThat(passesAfterTheStartOf("clean")).isZero();
+    void noPassRunsIfNoBranchIsInDoubt() throws Exception {
+        assertThat(passesAfterRestart("clean")).isZero();
         assertThat(log).isEmpty();
     }
 
-    private int passesAfterTheStartOf(String server) throws Exception {
+    private int passesAfterRestart(String server) throws Exception {
         try (Clients clients = new Clients(threads, null, new AutomaticRecovery(null, threads))) {
             Cluster cluster = client(clients).cluster();
             ResourceManager manager = new ResourceManager(new ServerProcess(server, "second"), "i");
-            Manager transactions = new Manager(manager, cluster);
+            FakeTransactionManager txManager = new FakeTransactionManager(manager, cluster);
             CountDownLatch ended = new CountDownLatch(1);
-            try (PromptRecovery recovery = new PromptRecovery(transactions, task -> threads.execute(() -> {
+            try (PromptRecovery recovery = new PromptRecovery(txManager, task -> threads.execute(() -> {
                 task.run();
                 ended.countDown();
             }))) {
                 recovery.watch(manager, cluster);
                 ended.await();
             }
-            return transactions.passes.get();
+            return txManager.passes.get();
         }
     }
 
-    /** Two partitions, each held by a branch of its own, of a server that does not come back. */
+    /** Each of two partitions is blocked by its own branch, from an application server that never restarts. */
     @Test
-    void theLogSaysOnceWhichPartitionWaitsForWhichBranch() throws Exception {
+    void eachBlockedPartitionIsLoggedOnceWithItsBranch() throws Exception {
         InboundFixture.topic(broker, "waits", 2);
         InboundFixture.send(broker, "waits", 0, "zero");
         InboundFixture.send(broker, "waits", 1, "one");
@@ -225,9 +225,9 @@ class PromptRecoveryTest {
             prepared.put(partition.get(), endpoints.transaction());
             throw new IllegalStateException("the transaction manager is gone");
         };
-        RecordActivationSpec theirs = new RecordActivationSpec();
-        try (InboundFixture crashing = new InboundFixture(broker, theirs, "waits")) {
-            theirs.setResourceManager("other-server");
+        RecordActivationSpec crashedSpec = new RecordActivationSpec();
+        try (InboundFixture crashing = new InboundFixture(broker, crashedSpec, "waits")) {
+            crashedSpec.setResourceManager("other-server");
             crashing.deploy(endpoints);
             Wait.until("two prepared branches", () -> prepared.size() == 2);
             crashing.crash();
@@ -239,7 +239,7 @@ class PromptRecoveryTest {
             prepared.forEach((number, xid) -> assertThat(lines(number)).singleElement().satisfies(line -> assertThat(line).contains("group g-waits",
                     "XA branch " + BranchXid.of(xid) + " of other-server, prepared at ", "transactional id other-server#",
                     "The branch belongs to another application server", "milena-transactions.jar")));
-            XAResource recovery = server.adapter.getXAResources(new ActivationSpec[] {theirs})[0];
+            XAResource recovery = server.adapter.getXAResources(new ActivationSpec[] {crashedSpec})[0];
             for (Xid xid : recovery.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN)) {
                 recovery.rollback(xid);
             }

@@ -7,24 +7,24 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Fetches bring another batch than is in the log, with the right checksum, as if its producer had written it so. */
+/** A proxy that modifies a record batch in Fetch responses and recomputes its CRC, as if the producer had written the batch that way. */
 final class TamperedFetch extends Interception {
 
-    private static final int CRC = 17;
-    /** The lower byte of the attributes has the compression. */
+    private static final int CRC_OFFSET = 17;
+    /** The position in a batch of the lower byte of the attributes, which holds the compression type. */
     static final int COMPRESSION = 22;
     static final int RECORDS = 61;
-    /** Of a record with a key of one letter: lengths, attributes and deltas have a byte each. */
-    private static final int BEFORE_VALUE = 7;
+    /** The bytes before the value in a record with a one-letter key, whose lengths, attributes and deltas take one byte each. */
+    private static final int BYTES_BEFORE_VALUE = 7;
 
     private final String value;
     private final Consumer<ByteBuffer> change;
     private int left;
 
     /**
-     * @param value  of the record, alone in its batch
-     * @param times  so many fetches of it are changed
-     * @param change of the batch
+     * @param value  the value of the record to look for, which must be the only record in its batch
+     * @param times  how many Fetch responses with that record are modified
+     * @param change modifies the batch
      */
     TamperedFetch(String value, int times, Consumer<ByteBuffer> change) throws IOException {
         this.value = value;
@@ -32,7 +32,7 @@ final class TamperedFetch extends Interception {
         this.change = change;
     }
 
-    /** Memory that is short for a moment: a record that seems to have two gigabytes, in one block of snappy. */
+    /** Simulates a transient lack of memory: in one response, the batch is a single Snappy block whose record claims a length of 2 GB. */
     static TamperedFetch greedy(String value) throws IOException {
         return new TamperedFetch(value, 1, batch -> {
             int length = 12 + batch.getInt(8) - RECORDS - 2;
@@ -46,15 +46,16 @@ final class TamperedFetch extends Interception {
     }
 
     @Override
-    synchronized byte[] answer(short api, byte[] answer) {
-        int at = new String(answer, StandardCharsets.ISO_8859_1).indexOf(value);
-        if (api == ApiKeys.FETCH.id && at >= 0 && left-- > 0) {
-            ByteBuffer batch = ByteBuffer.wrap(answer, at - BEFORE_VALUE - RECORDS, answer.length - at + BEFORE_VALUE + RECORDS).slice();
+    synchronized byte[] answer(short api, byte[] response) {
+        int valueIndex = new String(response, StandardCharsets.ISO_8859_1).indexOf(value);
+        if (api == ApiKeys.FETCH.id && valueIndex >= 0 && left-- > 0) {
+            ByteBuffer batch = ByteBuffer.wrap(response, valueIndex - BYTES_BEFORE_VALUE - RECORDS,
+                    response.length - valueIndex + BYTES_BEFORE_VALUE + RECORDS).slice();
             change.accept(batch);
             CRC32C crc = new CRC32C();
-            crc.update(batch.slice(CRC + 4, 12 + batch.getInt(8) - CRC - 4));
-            batch.putInt(CRC, (int) crc.getValue());
+            crc.update(batch.slice(CRC_OFFSET + 4, 12 + batch.getInt(8) - CRC_OFFSET - 4));
+            batch.putInt(CRC_OFFSET, (int) crc.getValue());
         }
-        return answer;
+        return response;
     }
 }

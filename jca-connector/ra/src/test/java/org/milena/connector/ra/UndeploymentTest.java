@@ -21,7 +21,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.RecordListener;
 import org.milena.testing.Wait;
 
-/** Deliveries that come to a server which is already stopping the bean, and has not told the adapter yet. */
+/** Tests deliveries that arrive while the application server is already stopping the bean but has not notified the resource adapter yet. */
 @Timeout(120)
 class UndeploymentTest {
 
@@ -40,10 +40,11 @@ class UndeploymentTest {
         broker.close();
     }
 
+    /** The exceptions with which a stopping container refuses a call: WildFly's, Payara's, and Payara's for another bean that the listener calls. */
     enum Refusal {
         WILDFLYS(() -> new EJBComponentUnavailableException("WFLYEJB0421: Invocation cannot proceed as component is shutting down")),
-        PAYARAS(() -> from("org.glassfish.ejb.mdb.MessageBeanContainer", "deliverMessage")),
-        OF_A_BEAN_THAT_IT_CALLS(() -> new IllegalStateException("no warehouse", from("com.sun.ejb.containers.BaseContainer", "preInvoke")));
+        PAYARAS(() -> thrownIn("org.glassfish.ejb.mdb.MessageBeanContainer", "deliverMessage")),
+        OF_A_BEAN_THAT_IT_CALLS(() -> new IllegalStateException("no warehouse", thrownIn("com.sun.ejb.containers.BaseContainer", "preInvoke")));
 
         private final Supplier<RuntimeException> exception;
 
@@ -52,7 +53,7 @@ class UndeploymentTest {
         }
     }
 
-    private static EJBException from(String type, String method) {
+    private static EJBException thrownIn(String type, String method) {
         EJBException refusal = new EJBException("the container is not there");
         refusal.setStackTrace(new StackTraceElement[] {new StackTraceElement(type, method, null, 1)});
         return refusal;
@@ -60,7 +61,7 @@ class UndeploymentTest {
 
     @ParameterizedTest
     @CsvSource({"WILDFLYS,true", "WILDFLYS,false", "PAYARAS,true", "PAYARAS,false", "OF_A_BEAN_THAT_IT_CALLS,true", "OF_A_BEAN_THAT_IT_CALLS,false"})
-    void aBeanThatIsBeingStoppedHasNotFailed(Refusal refusal, boolean transacted) throws Exception {
+    void aRefusalDuringUndeploymentIsNotADeliveryAttempt(Refusal refusal, boolean transacted) throws Exception {
         String topic = "stopping-" + refusal + "-" + transacted;
         InboundFixture.topic(broker, topic, 1);
         InboundFixture.send(broker, topic, 0, "a");
@@ -83,7 +84,7 @@ class UndeploymentTest {
     }
 
     @Test
-    void aBeansOwnExceptionIsNoRefusalOfTheServers() {
+    void aBeansOwnExceptionIsNotMistakenForUndeployment() {
         assertThat(Endpoints.isStopping(new EJBException("no"))).isFalse();
         assertThat(Endpoints.isStopping(new EJBException("no", new IllegalStateException("why")))).isFalse();
         assertThat(Endpoints.isStopping(null)).isFalse();

@@ -305,7 +305,7 @@ public final class Database implements AutoCloseable {
     private static String wayOut(Throwable error) {
         String message = rootMessage(error).toLowerCase(Locale.ROOT);
         if (message.contains("corrupt")) { // an H2 file that was copied while it was in use, say
-            return ". Move the file away: topics and settings are then taken from the log directories, which must all be there";
+            return ". Move the file away: topics and configs are then restored from the log directories, which must all be online";
         }
         return message.contains("statement pooling") ? ". Milena needs transactions: set PgBouncer's pool_mode to transaction or session"
             : noPrimary(error);

@@ -4,60 +4,60 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Quotes the cells of a CSV file for spreadsheets, so that none is taken for a formula, whatever a user has written.
+ * Quotes and escapes the cells of a CSV file, so that a spreadsheet does not evaluate user-supplied text as a formula (CSV injection).
  *
  * <p>A spreadsheet that splits at semicolons or tabs, as it does in many locales, ignores the quotes around a comma-separated cell. A cell may
  * therefore also begin after any separator or line break within the text, and a formula is escaped with an apostrophe there too.
  */
 public final class SpreadsheetCells {
 
-    /** What makes a formula of a cell, in the wide letters of East Asia too. */
+    /** The characters that start a formula, including their full-width East Asian forms. */
     private static final String FORMULA = "=+-@\uff1d\uff0b\uff0d\uff20";
     private static final String LINE_BREAKS = "\r\n\013\f\u0085\u2028\u2029";
     private static final String SEPARATORS = ",;\t" + LINE_BREAKS;
-    /** With the brackets that may follow it in JSON. */
+    /** A negative number, optionally followed by spaces and the closing brackets that may follow it in JSON. */
     private static final Pattern NEGATIVE_NUMBER = Pattern.compile("-\\d++(?:\\.\\d++)?(?:[eE][+-]?\\d++)?[\\]} ]*+");
 
     private SpreadsheetCells() {
     }
 
-    /** @param text null for an empty cell */
+    /** Returns the text as a quoted and escaped cell, or an empty cell if the text is null. */
     public static String of(String text) {
         return text == null ? "" : '"' + escapeFormulas(text).replace("\"", "\"\"") + '"';
     }
 
     private static String escapeFormulas(String text) {
-        StringBuilder safe = new StringBuilder(text.length() + 1);
+        StringBuilder escaped = new StringBuilder(text.length() + 1);
         boolean atStart = true;
         // The separators after which a cell would begin here, with at most padding in between.
-        String opened = "";
+        String openingSeparators = "";
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            boolean formula = (atStart || !opened.isEmpty()) && FORMULA.indexOf(c) >= 0 && !isNumber(text, i, atStart, opened);
+            boolean formula = (atStart || !openingSeparators.isEmpty()) && FORMULA.indexOf(c) >= 0 && !isNumber(text, i, atStart, openingSeparators);
             if (formula || i == 0 && "\t\r\n".indexOf(c) >= 0) {
-                safe.append('\'');
+                escaped.append('\'');
             }
-            safe.append(c);
+            escaped.append(c);
             atStart &= isPadding(c);
-            if (c == '"') { // a reader that splits at this comma ignores quotes, so that the cell begins with a literal one
-                opened = opened.replace(",", "");
+            if (c == '"') { // a parser that splits at this comma ignores quoting, so its cell begins with a literal quote and is not a formula
+                openingSeparators = openingSeparators.replace(",", "");
             } else if (!isPadding(c)) {
-                opened = "";
+                openingSeparators = "";
             }
-            if (SEPARATORS.indexOf(c) >= 0 && opened.indexOf(c) < 0) {
-                opened += c;
+            if (SEPARATORS.indexOf(c) >= 0 && openingSeparators.indexOf(c) < 0) {
+                openingSeparators += c;
             }
         }
-        return safe.toString();
+        return escaped.toString();
     }
 
-    /** What a spreadsheet may trim from the start of a cell. */
+    /** Whether a spreadsheet may trim this character from the start of a cell. */
     private static boolean isPadding(char c) {
         return Character.isSpaceChar(c) || Character.isISOControl(c) || Character.getType(c) == Character.FORMAT;
     }
 
     /** Whether the cell that begins here holds only a negative number, however the file is split. */
-    private static boolean isNumber(String text, int from, boolean atStart, String opened) {
+    private static boolean isNumber(String text, int from, boolean atStart, String openingSeparators) {
         Matcher number = NEGATIVE_NUMBER.matcher(text).region(from, text.length());
         if (!number.lookingAt()) {
             return false;
@@ -66,6 +66,6 @@ public final class SpreadsheetCells {
             return true;
         }
         char next = text.charAt(number.end());
-        return !atStart && (next == '\r' || next == '\n' || opened.equals(String.valueOf(next)) && LINE_BREAKS.indexOf(next) < 0);
+        return !atStart && (next == '\r' || next == '\n' || openingSeparators.equals(String.valueOf(next)) && LINE_BREAKS.indexOf(next) < 0);
     }
 }

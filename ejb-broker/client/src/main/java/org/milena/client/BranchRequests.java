@@ -144,7 +144,8 @@ final class BranchRequests {
             return listed(patient);
         }
         if (response.code() != XAResource.XA_OK) {
-            throw ClientException.of("The broker refuses to list branches of " + process.server() + ": " + response.code(), Errors.INVALID_REQUEST);
+            throw ClientException.of("The broker refused to list the branches of " + process.server() + ": XA code " + response.code(),
+                    Errors.INVALID_REQUEST);
         }
         return response.branches();
     }
@@ -194,7 +195,7 @@ final class BranchRequests {
         boolean again = response.code() == XAException.XAER_RMFAIL
                 || response.branches().stream().anyMatch(each -> each.code() == XAException.XAER_RMFAIL);
         if (again) {
-            throw ClientException.of("The broker can't say yet", Errors.COORDINATOR_LOAD_IN_PROGRESS);
+            throw ClientException.of("The transaction coordinator is not available yet", Errors.COORDINATOR_LOAD_IN_PROGRESS);
         }
         return response;
     }
@@ -212,6 +213,6 @@ final class BranchRequests {
                 deadline.pause(cluster.config().backoff(i));
             }
         }
-        throw ClientException.timedOut("No answer", deadline, failure, true);
+        throw ClientException.timedOut("No response", deadline, failure, true);
     }
 }

@@ -96,7 +96,7 @@ final class BrokerConnection implements AutoCloseable {
         ApiVersionsResponseData answer = (ApiVersionsResponseData) send(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, request).await(deadline);
         Errors error = Errors.forCode(answer.errorCode());
         if (error != Errors.NONE) {
-            throw ClientException.of(endpoint + " does not speak our protocol: " + error + " to ApiVersions", error);
+            throw ClientException.of(endpoint + " is not compatible with this client: it returned " + error + " for ApiVersions", error);
         }
         introduction = answer;
     }
@@ -268,12 +268,12 @@ final class BrokerConnection implements AutoCloseable {
             } catch (TimeoutException e) {
                 if (nanosUntilTimeout(sentNanos) == 0) {
                     close();
-                    throw ClientException.unanswered(endpoint + " gave no answer to " + key + " within " + requestTimeoutMs + " ms", e);
+                    throw ClientException.unanswered(endpoint + " did not respond to " + key + " within " + requestTimeoutMs + " ms", e);
                 }
-                throw ClientException.unanswered(endpoint + " had no answer to " + key + " yet", e).cutShort();
+                throw ClientException.unanswered(endpoint + " has not responded to " + key + " yet", e).cutShort();
             } catch (RuntimeException e) { // not what the protocol says
                 close();
-                throw ClientException.unanswered(endpoint + " gave an answer to " + key + " that can't be read: " + e, e);
+                throw ClientException.unanswered(endpoint + " sent a response to " + key + " that cannot be parsed: " + e, e);
             }
         }
 
@@ -307,7 +307,7 @@ final class BrokerConnection implements AutoCloseable {
         private T read(ByteBuffer bytes) {
             int answered = new ResponseHeaderData(new ByteBufferAccessor(bytes), headerVersion).correlationId();
             if (answered != id) {
-                throw new IllegalStateException("it answers request " + answered + ", not " + id);
+                throw new IllegalStateException("the response has correlation id " + answered + ", expected " + id);
             }
             return body.apply(bytes);
         }

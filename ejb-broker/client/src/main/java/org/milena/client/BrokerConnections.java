@@ -103,7 +103,8 @@ final class BrokerConnections {
         Lane lane = lanes[0];
         try {
             if (!lane.opening.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
-                throw ClientException.unreachable(endpoint + " can't be reached: others wait for it already", null);
+                throw ClientException.unreachable(endpoint + " can't be reached: timed out waiting for the connection attempt of another thread",
+                        null);
             }
         } catch (InterruptedException e) {
             throw ClientException.interrupted(e);

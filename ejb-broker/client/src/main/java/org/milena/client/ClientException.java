@@ -69,14 +69,15 @@ public final class ClientException extends Exception {
 
     /** Apache Kafka, or a Milena from before there were branches. */
     static ClientException noBranches(Endpoint endpoint) {
-        return of(endpoint + " takes no part in XA transactions: it has no durable prepare. That needs Milena; with Apache Kafka use LocalTransaction"
+        return of(endpoint + " does not support XA transactions, which need Milena's durable prepare. With Apache Kafka, use LocalTransaction"
                 + " or NoTransaction as the connection factory's transaction support", Errors.UNSUPPORTED_VERSION);
     }
 
     /** Two servers of one name can't be told apart: each would roll back what the other has open. */
     static ClientException nameTaken(String resourceManager) {
-        return of("Another server that is running goes by the name " + resourceManager + " at this broker. Give each a name of its own, by the"
-                + " property resourceManager or, for all of a server, by the system property milena.connector.server.name",
+        return of("Another running application server uses the resource manager name " + resourceManager + " at this broker. "
+                + "Give each server a unique name with the property resourceManager or, for the whole server, "
+                + "the system property milena.connector.server.name",
                 Errors.DUPLICATE_RESOURCE);
     }
 

@@ -33,7 +33,7 @@ final class ConsumedTopics {
 
     /** Why it is not known. */
     String error(Uuid id) {
-        return errors.getOrDefault(id, "not asked for yet");
+        return errors.getOrDefault(id, "its metadata has not been requested yet");
     }
 
     /** What is known of it was wrong: to be asked again. */

@@ -114,8 +114,8 @@ final class Fetches implements FetchCall.Taker {
     private void outOfRange(PartitionFeed feed, long from) {
         try {
             long to = reset(feed, feed.topic(), Deadline.after(CONNECT_MS));
-            LOG.log(Level.WARNING, "Group " + config.groupId() + " goes on at offset " + to + " of " + feed + " (auto.offset.reset=" + config.reset()
-                    + "): offset " + from + " is not there");
+            LOG.log(Level.WARNING, "Group " + config.groupId() + " is reset to offset " + to + " of " + feed + " (auto.offset.reset=" + config.reset()
+                    + "): offset " + from + " is out of range");
             feed.jump(from, to);
         } catch (ClientException e) {
             failed(feed, e);
@@ -140,7 +140,7 @@ final class Fetches implements FetchCall.Taker {
     public void failed(PartitionFeed feed, ClientException cause) {
         topics.forget(feed.id().topic());
         if (feed.failed(cause.getMessage(), GroupConsumer.isPassing(cause), cluster.config().backoff(feed.failures()))) {
-            LOG.log(Level.WARNING, "Group " + config.groupId() + " waits with " + feed + ": " + cause.getMessage());
+            LOG.log(Level.WARNING, "Group " + config.groupId() + " cannot consume " + feed + " and keeps retrying: " + cause.getMessage());
         }
     }
 }

@@ -42,7 +42,7 @@ final class FormerMembers {
             new Predecessors(config.process()).rollBack(cluster, deadline);
             rolledBack = true;
         } catch (ClientException e) {
-            LOG.log(System.Logger.Level.DEBUG, "What a former run of this server left open is not known yet", e);
+            LOG.log(System.Logger.Level.DEBUG, "The open transactions of a previous run of this server could not be aborted yet", e);
         }
     }
 
@@ -67,7 +67,8 @@ final class FormerMembers {
             if (e.retriable()) {
                 throw e;
             }
-            LOG.log(System.Logger.Level.DEBUG, "Members that a former run of this server left in group " + config.groupId() + " were not signed off", e);
+            LOG.log(System.Logger.Level.DEBUG, "Members of a previous run of this server could not be removed from group " + config.groupId(),
+                    e);
         }
         over = true;
     }
@@ -83,7 +84,7 @@ final class FormerMembers {
     private void signOff(ConsumerGroupDescribeResponseData.Member member, Deadline deadline) throws ClientException {
         ConsumerGroupHeartbeatRequestData request = Membership.leaving(config.groupId(), member.memberId(), member.instanceId());
         ConsumerGroupHeartbeatResponseData answer = (ConsumerGroupHeartbeatResponseData) coordinator.ask(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, 1, request, deadline);
-        coordinator.check(Errors.forCode(answer.errorCode()), "Signing off " + member.memberId(), answer.errorMessage());
-        LOG.log(System.Logger.Level.INFO, "Member {0} of group {1}, which a former run of this server has left, was signed off", member.memberId(), config.groupId());
+        coordinator.check(Errors.forCode(answer.errorCode()), "Removing member " + member.memberId(), answer.errorMessage());
+        LOG.log(System.Logger.Level.INFO, "Removed member {0} of a previous run of this server from group {1}", member.memberId(), config.groupId());
     }
 }

@@ -159,7 +159,8 @@ public final class GroupConsumer {
             former.signOff(deadline);
             Set<PartitionId> assigned = membership.beat(owned, deadline);
             if (joins || lastFailure != null) {
-                LOG.log(Level.INFO, "Member {0} of group {1} {2}", membership.memberId(), config.groupId(), joins ? "has joined" : "goes on");
+                LOG.log(Level.INFO, "Member {0} of group {1} {2}", membership.memberId(), config.groupId(),
+                        joins ? "has joined" : "has resumed its heartbeats");
             }
             failedBeats = 0;
             lastFailure = null;
@@ -177,12 +178,12 @@ public final class GroupConsumer {
     private void beatFailed(ClientException e) {
         if (e.error() != null && EXPELLED.contains(e.error()) && membership.isMember()) {
             LOG.log(Level.WARNING, "Member " + membership.memberId() + " of group " + config.groupId()
-                    + " was expelled, and joins again: " + e.getMessage());
+                    + " was removed from the group and rejoins: " + e.getMessage());
             loseAll();
             membership.expelled();
         } else if (!e.getMessage().equals(lastFailure)) {
             Level level = e.error() == Errors.COORDINATOR_LOAD_IN_PROGRESS ? Level.INFO : Level.WARNING; // as each start of a broker has it
-            LOG.log(level, "A member of group " + config.groupId() + " waits, and tries again until it can go on: " + e.getMessage());
+            LOG.log(level, "A member of group " + config.groupId() + " cannot join or send its heartbeat, and keeps retrying: " + e.getMessage());
             lastFailure = e.getMessage();
         }
     }
@@ -223,7 +224,7 @@ public final class GroupConsumer {
         try {
             topics.refresh(wanted, Deadline.after(QUESTION_MS));
         } catch (ClientException e) {
-            LOG.log(Level.DEBUG, "The topics of group " + config.groupId() + " could not be asked for", e);
+            LOG.log(Level.DEBUG, "The topic metadata for group " + config.groupId() + " could not be refreshed", e);
         }
         for (PartitionFeed feed : feeds.values()) {
             if (!feed.isLocated() && feed.mayTry() && membership.nanosUntilDue() > 0) {

@@ -174,7 +174,7 @@ public final class PartitionFeed {
     public GroupMember member() throws ClientException {
         GroupMember member = consumer.member(); // first: one that joined after the loss would be let through
         if (lost) {
-            throw ClientException.of(this + " was taken away from this member of group " + member.groupId(), Errors.FENCED_MEMBER_EPOCH);
+            throw ClientException.of(this + " is no longer assigned to this member of group " + member.groupId(), Errors.FENCED_MEMBER_EPOCH);
         }
         return member.with(initial);
     }

@@ -27,7 +27,8 @@ final class Partitioner {
         if (record.partition().isPresent()) {
             int wanted = record.partition().getAsInt();
             if (wanted >= topic.partitions()) {
-                throw new IllegalArgumentException("Topic " + topic.name() + " has " + topic.partitions() + " partitions, no partition " + wanted);
+                throw new IllegalArgumentException("Topic " + topic.name() + " has " + topic.partitions() + " partitions, so there is no partition "
+                        + wanted);
             }
             return wanted;
         }

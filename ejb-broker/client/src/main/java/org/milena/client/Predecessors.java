@@ -54,7 +54,8 @@ record Predecessors(ServerProcess process) {
         InitProducerIdResponseData answer = (InitProducerIdResponseData) broker.send(ApiKeys.INIT_PRODUCER_ID,
                 broker.version(ApiKeys.INIT_PRODUCER_ID, 4, 5), request).await(deadline);
         // CONCURRENT_TRANSACTIONS: it is being rolled back, or is prepared.
-        LOG.log(System.Logger.Level.INFO, "Transaction {0}, left open by a process that is gone, is ended unless it is prepared: {1}", id,
+        LOG.log(System.Logger.Level.INFO, "Aborting transaction {0}, which a previous run of this server left open, unless it is prepared. "
+                + "InitProducerId returned {1}", id,
                 Errors.forCode(answer.errorCode()));
     }
 }

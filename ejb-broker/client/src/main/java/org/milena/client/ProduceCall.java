@@ -79,7 +79,7 @@ final class ProduceCall {
                 }
             }
             if (!missing.isEmpty()) { // a stack trace costs much in a server, whose stacks are deep
-                failure = ClientException.unanswered("The answer to Produce leaves it out", null);
+                failure = ClientException.unanswered("The Produce response does not include the partition", null);
             }
         } catch (ClientException e) {
             failure = e;

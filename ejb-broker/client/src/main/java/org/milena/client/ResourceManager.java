@@ -79,7 +79,7 @@ public final class ResourceManager {
         BranchXid own = BranchXid.of(xid);
         Entry entry = new Entry(new Branch(own, cluster, this, timeoutMs));
         if (branches.putIfAbsent(own, entry) != null) {
-            throw failure(XAException.XAER_DUPID, "There is a branch " + own + " already", null);
+            throw failure(XAException.XAER_DUPID, "Branch " + own + " already exists", null);
         }
         return entry.branch;
     }
@@ -159,8 +159,8 @@ public final class ResourceManager {
                 branches.remove(entry.branch.xid());
                 unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.COMMIT_ONE_PHASE));
                 // No transaction manager asks again in one phase. This code all hand on to whoever committed, XAER_RMFAIL they don't.
-                throw failure(XAException.XA_HEURHAZ, "Nobody knows whether branch " + entry.branch.xid() + " was committed; the log will tell once the"
-                        + " broker has", result.accessFailure());
+                throw failure(XAException.XA_HEURHAZ, "It is unknown whether branch " + entry.branch.xid() + " was committed. "
+                        + "The outcome will be logged when the broker reports it", result.accessFailure());
             }
         }
     }
@@ -229,7 +229,7 @@ public final class ResourceManager {
             new Predecessors(process).rollBack(cluster, Deadline.after(cluster.config().requestTimeoutMs()));
         } catch (ClientException e) {
             cleaned.set(false);
-            LOG.log(System.Logger.Level.DEBUG, "What was left open of " + name() + " is not known yet", e);
+            LOG.log(System.Logger.Level.DEBUG, "The transactions that a previous run of " + name() + " left open could not be aborted yet", e);
         }
     }
 
@@ -262,7 +262,7 @@ public final class ResourceManager {
         try {
             code = requests(cluster).askOnce(toCommit ? Action.COMMIT : Action.ROLLBACK, branch.name(), deadline);
         } catch (ClientException e) {
-            LOG.log(System.Logger.Level.DEBUG, "What became of branch " + branch.xid() + " of " + name() + " is not known yet", e);
+            LOG.log(System.Logger.Level.DEBUG, "The outcome of branch " + branch.xid() + " of " + name() + " is not known yet", e);
             return;
         }
         if (!unsettled.remove(branch.xid(), unheard)) {
@@ -272,7 +272,7 @@ public final class ResourceManager {
         if (!toCommit && code == XAResource.XA_OK || committed && unheard.decision == Action.COMMIT_ONE_PHASE) {
             branch.release(); // else it is committed, and still known; or ended by an operator: until that is forgotten the id is not free
         }
-        LOG.log(System.Logger.Level.INFO, "Branch {0} of {1}, of whose outcome nobody knew, {2}", branch.xid(), name(),
+        LOG.log(System.Logger.Level.INFO, "Branch {0} of {1}, whose outcome was unknown, {2}", branch.xid(), name(),
                 committed ? "was committed" : code == XAException.XAER_NOTA ? "is not known to the broker any more"
                         : "was not committed, and is rolled back");
     }

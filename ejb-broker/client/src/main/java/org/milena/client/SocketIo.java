@@ -98,7 +98,7 @@ public final class SocketIo implements Dialer, AutoCloseable {
                 thread.execute(() -> run(opened));
             } catch (RuntimeException | Error e) {
                 opened.close();
-                throw new IOException("No thread for the connections: " + e.getMessage(), e);
+                throw new IOException("Cannot start the network thread: " + e.getMessage(), e);
             }
             selector = opened;
         }

@@ -237,7 +237,7 @@ final class SocketTransport implements Transport {
                     SetupFailures.checkNotTls(endpoint, bytes);
                 }
                 if (bytes < 4 || bytes > MAX_ANSWER_BYTES) {
-                    throw new IOException("an answer of " + bytes + " bytes is not Kafka's");
+                    throw new IOException("invalid size for a Kafka response: " + bytes + " bytes");
                 }
                 answer = ByteBuffer.allocate(bytes);
             }
@@ -250,7 +250,7 @@ final class SocketTransport implements Transport {
             first = unanswered.poll();
         }
         if (first == null) {
-            throw new IOException("an answer came that nobody asked for");
+            throw new IOException("received a response while no request was in flight");
         }
         responses++;
         first.complete(bytes);

@@ -89,7 +89,8 @@ public final class TransactionalId {
                     broker.version(ApiKeys.INIT_PRODUCER_ID, 4, 5), request).await(deadline);
             Errors error = Errors.forCode(answer.errorCode());
             if (error == Errors.INVALID_TRANSACTION_TIMEOUT) {
-                throw ClientException.of("The broker's transaction.max.timeout.ms allows no transaction of " + timeout + " ms", error);
+                throw ClientException.of("The broker's transaction.max.timeout.ms is less than the requested transaction timeout of " + timeout
+                        + " ms", error);
             }
             if (error != Errors.NONE) {
                 throw ClientException.of("No producer id for transactional id " + name + ": " + error.message(), error,

@@ -27,6 +27,6 @@ final class TransactionHooks {
     /** The producers whose transactions may be in doubt. */
     CompletableFuture<Set<Long>> promisedProducers() {
         return coordinator.ifStarted().map(started -> started.branches().promisedProducers()).orElseGet(() ->
-                CompletableFuture.failedFuture(new CoordinatorLoadInProgressException("The transaction coordinator is not up yet")));
+                CompletableFuture.failedFuture(new CoordinatorLoadInProgressException("The transaction coordinator has not started yet")));
     }
 }

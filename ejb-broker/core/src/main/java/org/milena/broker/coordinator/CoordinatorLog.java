@@ -61,7 +61,7 @@ public interface CoordinatorLog {
     }
 
     private static UnsupportedOperationException noTransactions() {
-        return new UnsupportedOperationException("This log takes no records of clients' transactions");
+        return new UnsupportedOperationException("This coordinator log does not support transactional writes");
     }
 
     /**

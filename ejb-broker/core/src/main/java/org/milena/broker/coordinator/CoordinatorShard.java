@@ -14,7 +14,7 @@ public interface CoordinatorShard {
 
     /** Replays a record that a handler of this shard made within a producer's transaction: it counts once that is committed. */
     default void replay(CoordinatorRecord record, long producerId) {
-        throw new UnsupportedOperationException("This coordinator keeps nothing for transactions of producers");
+        throw new UnsupportedOperationException("This coordinator does not support transactional records");
     }
 
     /**

@@ -66,7 +66,8 @@ public final class SerialExecutor implements Executor {
             }
             throw refused;
         } catch (Error e) {
-            LOG.log(System.Logger.Level.ERROR, "No thread for a coordinator's tasks: they wait for the next one", e);
+            LOG.log(System.Logger.Level.ERROR, "Cannot start a thread for a coordinator's tasks. They stay queued until the next task is submitted",
+                    e);
             synchronized (tasks) {
                 running = false;
             }

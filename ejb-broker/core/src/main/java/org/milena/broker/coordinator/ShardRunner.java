@@ -85,7 +85,7 @@ final class ShardRunner<S extends CoordinatorShard> {
         if (epoch < leaderEpoch || (epoch == leaderEpoch && phase != Phase.NOT_OURS)) {
             return;
         }
-        drop(new NotCoordinatorException("Coordinator " + name + " starts again in leader epoch " + epoch));
+        drop(new NotCoordinatorException("Coordinator " + name + " is reloading in leader epoch " + epoch));
         leaderEpoch = epoch;
         retryMs = FIRST_RETRY_MS;
         load();
@@ -123,7 +123,7 @@ final class ShardRunner<S extends CoordinatorShard> {
         }
         if (error != null) {
             boolean isMoving = error instanceof NotLeaderOrFollowerException; // the new image will say where to
-            LOG.log(isMoving ? Level.DEBUG : Level.ERROR, "Coordinator " + name + " could not be loaded; the log is left as it is, next attempt in "
+            LOG.log(isMoving ? Level.DEBUG : Level.ERROR, "Coordinator " + name + " could not be loaded. Its log is unchanged. Retrying in "
                     + retryMs + " ms", error);
             timers.close();
             phase = Phase.FAILED;
@@ -156,7 +156,7 @@ final class ShardRunner<S extends CoordinatorShard> {
         if (phase != Phase.ACTIVE) {
             return;
         }
-        LOG.log(Level.WARNING, "Coordinator " + name + " could not append; it drops its state and loads it again", error);
+        LOG.log(Level.WARNING, "Coordinator " + name + " could not append to its log, so it discards its in-memory state and reloads it", error);
         phase = Phase.LOADING;
         drop(new NotCoordinatorException("Coordinator " + name + " is loading again after a failed append"));
         retry();
@@ -221,7 +221,8 @@ final class ShardRunner<S extends CoordinatorShard> {
         }
         try {
             if (writes.isEnding(producer.id())) {
-                throw new CoordinatorLoadInProgressException("The last transaction of producer " + producer.id() + " in " + name + " is just ending");
+                throw new CoordinatorLoadInProgressException("The last transaction of producer " + producer.id() + " in " + name
+                        + " is still completing");
             }
             // Nobody else writes there: what passes now will not be refused when it is appended, after its replay.
             log.checkTransaction(partition, producer.id(), producer.epoch(), producer.guard());
@@ -260,7 +261,7 @@ final class ShardRunner<S extends CoordinatorShard> {
             }
             run(result.replayed());
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "Coordinator " + name + " could not replay a record of its own", e);
+            LOG.log(Level.ERROR, "Coordinator " + name + " could not apply a record that it generated, so it reloads its state", e);
             future.completeExceptionally(new UnknownServerException(e));
             appendFailed(e);
             return;
@@ -342,7 +343,7 @@ final class ShardRunner<S extends CoordinatorShard> {
         write(null, false, null, s -> operation.get(), done);
         done.exceptionally(e -> {
             if (e instanceof RecordTooLargeException && !timers.isScheduled(key)) {
-                LOG.log(Level.WARNING, "Coordinator {0} can''t carry out {1} now: {2}", name, key, e.getMessage());
+                LOG.log(Level.WARNING, "Coordinator {0} cannot run the scheduled operation {1}, and will retry it: {2}", name, key, e.getMessage());
                 timers.schedule(key, TIMER_RETRY_MS, operation);
             }
             return null;

@@ -395,7 +395,7 @@ final class WriteQueue {
         long now = nowMs();
         while (!deadlines.isEmpty() && deadlines.peek().deadlineMs() <= now) {
             deadlines.poll().fail(new CoordinatorNotAvailableException("The change was not committed within "
-                    + settings.writeTimeoutMs().getAsInt() + " ms; its outcome is open"));
+                    + settings.writeTimeoutMs().getAsInt() + " ms; its outcome is unknown"));
         }
         forgetAnswered();
         if (!deadlines.isEmpty()) {

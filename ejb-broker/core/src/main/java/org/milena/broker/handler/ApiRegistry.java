@@ -63,7 +63,7 @@ public final class ApiRegistry {
     public <Q extends ApiMessage> Api<Q, ?> of(Q request) {
         Api<?, ?> api = get(request.apiKey());
         if (api == null) {
-            throw new UnsupportedVersionException("API key " + request.apiKey() + " is not served here");
+            throw new UnsupportedVersionException("API key " + request.apiKey() + " is not supported by this broker");
         }
         return (Api<Q, ?>) api;
     }

@@ -181,7 +181,7 @@ public final class Housekeeping implements AutoCloseable {
         threads.forEach(Scheduler::shutdownNow);
         for (Scheduler thread : threads) {
             if (!thread.awaitTermination(15, TimeUnit.SECONDS)) {
-                LOG.log(Level.WARNING, "A housekeeping thread is still held up by its disk");
+                LOG.log(Level.WARNING, "A housekeeping thread did not stop within 15 s. It may be blocked on disk I/O");
             }
         }
     }

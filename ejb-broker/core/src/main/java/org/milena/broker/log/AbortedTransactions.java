@@ -42,7 +42,7 @@ final class AbortedTransactions {
         List<Entry> read = new ArrayList<>();
         int whole = read(read);
         if (whole >= 0) {
-            throw new CorruptRecordException(Damage.describe(file.path(), whole, "no entry of an aborted transaction"));
+            throw new CorruptRecordException(Damage.describe(file.path(), whole, "an invalid entry in the transaction index"));
         }
         written = read.size();
         return entries = new CopyOnWriteArrayList<>(read);

@@ -38,7 +38,7 @@ final class ClusterIds {
                     new MetaProperties(Optional.of(clusterId), Optional.of(nodeId), directory.id()).write(disk, directory.path());
                 } else if (!meta.clusterId().get().equals(clusterId)) {
                     throw new KafkaStorageException("Log directory " + directory.path() + " belongs to cluster " + meta.clusterId().get()
-                            + " (see its " + MetaProperties.NAME + "), the metadata to cluster " + clusterId);
+                            + " (see its " + MetaProperties.NAME + "), but the metadata database belongs to cluster " + clusterId);
                 }
             } catch (IOException e) {
                 throw directory.failed("writing " + MetaProperties.NAME, e);

@@ -160,7 +160,8 @@ final class DirectoryFlusher implements GroupCommit, Runnable {
         try {
             waiter.listener.flushed(error);
         } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, () -> "Nobody waits any more for the flush of " + waiter.log.topicPartition() + ": the broker stops");
+            LOG.log(System.Logger.Level.DEBUG, () -> "The flush result of " + waiter.log.topicPartition() + " is dropped, "
+                    + "because the broker is stopping");
         } catch (RuntimeException | Error e) {
             LOG.log(System.Logger.Level.ERROR, "A listener for the flush of " + waiter.log.topicPartition() + " failed", e);
         }

@@ -147,7 +147,7 @@ final class FileLogDirectory implements LogDirectory {
 
     void ensureNotClosing() {
         if (closing) {
-            throw new KafkaStorageException("Log directory " + path + " is closed: it may be another broker's by now");
+            throw new KafkaStorageException("Log directory " + path + " is closed, and another broker may already be using it");
         }
     }
 
@@ -205,7 +205,7 @@ final class FileLogDirectory implements LogDirectory {
         try {
             return disk().usableSpace(path);
         } catch (IOException e) {
-            throw fail("asking for free space", e);
+            throw fail("reading its free space", e);
         }
     }
 
@@ -246,7 +246,7 @@ final class FileLogDirectory implements LogDirectory {
 
     /** Takes the directory offline, for good; the first failure is the one that is told. */
     KafkaStorageException fail(String doing, Throwable cause) {
-        String why = "Log directory " + path + " is offline since " + doing + " failed: " + cause;
+        String why = "Log directory " + path + " is offline because " + doing + " failed: " + cause;
         if (failure.compareAndSet(null, why)) {
             LOG.log(System.Logger.Level.ERROR, why, cause);
         }

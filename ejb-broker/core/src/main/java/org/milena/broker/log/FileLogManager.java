@@ -101,7 +101,7 @@ public final class FileLogManager implements LogManager {
             try {
                 open(directory, opening);
             } catch (IOException e) {
-                directory.fail("its opening", e);
+                directory.fail("opening it", e);
             }
         }
     }
@@ -142,7 +142,7 @@ public final class FileLogManager implements LogManager {
         MetaProperties meta = MetaProperties.read(disk, directory.path());
         if (meta.nodeId().isPresent() && meta.nodeId().get() != options.nodeId()) {
             throw new KafkaStorageException("Log directory " + directory.path() + " belongs to node.id " + meta.nodeId().get()
-                    + " (see its " + MetaProperties.NAME + "), this broker has node.id " + options.nodeId());
+                    + " (see its " + MetaProperties.NAME + "), but this broker has node.id " + options.nodeId());
         }
         Uuid id = meta.directoryId().equals(Uuid.ZERO_UUID) ? Uuid.randomUuid() : meta.directoryId();
         directory.identify(id);
@@ -192,8 +192,8 @@ public final class FileLogManager implements LogManager {
                 topicConfigs.remove(twin);
                 twin.directory().checkpoints().stepAside(partition);
                 twins.computeIfAbsent(partition, p -> new ArrayList<>(List.of(twin))).add(log);
-                KafkaStorageException twice = new KafkaStorageException("It exists twice, in " + log.path() + " and " + twin.path()
-                        + ": remove the one that is not wanted");
+                KafkaStorageException twice = new KafkaStorageException("Duplicate logs were found in " + log.path() + " and " + twin.path()
+                        + ". Stop the broker and remove one of them");
                 stepAside(twin.directory(), partition, twice);
                 throw twice;
             }
@@ -256,8 +256,8 @@ public final class FileLogManager implements LogManager {
     private FileLogDirectory choose(TopicPartition partition, boolean isNew) {
         Optional<FileLogDirectory> offline = directories.stream().filter(d -> !d.online()).findFirst();
         if (offline.isPresent() && !isNew) {
-            throw new KafkaStorageException("The log of " + partition + " is not in the directories that are online and may be in "
-                    + offline.get().path() + ", which is not: " + offline.get().failure().orElse(""));
+            throw new KafkaStorageException("The log of " + partition + " is not in any online log directory. It may be in "
+                    + offline.get().path() + ", which is offline: " + offline.get().failure().orElse(""));
         }
         return directories.stream().filter(FileLogDirectory::online)
                 .min(Comparator.comparingLong(d -> d.checkpoints().logs() + placed.values().stream().filter(p -> p == d).count()))
@@ -456,9 +456,9 @@ public final class FileLogManager implements LogManager {
     private void deleteLeftover(TopicPartition partition, Uuid topicId, Runnable delete) {
         try {
             delete.run();
-            LOG.log(System.Logger.Level.INFO, "{0}: topic id {1} was deleted before; what was left of it here is removed", partition, topicId);
+            LOG.log(System.Logger.Level.INFO, "{0}: removed the leftover log of the deleted topic with id {1}", partition, topicId);
         } catch (KafkaStorageException e) {
-            LOG.log(System.Logger.Level.ERROR, "What is left of " + partition + " of the deleted topic " + topicId + " can't be removed", e);
+            LOG.log(System.Logger.Level.ERROR, "The leftover log of " + partition + " of the deleted topic " + topicId + " can't be removed", e);
         }
     }
 

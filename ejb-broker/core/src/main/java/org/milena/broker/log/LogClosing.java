@@ -64,7 +64,7 @@ final class LogClosing {
             } catch (Disk.FullException | NoSpaceException e) {
                 full(e);
             } catch (IOException | RuntimeException | Error e) {
-                directory.fail("its closing", e);
+                directory.fail("closing it", e);
             }
         }
 
@@ -85,7 +85,7 @@ final class LogClosing {
                 } catch (Disk.FullException | NoSpaceException e) {
                     full(e);
                 } catch (IOException | RuntimeException e) {
-                    directory.fail("its closing", e);
+                    directory.fail("closing it", e);
                 } finally {
                     logsOf.apply(directory).forEach(SegmentedLog::closeFiles);
                     directory.unlock();
@@ -110,8 +110,8 @@ final class LogClosing {
         }
 
         void giveUp(long patienceMs) {
-            directory.giveUp("Log directory " + directory.path() + " is given up: its disk hung for " + patienceMs + " ms while the broker "
-                    + "stopped. It is not marked as cleanly shut down; its logs are checked at the next start");
+            directory.giveUp("Log directory " + directory.path() + " could not be closed: its disk hung for " + patienceMs
+                    + " ms while the broker was stopping. It is not marked as cleanly shut down; its logs are checked at the next start");
         }
     }
 

@@ -74,7 +74,7 @@ final class LogReader {
             return new KafkaStorageException("The log of " + log.topicPartition() + " has been closed");
         }
         if (e instanceof FileNotFoundException) {
-            return new CorruptRecordException(Damage.describe(Path.of(e.getMessage()), 0, "the file is gone"));
+            return new CorruptRecordException(Damage.describe(Path.of(e.getMessage()), 0, "the file is missing"));
         }
         return log.directory().fail("a read of " + log.topicPartition() + " at offset " + offset, e);
     }

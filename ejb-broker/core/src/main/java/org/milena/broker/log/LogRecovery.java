@@ -28,8 +28,8 @@ final class LogRecovery {
      */
     static final String UNCOMPACTED = "milena-uncompacted";
     /** Files that were copied while a broker wrote them are of different moments. */
-    private static final String RESTORED = ". In a copy that was restored, stop the broker and remove recovery-point-offset-checkpoint from the log directory: "
-            + "then the log is served as far as it goes";
+    private static final String RESTORED = ". If the log directory was restored from a backup, stop the broker and remove "
+            + "recovery-point-offset-checkpoint from it. The broker then serves the records that the log still has";
 
     private static final System.Logger LOG = System.getLogger(LogRecovery.class.getName());
 
@@ -358,12 +358,13 @@ final class LogRecovery {
             throw segment.damaged(end, what + "; offsets below " + recoveryPoint + " were known to be on disk" + RESTORED);
         }
         if (scanner.wholeButForItsSize(end, size)) {
-            throw segment.damaged(end, what + ", and yet it is whole: its size is damaged");
+            throw segment.damaged(end, what + "; the CRC matches the rest of the file, so the batch is complete and its length field is corrupt");
         }
         if (!scanner.unwritten(end, size)) {
             boolean validBehind = scanner.validBatchBehind(end, size);
             if (validBehind || !scanner.cutShort() && holdValidBatch(later)) {
-                throw segment.damaged(end, what + "; valid batches are here or follow, so this is no torn tail");
+                throw segment.damaged(end, what + "; valid batches exist at or after this position, so this is not an incomplete write at the end of "
+                        + "the log");
             }
         }
         torn = true;

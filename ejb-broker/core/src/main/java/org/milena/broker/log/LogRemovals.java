@@ -40,7 +40,7 @@ final class LogRemovals {
             }
             if (newStart > log.firstUnstableOffset()) {
                 throw new OffsetOutOfRangeException("Cannot delete records of " + log.topicPartition() + " before offset " + newStart
-                        + ": those from offset " + log.firstUnstableOffset() + " on belong to a transaction that is not decided");
+                        + ": those from offset " + log.firstUnstableOffset() + " on are held back by an open transaction");
             }
             if (newStart > log.logStartOffset()) {
                 log.moveStart(newStart);

@@ -82,7 +82,7 @@ final class LogUpkeep {
         try {
             return cleaner.cleanOnce(online(directory).stream().map(log -> new LogCompaction(log, isFullyReplicated)).toList());
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "Compaction in " + directory.path() + " failed; it is tried again", e);
+            LOG.log(System.Logger.Level.ERROR, "Compaction in " + directory.path() + " failed and will be retried", e);
             return false;
         }
     }

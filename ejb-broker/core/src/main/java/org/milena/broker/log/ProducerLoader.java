@@ -94,7 +94,8 @@ final class ProducerLoader {
                 producers.load(ProducerSnapshots.read(disk, file));
                 return offset;
             } catch (ProducerSnapshots.DamagedException e) {
-                LOG.log(System.Logger.Level.WARNING, "{0}: {1}; an older one or the log itself is read instead", partition, e.getMessage());
+                LOG.log(System.Logger.Level.WARNING, "{0}: {1}. The producer state is rebuilt from an older snapshot or from the log", partition,
+                        e.getMessage());
                 disk.delete(file);
             }
         }

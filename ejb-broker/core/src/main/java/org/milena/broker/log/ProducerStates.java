@@ -93,8 +93,8 @@ final class ProducerStates {
     private void checkGuard(ProducerEntry entry, long producerId, short epoch, TransactionGuard guard) {
         boolean open = isOpen(entry, epoch);
         if (open && entry.sealed) {
-            throw new InvalidTxnStateException("The transaction of producer " + producerId + " in epoch " + epoch + " is being prepared, or is: "
-                    + "no more records enter it in " + partition);
+            throw new InvalidTxnStateException("The transaction of producer " + producerId + " in epoch " + epoch + " is preparing or prepared, "
+                    + "so it cannot append more records to " + partition);
         }
         if ((!open || entry.unconfirmed) && (guard == null || guards.get(producerId) != guard)) {
             throw new InvalidTxnStateException("Record was not part of an ongoing transaction");
@@ -124,8 +124,8 @@ final class ProducerStates {
                     + ", which is smaller than the last seen epoch " + entry.epoch);
         }
         if (epochRises && entry != null && entry.unconfirmed && epoch > entry.epoch) {
-            throw new ConcurrentTransactionsException("A transaction of producer " + producerId + " in epoch " + entry.epoch + " hangs in " + partition
-                    + ": its records must not become part of the next one");
+            throw new ConcurrentTransactionsException("Producer " + producerId + " has a hanging transaction of epoch " + entry.epoch + " in "
+                    + partition + ", which must end before the next transaction can write there");
         }
         if (isOpen(entry, epoch) && !entry.unconfirmed) {
             return null;
@@ -146,7 +146,7 @@ final class ProducerStates {
     synchronized void check(TransactionEnd end, long logEndOffset) {
         ProducerEntry entry = entries.get(end.producerId());
         if (end.ifUnconfirmed() && (entry == null || !entry.unconfirmed || !end.ends(entry.epoch))) {
-            throw new InvalidTxnStateException("No unconfirmed transaction of producer " + end.producerId() + " hangs in " + partition);
+            throw new InvalidTxnStateException("No unconfirmed transaction of producer " + end.producerId() + " is open in " + partition);
         }
         if (entry == null) {
             return;

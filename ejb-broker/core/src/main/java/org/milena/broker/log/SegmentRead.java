@@ -110,7 +110,7 @@ final class SegmentRead implements LogRead {
         long sent = content.transferTo(handle, from + (int) position, wanted, target);
         if (sent == 0 && handle.size() < from + (long) length) {
             // Else whoever sends would take it for a target that is full, and try for ever.
-            throw new IOException("Segment " + file + " ends before position " + (from + (long) length) + ", though a batch was there");
+            throw new IOException("Segment " + file + " ends before position " + (from + (long) length) + ", where a batch was expected to end");
         }
         return sent;
     }

@@ -66,7 +66,7 @@ final class SegmentScanner {
         int position = from;
         while (position < limit) {
             if (!fill(position, Math.min(BatchHeader.SIZE, limit - position), limit)) {
-                damage = "the file is shorter than its size";
+                damage = "the file is shorter than expected";
                 return position;
             }
             int size = plausible(position, limit);

@@ -31,7 +31,7 @@ final class Trash {
             try {
                 disk.deleteRecursively(item.path);
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.WARNING, "Deleting " + item.path + " failed; it is tried again at the next start", e);
+                LOG.log(System.Logger.Level.WARNING, "Deleting " + item.path + " failed and will be retried at the next start", e);
             }
         }
     }

@@ -228,7 +228,7 @@ public final class BrokerServer implements Server {
         try {
             sweep(System.nanoTime());
         } catch (RuntimeException | Error e) {
-            LOG.log(System.Logger.Level.ERROR, "Idle connections could not be looked for", e);
+            LOG.log(System.Logger.Level.ERROR, "The check for idle connections failed", e);
         }
     }
 
@@ -241,7 +241,8 @@ public final class BrokerServer implements Server {
             if (now - active > maxIdle && connection.member() < 0) { // members close theirs themselves, and take an end for a failure
                 connection.closeUnlessActive(active, null);
             } else if (shortage && connection.heldUpByClient() && now - active > UNREAD_NANOS) {
-                connection.closeUnlessActive(active, "it does not read its answers, and others wait for the memory of its requests");
+                connection.closeUnlessActive(active, "the client is not reading its responses, and other connections are waiting for the memory of "
+                        + "its requests");
             } else if (shortage) {
                 connection.judge();
             }

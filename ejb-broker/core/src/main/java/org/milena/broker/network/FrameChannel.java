@@ -64,7 +64,7 @@ final class FrameChannel extends AbstractChannel {
      */
     CompletableFuture<ByteBuffer> ask(ByteBuffer frame) {
         if (frame.remaining() < SHORTEST_FRAME) {
-            return CompletableFuture.failedFuture(new IOException("A frame of " + frame.remaining() + " bytes is no request"));
+            return CompletableFuture.failedFuture(new IOException("A frame of " + frame.remaining() + " bytes is too short to be a request"));
         }
         if (frame.remaining() > maxFrameBytes) {
             return CompletableFuture.failedFuture(new IOException("A request of " + frame.remaining()
@@ -73,7 +73,7 @@ final class FrameChannel extends AbstractChannel {
         int id = frame.getInt(frame.position() + CORRELATION_ID);
         CompletableFuture<ByteBuffer> promise = new CompletableFuture<>();
         if (unanswered.putIfAbsent(id, promise) != null) {
-            return CompletableFuture.failedFuture(new IOException("Correlation id " + id + " is in use by a request under way"));
+            return CompletableFuture.failedFuture(new IOException("Correlation id " + id + " is in use by an in-flight request"));
         }
         asked.add(frame);
         if (closed) { // after the sweep of doClose, or before: one of both sees it

@@ -36,7 +36,7 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
         private static final long serialVersionUID = 1L;
 
         StalledFrameException() {
-            super("it does not go on with its request, and others wait for the memory", null, false, false);
+            super("the client has stalled while sending a request, and other connections are waiting for the memory", null, false, false);
         }
     }
 

@@ -251,7 +251,7 @@ final class Request implements RequestContext {
             // kafka-clients cannot answer all that it can read, such as a produce request without records
         }
         if (response == null) { // a private request has no such answer at all
-            connection.sayBadInput("no answer can say what is wrong with its " + name() + ": " + error);
+            connection.sayBadInput("no error response can be built for its " + name() + ": " + error);
             closeConnection();
         } else {
             reply(response.data());

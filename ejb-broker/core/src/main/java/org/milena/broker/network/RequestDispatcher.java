@@ -75,7 +75,7 @@ final class RequestDispatcher {
         }
         RequestHeader header = RequestHeader.parse(buffer);
         if (api == null) {
-            throw new UnsupportedVersionException("API key " + header.apiKey() + " is not served here");
+            throw new UnsupportedVersionException("API key " + header.apiKey() + " is not supported by this broker");
         }
         ApiSpec spec = api.spec();
         if (!spec.supports(header.apiVersion())) {

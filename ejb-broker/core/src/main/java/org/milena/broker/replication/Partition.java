@@ -334,7 +334,7 @@ public final class Partition implements ReadableReplica {
     public void ensureLogEndIsCurrent() {
         if (protocol instanceof IsrCommit isr && isr.mayHaveBeenReplaced()) {
             throw new NotLeaderOrFollowerException("This broker may no longer be the leader of " + topicPartition + " (epoch " + leaderEpoch
-                    + "): it does not reach the metadata database");
+                    + "): it cannot reach the metadata database");
         }
     }
 

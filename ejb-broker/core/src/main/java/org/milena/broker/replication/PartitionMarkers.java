@@ -97,7 +97,7 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
             return replicas.partition(tp.topic(), tp.partition()).log().unconfirmedTransactions().stream()
                     .filter(each -> each.producerId() == hanging.producerId() && each.producerEpoch() == hanging.producerEpoch()).findAny()
                     .map(each -> write(tp, TransactionEnd.of(each, commit), true)).orElseGet(() ->
-                            CompletableFuture.failedFuture(new InvalidTxnStateException("It hangs no more in " + tp)));
+                            CompletableFuture.failedFuture(new InvalidTxnStateException("The transaction is no longer hanging in " + tp)));
         } catch (ApiException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -131,7 +131,8 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
         } catch (ApiException e) {
             written.completeExceptionally(e);
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "The marker of producer " + end.producerId() + " in " + partition.topicPartition() + " failed", e);
+            LOG.log(Level.ERROR, "Writing the transaction marker of producer " + end.producerId() + " to " + partition.topicPartition() + " failed",
+                    e);
             written.completeExceptionally(e);
         }
     }

@@ -44,7 +44,7 @@ public final class DescriptorBudget implements BooleanSupplier {
             LOG.log(rest < 512 ? Level.WARNING : Level.INFO,
                     "File descriptors: limit {0}, open {1}; up to {2} for log files, about {3} for connections{4}",
                     Long.toString(limit), Long.toString(open), Integer.toString(logFiles), Long.toString(Math.max(0, rest - logFiles)),
-                    rest < 512 ? ". That is little: raise the limit (ulimit -n, LimitNOFILE)" : "");
+                    rest < 512 ? ". The limit is low; raise it (ulimit -n, LimitNOFILE)" : "");
         }
         sample();
     }

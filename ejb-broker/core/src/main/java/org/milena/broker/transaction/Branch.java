@@ -50,7 +50,7 @@ public record Branch(BranchId xid, String resourceManager, long preparedTimeMs, 
         /** @throws IllegalArgumentException no branch ends so */
         static Outcome inLog(byte id) {
             if (id < 1 || id > values().length) {
-                throw new IllegalArgumentException("No branch ends with outcome " + id);
+                throw new IllegalArgumentException("Unknown XA branch outcome " + id);
             }
             return values()[id - 1];
         }

@@ -128,7 +128,7 @@ public final class BranchCoordinator {
     CompletableFuture<XaAnswer> forgetHere(BranchRequest request) {
         return answer(request, coordinator.write(request.transactionalId(), shard -> shard.forget(request, true))).thenApply(answer -> {
             if (answer == XaAnswer.OK) {
-                LOG.log(Level.WARNING, "An operator forgot the outcome of branch {0} of {1} (transactional id {2}) without its transaction manager",
+                LOG.log(Level.WARNING, "An operator ran forget for branch {0} of {1} (transactional id {2}) without its transaction manager",
                         request.xid(), request.resourceManager(), request.transactionalId());
             }
             return answer;
@@ -154,7 +154,8 @@ public final class BranchCoordinator {
     /** @param question of so many partitions of {@code __transaction_state}: all that there are, not only all that the metadata knows */
     <T> CompletableFuture<T> overAll(IntFunction<CompletableFuture<T>> question) {
         return durability.allOnline() ? overKnown(question)
-                : CompletableFuture.failedFuture(new KafkaStorageException("A log directory is offline, and may hold transactions that nobody knows of"));
+                : CompletableFuture.failedFuture(new KafkaStorageException("A log directory is offline, and may hold transactions that could not "
+                        + "be loaded"));
     }
 
     private <T> CompletableFuture<T> overKnown(IntFunction<CompletableFuture<T>> question) {
@@ -226,7 +227,7 @@ public final class BranchCoordinator {
                     if (ballot.answer() != null) {
                         return CompletableFuture.completedFuture(ballot.answer());
                     }
-                    return ballot.inherited() ? undo(request, ballot.seen(), "it began before the last start of its coordinator")
+                    return ballot.inherited() ? undo(request, ballot.seen(), "it began before its coordinator was last loaded")
                             : secureAndVote(request, ballot.seen(), acknowledged, onePhase);
                 }).whenComplete((answer, error) -> coordinator.closeBallot(request.transactionalId(), voter));
     }
@@ -250,14 +251,15 @@ public final class BranchCoordinator {
      */
     private CompletableFuture<Void> secure(TransactionMetadata seen, Set<BranchContent> acknowledged) {
         if (deleting.containsKey(TransactionTopic.NAME) || seen.partitions().stream().anyMatch(partition -> deleting.containsKey(partition.topic()))) {
-            return CompletableFuture.failedFuture(Errors.CONCURRENT_TRANSACTIONS.exception("A topic of the transaction is just being deleted"));
+            return CompletableFuture.failedFuture(Errors.CONCURRENT_TRANSACTIONS.exception("A topic of the transaction is being deleted"));
         }
         Set<BranchContent> missing = ConcurrentHashMap.newKeySet();
         missing.addAll(acknowledged);
         return CompletableFuture.allOf(seen.partitions().stream().map(partition -> durability.secure(partition, seen.producerId(), seen.producerEpoch())
                 .thenAccept(missing::removeAll)).toArray(CompletableFuture[]::new)).thenAccept(done -> {
                     if (!missing.isEmpty()) {
-                        throw new InvalidTxnStateException("Its client was acknowledged what is gone, as after a power cut: "
+                        throw new InvalidTxnStateException("Writes that were acknowledged to the client are missing, "
+                                + "as can happen after a power failure: "
                                 + missing.stream().map(Object::toString).sorted().collect(Collectors.joining(", ")));
                     }
                 });
@@ -279,7 +281,8 @@ public final class BranchCoordinator {
 
     private static XaAnswer unavailable(BranchRequest request, Throwable error) {
         Level level = error instanceof ApiException ? Level.DEBUG : Level.ERROR;
-        LOG.log(level, "A request about branch " + request.xid() + " (transactional id " + request.transactionalId() + ") is to come again", error);
+        LOG.log(level, "A request about branch " + request.xid() + " (transactional id " + request.transactionalId() + ") failed. "
+                + "The client is expected to retry it", error);
         return XaAnswer.UNAVAILABLE;
     }
 }

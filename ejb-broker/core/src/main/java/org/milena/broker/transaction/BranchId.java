@@ -15,7 +15,7 @@ public final class BranchId {
     /** @throws IllegalArgumentException no such Xid can be: the format is the null Xid's, or a part is too long */
     public BranchId(int formatId, byte[] globalId, byte[] qualifier) {
         if (formatId == -1 || globalId.length == 0 || globalId.length > MAX_BYTES || qualifier.length > MAX_BYTES) {
-            throw new IllegalArgumentException("No Xid has format " + formatId + ", a global id of " + globalId.length
+            throw new IllegalArgumentException("Invalid Xid with format id " + formatId + ", a global id of " + globalId.length
                     + " bytes and a qualifier of " + qualifier.length);
         }
         this.formatId = formatId;
@@ -31,7 +31,7 @@ public final class BranchId {
     public static BranchId parse(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length != 3) {
-            throw new IllegalArgumentException("\"" + text + "\" is no Xid, which is written as format:global id:qualifier");
+            throw new IllegalArgumentException("\"" + text + "\" is not a valid Xid. Expected format:global id:qualifier");
         }
         return new BranchId(Integer.parseInt(parts[0]), HexFormat.of().parseHex(parts[1]), HexFormat.of().parseHex(parts[2]));
     }

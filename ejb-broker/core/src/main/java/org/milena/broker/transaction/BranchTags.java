@@ -63,7 +63,8 @@ final class BranchTags {
         byte version = in.readByte();
         if (version != VERSION) {
             // Guessing would end a branch that somebody was promised.
-            throw new IllegalStateException("Version " + version + " of tag " + tag + " is not known here; up to " + VERSION + " can be read");
+            throw new IllegalStateException("Version " + version + " of tag " + tag + " is not supported. The highest supported version is "
+                    + VERSION);
         }
         switch (tag) {
             case IDENTITY -> identity = new Identity(new BranchId(in.readInt(), bytes(in), bytes(in)),

@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class HangingTransactions {
 
-    static final String TORN_BY_POWER_CUT = "a power cut took a part of it";
+    static final String TORN_BY_POWER_CUT = "a part of it was lost in a power failure";
 
     private static final System.Logger LOG = System.getLogger(HangingTransactions.class.getName());
 
@@ -89,7 +89,7 @@ public final class HangingTransactions {
             coordinator.owners(producerIds).thenCompose(owners -> end(found.stream().filter(owners::sayOf).toList(), owners.found())).whenComplete((done, error) -> {
                 underWay.set(false);
                 if (error != null) {
-                    LOG.log(Level.DEBUG, "Whether " + found.size() + " transactions hang cannot be said yet", error);
+                    LOG.log(Level.DEBUG, "Cannot determine yet whether " + found.size() + " transactions are hanging", error);
                 }
             });
         }
@@ -118,7 +118,7 @@ public final class HangingTransactions {
             if (error == null) {
                 LOG.log(Level.WARNING, "Ended a hanging transaction of producer {0} (epoch {1,number,#}) in {2}, which a power failure can leave "
                         + "behind: its coordinator {3}", String.valueOf(hanging.producerId()), hanging.producerEpoch(), hanging.partition(),
-                        commit ? "has committed it" : "does not know it any more, it counts as aborted");
+                        commit ? "has committed it" : "has no record of it, so it is aborted");
             } else {
                 LOG.log(Level.DEBUG, "The transaction of producer " + hanging.producerId() + " in " + hanging.partition() + " was not ended", Errors.maybeUnwrapException(error));
             }

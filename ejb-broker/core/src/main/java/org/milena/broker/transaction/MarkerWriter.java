@@ -75,7 +75,7 @@ final class MarkerWriter {
                 return Result.of(null);
             }
             LOG.log(Level.WARNING, "The decision on branch " + decided.branch().xid() + " of transactional id " + transactionalId
-                    + " is not known to be on disk; tried again in " + retryMs + " ms, no marker is written before", error);
+                    + " could not be flushed to disk. Retrying in " + retryMs + " ms; no transaction marker is written until then", error);
             timer.schedule("decision of " + transactionalId, retryMs, () -> {
                 flush(transactionalId, decided, BACKOFF.nextDelayMs(retryMs));
                 return Result.of(null);
@@ -122,7 +122,7 @@ final class MarkerWriter {
         boolean isMoving = error instanceof NotLeaderOrFollowerException || error instanceof NetworkException;
         if (retryMs == (isMoving ? MOVED_MS : FIRST_RETRY_MS)) {
             LOG.log(Level.WARNING, "The marker of transactional id " + transactionalId + " (producer " + decided.producerId() + ", epoch "
-                    + decided.producerEpoch() + ") for " + partition + " could not be written; it is tried until it is", error);
+                    + decided.producerEpoch() + ") for " + partition + " could not be written. The write is retried until it succeeds", error);
         }
         timer.schedule("marker of " + transactionalId + " for " + partition, retryMs, () -> {
             write(transactionalId, decided, partition, BACKOFF.nextDelayMs(retryMs));

@@ -74,7 +74,8 @@ public final class ProducerIds {
         } catch (RuntimeException | Error e) { // whatever it is, producers wait
             error = e;
             if (!failing) {
-                LOG.log(System.Logger.Level.WARNING, "No more producer ids: producers are told to try again until the metadata store gives some", e);
+                LOG.log(System.Logger.Level.WARNING, "Cannot allocate a block of producer ids in the metadata database. "
+                        + "Producers that need a new id get a retriable error until this succeeds", e);
             }
         }
         failing = error != null;

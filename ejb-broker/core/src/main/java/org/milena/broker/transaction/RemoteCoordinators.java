@@ -26,17 +26,17 @@ import org.milena.protocol.PrivateApiKey;
 /** Reaches the transaction coordinators of a cluster's other brokers through {@link Peers}. */
 public final class RemoteCoordinators extends OtherCoordinators {
 
-    /** The first version that tells several transactions, and whether they are to grow, is 4. */
+    /** Version 4 is the first that supports batched transactions and {@code verifyOnly}, so the version must be at least 4. */
     private static final short ADD_PARTITIONS_VERSION = 5;
 
-    private final int self;
+    private final int brokerId;
     private final Supplier<MetadataImage> metadata;
     private final Peers peers;
     private final Supplier<CompletableFuture<?>> stateTopic;
 
-    /** @param stateTopic makes {@code __transaction_state}, unless the metadata store has it; completed when the metadata shows it */
-    public RemoteCoordinators(int self, Supplier<MetadataImage> metadata, Peers peers, Supplier<CompletableFuture<?>> stateTopic) {
-        this.self = self;
+    /** @param stateTopic creates {@code __transaction_state} unless the metadata store has it, and completes when the metadata image contains it */
+    public RemoteCoordinators(int brokerId, Supplier<MetadataImage> metadata, Peers peers, Supplier<CompletableFuture<?>> stateTopic) {
+        this.brokerId = brokerId;
         this.metadata = metadata;
         this.peers = peers;
         this.stateTopic = stateTopic;
@@ -61,10 +61,10 @@ public final class RemoteCoordinators extends OtherCoordinators {
     int broker(int partition) {
         TopicImage topic = metadata.get().topic(TransactionTopic.NAME);
         int leader = topic == null || partition >= topic.partitions().size() ? -1 : topic.partitions().get(partition).leader();
-        return leader == self ? -1 : leader;
+        return leader == brokerId ? -1 : leader;
     }
 
-    /** See {@link TransactionAdmission#admit}. */
+    /** Sends AddPartitionsToTxn to the coordinator on the given broker. See {@link TransactionAdmission#admit}. */
     CompletableFuture<Map<TopicPartition, Errors>> admit(int broker, String transactionalId, long producerId, short producerEpoch,
                                                          Collection<TopicPartition> partitions, boolean add) {
         AddPartitionsToTxnTopicCollection topics = new AddPartitionsToTxnTopicCollection();

@@ -153,7 +153,8 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         Set<TopicPartition> known = new HashSet<>(current.partitions());
         known.addAll(added);
         if (context.markers().hangs(current.producerId(), known)) {
-            throw Errors.CONCURRENT_TRANSACTIONS.exception("A power cut left a transaction of producer " + current.producerId() + " open; it is just being ended");
+            throw Errors.CONCURRENT_TRANSACTIONS.exception("A power failure left a transaction of producer " + current.producerId()
+                    + " open. The broker is ending it");
         }
     }
 

@@ -149,7 +149,7 @@ final class TransactionLogCodec {
             short version = in.getShort();
             if (version < 0 || version > VALUE_VERSION) {
                 throw new IllegalStateException("Version " + version + " of the value of transactional id " + transactionalId
-                        + " is not known here; up to " + VALUE_VERSION + " can be read");
+                        + " is not supported. The highest supported version is " + VALUE_VERSION);
             }
             return decodeValue(new ByteBufferAccessor(in), version == VALUE_VERSION);
         } catch (BufferUnderflowException | IllegalArgumentException e) {

@@ -137,7 +137,7 @@ public record TransactionMetadata(long producerId, long previousProducerId, long
                                    int newTimeoutMs, Set<TopicPartition> newPartitions, long newStartTimeMs, long nowMs, short version,
                                    Branch newBranch) {
         if (!next.mayFollow(state) || newProducerId < 0 || epoch < 0) {
-            throw new IllegalStateException("Impossible change to " + next + " with producer id " + newProducerId + " and epoch " + epoch
+            throw new IllegalStateException("Invalid transition to " + next + " with producer id " + newProducerId + " and epoch " + epoch
                     + " of " + this);
         }
         return new TransactionMetadata(newProducerId, producerId, newNextProducerId, epoch, lastEpoch, newTimeoutMs, next, newPartitions,

@@ -160,7 +160,8 @@ public final class DatabaseMetadataStore implements MetadataStore {
             int next = repository.partitionCount(java(topicId));
             for (PartitionRow row : added) {
                 if (row.index() > next) {
-                    throw new IllegalArgumentException("Partition " + row.index() + " does not continue the topic's " + next);
+                    throw new IllegalArgumentException("Partition " + row.index() + " cannot be added, because the topic's next partition is "
+                            + next);
                 }
                 if (row.index() == next) { // else it is there since an attempt whose outcome was not known
                     repository.add(partition(java(topicId), row));
@@ -290,7 +291,8 @@ public final class DatabaseMetadataStore implements MetadataStore {
                 });
             } catch (RuntimeException e) {
                 if (attempt == ATTEMPTS || !pause()) {
-                    throw new OutcomeUnknownException("The metadata database failed while it committed, and has not answered since: " + e.getMessage(), lost);
+                    throw new OutcomeUnknownException("The metadata database failed during a commit and has not responded since, "
+                            + "so the outcome is unknown: " + e.getMessage(), lost);
                 }
             }
         }

@@ -86,7 +86,8 @@ public class MetadataBean implements Metadata {
             Thread.currentThread().interrupt();
         }
         if (closing.isAlive()) {
-            LOG.log(Level.WARNING, "The metadata database ({0}) is not closed after {1} ms: its disk may hang", open, String.valueOf(CLOSE_MS));
+            LOG.log(Level.WARNING, "The metadata database ({0}) did not close within {1} ms. Its disk may be unresponsive", open,
+                    String.valueOf(CLOSE_MS));
         }
     }
 

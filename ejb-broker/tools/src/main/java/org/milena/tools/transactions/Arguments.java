@@ -91,7 +91,7 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
                 value = value == null ? rest.poll() : value;
                 check(value != null && !value.isEmpty(), name + " needs a value");
             } else {
-                check((name.equals("--yes") || name.equals("--help")) && value == null, "There is no option " + arg);
+                check((name.equals("--yes") || name.equals("--help")) && value == null, "Unknown option " + arg);
                 value = "";
             }
             check(options.put(name, value) == null, name + " is given twice");
@@ -100,13 +100,13 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
     }
 
     private static Arguments parse(List<String> words, Map<String, String> options) throws ToolException {
-        check(words.size() == 1, words.isEmpty() ? "A command is missing" : "One command at a time, not " + String.join(" ", words));
+        check(words.size() == 1, words.isEmpty() ? "A command is missing" : "Expected one command, but got: " + String.join(" ", words));
         Command command = command(words.get(0));
         check(options.containsKey("--bootstrap-server"), "--bootstrap-server is missing");
         String xid = options.get("--xid");
         if (xid != null) {
             xid = xid.toLowerCase(Locale.ROOT);
-            check(XID.matcher(xid).matches(), "\"" + options.get("--xid") + "\" is no Xid, which is written as format:global id:qualifier, such as "
+            check(XID.matcher(xid).matches(), "\"" + options.get("--xid") + "\" is not a valid Xid. Expected format:global id:qualifier, such as "
                     + "131077:0102:03");
         }
         check(xid != null || !command.changesSomething(), command.word() + " needs --xid");
@@ -131,7 +131,7 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
                 return each;
             }
         }
-        throw ToolException.usage("There is no command " + word);
+        throw ToolException.usage("Unknown command " + word);
     }
 
     private static List<HostPort> bootstrap(String list) throws ToolException {
@@ -139,7 +139,7 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
         for (String each : list.split(",")) {
             int colon = each.lastIndexOf(':');
             int port = colon < 1 ? -1 : number(each.substring(colon + 1));
-            check(port > 0 && port < 65_536, "\"" + each + "\" is no address of a broker, which is written as host:port");
+            check(port > 0 && port < 65_536, "\"" + each + "\" is not a valid broker address. Expected host:port");
             String host = each.substring(0, colon).strip().replaceFirst("^\\w+://", ""); // Kafka's tools ignore a listener name too
             all.add(new HostPort(host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host, port));
         }
@@ -151,7 +151,7 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
             return PATIENCE_MS;
         }
         int timeout = number(text);
-        check(timeout > 0, "\"" + text + "\" is no number of milliseconds");
+        check(timeout > 0, "\"" + text + "\" is not a positive number of milliseconds");
         return timeout;
     }
 

@@ -58,7 +58,7 @@ final class Brokers implements AutoCloseable {
     /** All branches that wait for a transaction manager. */
     List<WaitingBranch> list() throws ToolException {
         try (AdminConnection broker = any()) {
-            return retry(broker, "which branches wait: its coordinators are being loaded, or a disk fails", () -> {
+            return retry(broker, "list the branches: a transaction coordinator is loading, or a disk has failed", () -> {
                 Response response = send(broker, Action.LIST);
                 return response == null ? null : response.branches();
             });
@@ -68,8 +68,9 @@ final class Brokers implements AutoCloseable {
     /** @return the XA result; never XAER_RMFAIL */
     int change(Action action, WaitingBranch branch) throws ToolException {
         try (AdminConnection broker = open(coordinator(branch.transactionalId()))) {
-            String what = action == Action.FORGET ? "whether the branch can be forgotten: markers are being written, or its partitions are offline"
-                    : "what becomes of the branch: its coordinator is being loaded, or a disk fails. Later, list shows it";
+            String what = action == Action.FORGET
+                    ? "forget the branch: its transaction markers are still being written, or its partitions are offline"
+                    : "confirm the outcome of the branch: its coordinator is loading, or a disk has failed. Run list later to see the outcome";
             return retry(broker, what, () -> {
                 Response response = send(broker, action, branch);
                 return response == null || response.codes().get(0) == XAException.XAER_RMFAIL ? null : response.codes().get(0);
@@ -81,12 +82,12 @@ final class Brokers implements AutoCloseable {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(CoordinatorType.TRANSACTION.id())
                 .setCoordinatorKeys(List.of(transactionalId));
         try (AdminConnection broker = any()) {
-            return retry(broker, "who coordinates transactional id " + transactionalId, () -> {
+            return retry(broker, "find the coordinator of transactional id " + transactionalId, () -> {
                 Coordinator found = ((FindCoordinatorResponseData) broker.call(ApiKeys.FIND_COORDINATOR, FIND_COORDINATOR_VERSION, request))
                         .coordinators().get(0);
                 Errors error = Errors.forCode(found.errorCode());
                 if (error != Errors.NONE && !(error.exception() instanceof RetriableException)) {
-                    throw new ToolException(address(broker) + " names no coordinator of transactional id " + transactionalId + ": "
+                    throw new ToolException(address(broker) + " could not find the coordinator of transactional id " + transactionalId + ": "
                             + error.message());
                 }
                 return error == Errors.NONE ? new HostPort(found.host(), found.port()) : null;
@@ -106,7 +107,7 @@ final class Brokers implements AutoCloseable {
                     + (action == Action.LIST ? "DESCRIBE" : "ALTER") + " on the cluster");
         }
         if (response.code() != XAResource.XA_OK) {
-            throw new ToolException(address(broker) + " refuses the request: XA code " + response.code());
+            throw new ToolException(address(broker) + " rejected the request with XA code " + response.code());
         }
         return response;
     }
@@ -120,14 +121,14 @@ final class Brokers implements AutoCloseable {
                     return result;
                 }
                 if (System.nanoTime() - deadline > 0) {
-                    throw new ToolException(address(broker) + " can't say within " + config.requestTimeoutMs() + " ms " + what);
+                    throw new ToolException(address(broker) + " was unable for " + config.requestTimeoutMs() + " ms to " + what);
                 }
                 LockSupport.parkNanos(RETRY_BACKOFF_NANOS);
             }
         } catch (ClientException | RuntimeException e) {
             Throwable cause = rootCause(e);
-            throw new ToolException(address(broker) + (cause instanceof RuntimeException ? " gave an answer that can't be read: " + cause
-                    : " gave no answer: " + describe(cause) + ". Look with list what has happened" + SECURITY_HINT));
+            throw new ToolException(address(broker) + (cause instanceof RuntimeException ? " sent a response that cannot be parsed: " + cause
+                    : " did not respond: " + describe(cause) + ". Run list to see the current state of the branches" + SECURITY_HINT));
         }
     }
 
@@ -143,12 +144,13 @@ final class Brokers implements AutoCloseable {
             Throwable cause = rootCause(e);
             boolean unreachable = cause instanceof ConnectException || cause instanceof NoRouteToHostException
                     || cause instanceof UnknownHostException || cause instanceof TimeoutException;
-            throw new ToolException(unreachable ? "Can't connect to " + address + ": " + describe(cause)
-                    : address + " is no broker: it does not answer in Kafka's protocol" + SECURITY_HINT);
+            throw new ToolException(unreachable ? "Cannot connect to " + address + ": " + describe(cause)
+                    : address + " does not respond with the Kafka protocol" + SECURITY_HINT);
         }
         if (!broker.serves(PrivateApiKey.OPERATE_XA_BRANCHES)) {
             broker.close();
-            throw new ToolException(address + " knows no XA branches: it is no Milena, or an older one");
+            throw new ToolException(address + " does not support listing or completing XA branches: it is not a Milena broker, "
+                    + "or runs an earlier release");
         }
         return broker;
     }

@@ -69,7 +69,7 @@ public final class TransactionsCommand {
     private void list(Arguments wanted) throws ToolException {
         List<WaitingBranch> found = find(wanted);
         if (found.isEmpty()) {
-            out.println("No branch waits for its transaction manager.");
+            out.println("No branch is waiting for its transaction manager.");
         } else {
             Report.list(found, out);
         }
@@ -80,14 +80,14 @@ public final class TransactionsCommand {
         if (found.isEmpty() && wanted.xid() != null) {
             throw notWaiting(wanted);
         } else if (found.isEmpty()) {
-            out.println("No branch waits for its transaction manager.");
+            out.println("No branch is waiting for its transaction manager.");
         } else {
             Report.describe(found, out);
         }
     }
 
     private static ToolException notWaiting(Arguments wanted) {
-        return new ToolException("No branch " + wanted.xid() + " waits for its transaction manager; list shows those that do");
+        return new ToolException("No branch " + wanted.xid() + " is waiting for its transaction manager. Run list to see the waiting branches");
     }
 
     private void change(Arguments wanted) throws ToolException {
@@ -96,8 +96,8 @@ public final class TransactionsCommand {
             throw notWaiting(wanted);
         }
         if (found.size() > 1) {
-            throw new ToolException("Xid " + wanted.xid() + " is that of " + found.size() + " branches: say which one by --resource-manager or"
-                    + " --transactional-id, as list shows them");
+            throw new ToolException("Xid " + wanted.xid() + " matches " + found.size() + " branches. Select one with --resource-manager or "
+                    + "--transactional-id; run list to see their values");
         }
         WaitingBranch branch = found.get(0);
         if (wanted.command() == Command.FORGET) {
@@ -113,43 +113,49 @@ public final class TransactionsCommand {
             return;
         }
         confirm(wanted, "Branch " + branch.xid() + " of resource manager " + branch.resourceManager() + " (transactional id " + branch.transactionalId()
-                + ") has been in doubt for " + branch.age() + "\nand holds back " + Report.partitions(branch, ", ") + ".\n\n"
-                + "This " + (commit ? "commits it" : "rolls it back") + " without its transaction manager: a heuristic decision, which can't be undone. "
-                + (commit ? "Its records\nbecome readable, its offsets count." : "Its records\nare never read, its offsets never count.")
-                + " Nobody here knows what the other resources of the transaction did: look at\n"
-                + "them, and at the log of the transaction manager, first. If that decided otherwise, or does, the transaction is torn, and\n"
-                + "people have to mend it. When the transaction manager asks for the branch it is answered "
-                + (commit ? "XA_HEURCOM" : "XA_HEURRB") + ", until it forgets it.");
+                + ") has been in doubt for " + branch.age() + "\nand blocks read_committed consumers of " + Report.partitions(branch, ", ") + ".\n\n"
+                + "This " + (commit ? "commits it" : "rolls it back") + " without its transaction manager. "
+                + "This heuristic decision cannot be undone.\n"
+                + (commit ? "Its records become visible to read_committed consumers, and its offset commits take effect."
+                        : "Its records are aborted, so read_committed consumers skip them, and its offset commits are discarded.")
+                + "\n\nThe broker does not know the outcome in the transaction's other resources, such as a database. Check them and the\n"
+                + "transaction manager's log first. If the transaction manager has made the opposite decision, or makes it later, the\n"
+                + "topics and those resources become inconsistent, and you must repair the data manually.\n\n"
+                + "When the transaction manager tries to complete the branch, the broker returns "
+                + (commit ? "XA_HEURCOM" : "XA_HEURRB") + " until the branch is forgotten.");
         int code = complete(wanted, commit ? Action.COMMIT : Action.ROLLBACK, branch);
         switch (code) {
             case XAResource.XA_OK -> out.println("Branch " + branch.xid() + " is " + (commit ? "committed" : "rolled back")
-                    + ". Its transaction manager is answered " + (commit ? "XA_HEURCOM" : "XA_HEURRB") + " until it forgets the branch.");
+                    + ". The broker returns " + (commit ? "XA_HEURCOM" : "XA_HEURRB")
+                    + " to its transaction manager until the branch is forgotten.");
             case XAException.XA_HEURCOM, XAException.XA_HEURRB -> completedBefore(branch, commit, code == XAException.XA_HEURCOM);
             case XAException.XAER_NOTA -> throw new ToolException("Branch " + branch.xid()
-                    + " does not wait any more: its transaction manager has ended it just now. Nothing was done");
-            default -> throw new ToolException("Nothing was done: XA code " + code);
+                    + " is no longer in doubt: its transaction manager has just completed it. Nothing was changed");
+            default -> throw new ToolException("Nothing was changed: the broker returned XA code " + code);
         }
     }
 
     private void completedBefore(WaitingBranch branch, boolean commit, boolean committed) throws ToolException {
-        String what = "an operator has " + (committed ? "committed" : "rolled back") + " it before";
+        String what = "an operator has already " + (committed ? "committed it" : "rolled it back");
         if (commit != committed) {
-            throw new ToolException("Branch " + branch.xid() + " can't be " + (commit ? "committed" : "rolled back") + ": " + what);
+            throw new ToolException("Branch " + branch.xid() + " cannot be " + (commit ? "committed" : "rolled back") + ": " + what);
         }
         out.println("Branch " + branch.xid() + ": " + what + ".");
     }
 
     private void forget(Arguments wanted, WaitingBranch branch) throws ToolException {
         if (branch.state() == State.PREPARED) {
-            throw new ToolException("Branch " + branch.xid() + " is in doubt: there is no outcome to forget. Commit it, or roll it back, first");
+            throw new ToolException("Branch " + branch.xid() + " is still in doubt, so there is no heuristic decision to forget. "
+                    + "Commit it or roll it back first");
         }
         confirm(wanted, "An operator has " + (branch.state() == State.COMMITTED ? "committed" : "rolled back") + " branch " + branch.xid()
                 + " of resource manager " + branch.resourceManager() + " (transactional id " + branch.transactionalId() + ").\n\n"
-                + "This takes away the memory of it. A transaction manager that still knows the branch is answered XAER_NOTA then, and believes\n"
-                + "that all went as it decided. Forget what the transaction manager has been told, or what belongs to one that is gone for good.");
+                + "This deletes the broker's record of that decision, which cannot be undone. A transaction manager that later tries to\n"
+                + "complete the branch receives XAER_NOTA and assumes that its own decision was applied. Forget the branch only if its\n"
+                + "transaction manager has already received the heuristic outcome, or is permanently lost.");
         int code = complete(wanted, Action.FORGET, branch);
         if (code != XAResource.XA_OK && code != XAException.XAER_NOTA) {
-            throw new ToolException("Nothing was done: XA code " + code);
+            throw new ToolException("Nothing was changed: the broker returned XA code " + code);
         }
         out.println("Branch " + branch.xid() + " is forgotten.");
     }
@@ -161,7 +167,7 @@ public final class TransactionsCommand {
         if (wanted.confirmed()) {
             return;
         }
-        out.print("Type " + wanted.command().word() + " to go on: ");
+        out.print("Type " + wanted.command().word() + " to confirm: ");
         out.flush();
         String answer;
         try {
@@ -170,7 +176,7 @@ public final class TransactionsCommand {
             answer = null;
         }
         if (answer == null || !answer.strip().equals(wanted.command().word())) {
-            throw new ToolException("Not confirmed: nothing was done");
+            throw new ToolException("Not confirmed: nothing was changed");
         }
     }
 }

@@ -88,7 +88,7 @@ final class Activation implements GroupActivation, GroupConsumer.Listener {
     @Override
     public void resume() {
         paused = false;
-        LOG.log(Level.INFO, "Deliveries to group {0} go on", config.consumer().groupId());
+        LOG.log(Level.INFO, "Deliveries to group {0} have resumed", config.consumer().groupId());
         consumer.wakeup();
     }
 
@@ -163,11 +163,11 @@ final class Activation implements GroupActivation, GroupConsumer.Listener {
             dispatch();
             deliverings.settle();
         } catch (RuntimeException | Error e) { // such as memory that is short for a while: nobody else would go on
-            LOG.log(Level.ERROR, "Group " + config.consumer().groupId() + " stumbled, and goes on", e);
+            LOG.log(Level.ERROR, "Unexpected error in the polling thread of group " + config.consumer().groupId() + ". Polling continues", e);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LONGEST_WAIT_MS));
         }
         if (Thread.interrupted()) {
-            LOG.log(Level.DEBUG, "Somebody interrupted the thread of group {0}; undeploying ends it", config.consumer().groupId());
+            LOG.log(Level.DEBUG, "The polling thread of group {0} ignores an interrupt; undeploying ends it", config.consumer().groupId());
         }
     }
 
@@ -207,7 +207,7 @@ final class Activation implements GroupActivation, GroupConsumer.Listener {
     /** Given back when nobody is at it. */
     @Override
     public void revoked(PartitionFeed feed) {
-        LOG.log(Level.DEBUG, "{0} is given back", feed);
+        LOG.log(Level.DEBUG, "Partition {0} is being revoked", feed);
     }
 
     @Override
@@ -283,7 +283,7 @@ final class Activation implements GroupActivation, GroupConsumer.Listener {
         try {
             threads.execute(() -> deliver(slot));
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.WARNING, "There is no thread for " + slot.delivery.feed() + " now: " + e.getMessage());
+            LOG.log(Level.WARNING, "No thread is available to deliver " + slot.delivery.feed() + ", so the delivery is postponed: " + e.getMessage());
             slot.delivery.waitFor(LONGEST_WAIT_MS);
             finished(slot);
         }
@@ -302,7 +302,8 @@ final class Activation implements GroupActivation, GroupConsumer.Listener {
                 delivered++;
             }
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "The delivery of " + slot.delivery.feed() + " to group " + config.consumer().groupId() + " stumbled, and goes on", e);
+            LOG.log(Level.ERROR, "The delivery of " + slot.delivery.feed() + " to group " + config.consumer().groupId()
+                    + " failed unexpectedly and will be retried", e);
             slot.delivery.waitFor(LONGEST_WAIT_MS);
         } finally {
             thread.setContextClassLoader(before);

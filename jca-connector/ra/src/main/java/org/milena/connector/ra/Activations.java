@@ -58,7 +58,7 @@ final class Activations implements AutoCloseable {
                     ManagementFactory.getPlatformMBeanServer().unregisterMBean(mbean);
                 }
             } catch (Exception e) {
-                LOG.log(Level.DEBUG, "The end of group " + control.getGroupId(), e);
+                LOG.log(Level.DEBUG, "Cannot unregister the MBean of group " + control.getGroupId(), e);
             }
         }
     }
@@ -164,7 +164,7 @@ final class Activations implements AutoCloseable {
             client.cluster().checkBranches(XA_CHECK_MS);
         } catch (ClientException e) {
             if (receiver.factory() instanceof MethodEndpoints) {
-                throw new NotSupportedException(config.client().bootstrapServers() + " takes no part in XA transactions, which need Milena."
+                throw new NotSupportedException(config.client().bootstrapServers() + " does not support XA transactions, which need Milena."
                         + " With Apache Kafka, set transactional = false", e);
             }
             throw new NotSupportedException("Group " + config.consumer().groupId() + ": " + e.getMessage()
@@ -324,7 +324,8 @@ final class Activations implements AutoCloseable {
             ManagementFactory.getPlatformMBeanServer().registerMBean(new StandardMBean(control, ActivationControlMXBean.class, true), name);
             return name;
         } catch (JMException | RuntimeException e) {
-            LOG.log(Level.WARNING, "Group " + control.getGroupId() + " can't be managed: " + e.getMessage());
+            LOG.log(Level.WARNING, "Group " + control.getGroupId() + " cannot be managed through JMX, because its MBean could not be registered: "
+                    + e.getMessage());
             return null;
         }
     }
@@ -361,7 +362,8 @@ final class Activations implements AutoCloseable {
         try {
             registration.close();
         } catch (Exception e) {
-            LOG.log(Level.WARNING, "The recovery manager goes on asking for branches of an adapter that has stopped", e);
+            LOG.log(Level.WARNING, "The stopped resource adapter could not be unregistered from the recovery manager, "
+                    + "which will keep scanning it for XA branches", e);
         }
     }
 }

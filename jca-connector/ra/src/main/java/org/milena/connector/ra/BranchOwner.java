@@ -12,8 +12,8 @@ record BranchOwner(ClientSettings client, String resourceManager, int transactio
     /** @throws IllegalArgumentException if the name is null */
     BranchOwner {
         if (resourceManager == null) {
-            throw new IllegalArgumentException("This server has no name of its own by which its branches could be found again: resourceManager must"
-                    + " be set, or the system property " + ServerDefaults.SERVER_NAME);
+            throw new IllegalArgumentException("This application server has no unique name, which XA recovery needs to find its branches. "
+                    + "Set resourceManager, or the system property " + ServerDefaults.SERVER_NAME);
         }
     }
 

@@ -44,12 +44,12 @@ class BranchResource implements XAResource {
     public synchronized void start(Xid xid, int flags) throws XAException {
         recovery.branchBegins();
         if (current != null && current.isOpen() && !givenUp) {
-            throw failure(XAException.XAER_PROTO, "The connection is in branch " + current.xid() + " already");
+            throw failure(XAException.XAER_PROTO, "The connection is already associated with branch " + current.xid());
         }
         current = switch (flags) {
             case TMNOFLAGS -> manager.begin(cluster, xid, timeoutMs);
             case TMJOIN, TMRESUME -> manager.join(xid);
-            default -> throw failure(XAException.XAER_INVAL, "No branch can be started with flags " + flags);
+            default -> throw failure(XAException.XAER_INVAL, "Invalid flags for XAResource.start: " + flags);
         };
         givenUp = false;
         if (flags == TMNOFLAGS) {
@@ -60,13 +60,13 @@ class BranchResource implements XAResource {
     @Override
     public synchronized void end(Xid xid, int flags) throws XAException {
         if (flags != TMSUCCESS && flags != TMFAIL && flags != TMSUSPEND) {
-            throw failure(XAException.XAER_INVAL, "No branch can be ended with flags " + flags);
+            throw failure(XAException.XAER_INVAL, "Invalid flags for XAResource.end: " + flags);
         }
         BranchXid ending = BranchXid.of(xid);
         // One that was suspended is ended without being resumed.
         Branch branch = current != null && current.xid().equals(ending) ? current : manager.join(ending);
         if (flags == TMFAIL) {
-            branch.doom("the transaction manager gave it up");
+            branch.doom("the transaction manager ended it with TMFAIL");
         }
         if (branch == current) {
             givenUp = flags == TMFAIL;
@@ -120,7 +120,7 @@ class BranchResource implements XAResource {
     @Override
     public Xid[] recover(int flags) throws XAException {
         if ((flags & ~(TMSTARTRSCAN | TMENDRSCAN)) != 0) {
-            throw failure(XAException.XAER_INVAL, "Nothing can be recovered with flags " + flags);
+            throw failure(XAException.XAER_INVAL, "Invalid flags for XAResource.recover: " + flags);
         }
         return (flags & TMSTARTRSCAN) != 0 ? PayaraDecisions.keepDuring(() -> manager.recover(cluster)) : new Xid[0];
     }
@@ -135,7 +135,7 @@ class BranchResource implements XAResource {
     @Override
     public boolean setTransactionTimeout(int seconds) throws XAException {
         if (seconds < 0) {
-            throw failure(XAException.XAER_INVAL, "A timeout of " + seconds + " s");
+            throw failure(XAException.XAER_INVAL, "The transaction timeout must not be negative, but is " + seconds + " s");
         }
         timeoutMs = seconds == 0 ? defaultTimeoutMs : (int) Math.min(Integer.MAX_VALUE, seconds * 1000L);
         return true;
@@ -160,7 +160,7 @@ class BranchResource implements XAResource {
         try {
             manager.rollback(cluster, left.xid());
         } catch (XAException e) {
-            throw new IllegalStateException("An open branch can always be rolled back", e);
+            throw new IllegalStateException("The rollback of an open branch failed unexpectedly", e);
         }
     }
 

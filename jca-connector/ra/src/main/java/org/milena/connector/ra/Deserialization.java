@@ -193,7 +193,7 @@ final class Deserialization implements AutoCloseable {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)).toString();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("not a text in UTF-8: " + e.getMessage(), e);
+            throw new IllegalArgumentException("not valid UTF-8: " + e.getMessage(), e);
         }
     }
 

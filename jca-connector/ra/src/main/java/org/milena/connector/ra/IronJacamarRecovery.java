@@ -37,7 +37,8 @@ final class IronJacamarRecovery implements AutoCloseable {
         try {
             return (Boolean) get(pool, "isLocalTransactions") ? null : register(pool, factory);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "XA branches of a crashed server are not found by themselves: WildFly's connector container is none that is known", e);
+            LOG.log(System.Logger.Level.WARNING, "This version of WildFly's connector container is not recognized, "
+                    + "so XA branches are not recovered automatically after a crash", e);
             return null;
         }
     }
@@ -98,7 +99,8 @@ final class IronJacamarRecovery implements AutoCloseable {
             tell("removeXAResourceRecovery");
             created.getClass().getMethod("shutdown").invoke(created);
         } catch (ReflectiveOperationException e) {
-            LOG.log(System.Logger.Level.WARNING, "The recovery manager goes on asking for branches of a pool that is gone", e);
+            LOG.log(System.Logger.Level.WARNING, "A removed connection pool could not be unregistered from the recovery manager, "
+                    + "which will keep scanning it for XA branches", e);
         }
     }
 }

@@ -51,7 +51,7 @@ final class KafkaLocalTransaction implements LocalTransaction {
             return;
         }
         if (isOpen()) {
-            throw new LocalTransactionException("The connection is in a transaction already");
+            throw new LocalTransactionException("The connection is already in a transaction");
         }
         current = transactions.get();
         connection.enlisted();
@@ -74,7 +74,7 @@ final class KafkaLocalTransaction implements LocalTransaction {
             if (!e.outcomeUnknown()) {
                 throw new LocalTransactionException(e.getMessage(), e);
             }
-            ResourceException told = outcomeUnknown("Nobody knows whether it was committed: " + e.getMessage(), e);
+            ResourceException told = outcomeUnknown("It is unknown whether the transaction was committed: " + e.getMessage(), e);
             connection.broken(null, told);
             throw told;
         }
@@ -108,7 +108,7 @@ final class KafkaLocalTransaction implements LocalTransaction {
 
     private Transaction open() throws LocalTransactionException {
         if (!isOpen()) {
-            throw new LocalTransactionException("The connection is in no transaction");
+            throw new LocalTransactionException("The connection is not in a transaction");
         }
         return current;
     }

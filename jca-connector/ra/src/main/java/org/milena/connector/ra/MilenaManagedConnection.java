@@ -210,7 +210,7 @@ final class MilenaManagedConnection implements ManagedConnection {
     @Override
     public void associateConnection(Object connection) throws ResourceException {
         if (!(connection instanceof ConnectionHandle handle)) {
-            throw new ResourceException("Not a connection of Milena's: " + connection);
+            throw new ResourceException("Not a Milena connection: " + connection);
         }
         MilenaManagedConnection before = handle.move(this);
         if (before != null) {
@@ -263,8 +263,8 @@ final class MilenaManagedConnection implements ManagedConnection {
             throw new NotSupportedException(e.getMessage(), e);
         }
         if (xa == null) {
-            throw new InvalidPropertyException("This server has no name of its own by which its branches could be found again: resourceManager must be set, or"
-                    + " the system property " + ServerDefaults.SERVER_NAME);
+            throw new InvalidPropertyException("This application server has no unique name, which XA recovery needs to find its branches. "
+                    + "Set resourceManager, or the system property " + ServerDefaults.SERVER_NAME);
         }
         return xa;
     }

@@ -69,7 +69,7 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
 
     @Override
     public Object createConnectionFactory() throws ResourceException {
-        throw new jakarta.resource.NotSupportedException("Milena's connections are pooled by a server");
+        throw new jakarta.resource.NotSupportedException("Milena's connection factory needs the connection manager of an application server");
     }
 
     @Override

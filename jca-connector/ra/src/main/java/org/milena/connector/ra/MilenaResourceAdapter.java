@@ -84,7 +84,7 @@ public class MilenaResourceAdapter extends ConnectionProperties implements Resou
         try {
             registration.close();
         } catch (Exception e) {
-            throw new IllegalStateException("A registration can't be taken back", e);
+            throw new IllegalStateException("A registration with the application server cannot be removed", e);
         }
     }
 
@@ -110,7 +110,7 @@ public class MilenaResourceAdapter extends ConnectionProperties implements Resou
             throw new ResourceAdapterInternalException("Milena's resource adapter is not started");
         }
         if (!(spec instanceof RecordActivationSpec own)) {
-            throw new NotSupportedException("Not an activation of Milena's: " + spec);
+            throw new NotSupportedException("Not a Milena activation spec: " + spec);
         }
         started.activate(factory, own);
     }

@@ -41,7 +41,8 @@ final class Narayana implements PromptRecovery.Passes {
         wrapper = container.loadClass("org.jboss.jca.core.tx.jbossts.XAResourceWrapperImpl")
                 .getConstructor(XAResource.class, boolean.class, Boolean.class, String.class, String.class, String.class);
         helper = transactions.loadClass("com.arjuna.ats.jta.recovery.XAResourceRecoveryHelper");
-        recovery = Objects.requireNonNull(module.getMethod("getRegisteredXARecoveryModule").invoke(null), "It recovers nothing");
+        recovery = Objects.requireNonNull(module.getMethod("getRegisteredXARecoveryModule").invoke(null), "Narayana has no registered XA "
+                + "recovery module");
         add = module.getMethod("addXAResourceRecoveryHelper", helper);
         remove = module.getMethod("removeXAResourceRecoveryHelper", helper);
         Class<?> managerType = transactions.loadClass("com.arjuna.ats.arjuna.recovery.RecoveryManager");
@@ -58,8 +59,8 @@ final class Narayana implements PromptRecovery.Passes {
         try {
             return new Narayana(context.getClass().getClassLoader(), terminator.getClass().getClassLoader());
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "After a crash in a message-driven bean the transaction log may keep entries: WildFly's transaction manager"
-                    + " is none that is known", e);
+            LOG.log(System.Logger.Level.WARNING, "This version of WildFly's transaction manager is not recognized, "
+                    + "so its transaction log may retain entries after a crash during a delivery to a message-driven bean", e);
             return null;
         }
     }
@@ -75,7 +76,7 @@ final class Narayana implements PromptRecovery.Passes {
                     .getMethod("getCoreEnvironmentBean").invoke(null);
             return (String) environment.getClass().getMethod("getNodeIdentifier").invoke(environment);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The transaction manager does not say its name", e);
+            LOG.log(System.Logger.Level.DEBUG, "The node identifier of the transaction manager cannot be read", e);
             return null;
         }
     }
@@ -94,7 +95,7 @@ final class Narayana implements PromptRecovery.Passes {
         try {
             return (XAResource) wrapper.newInstance(resource, false, null, "Milena", "", name);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("A resource can't be given a name", e);
+            throw new IllegalStateException("An XA resource cannot be wrapped with its recovery name", e);
         }
     }
 
@@ -152,7 +153,7 @@ final class Narayana implements PromptRecovery.Passes {
             add.invoke(recovery, asking);
             return () -> remove.invoke(recovery, asking);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("The recovery manager can't be told whom to ask", e);
+            throw new IllegalStateException("The XA resources cannot be registered with the recovery manager", e);
         }
     }
 }

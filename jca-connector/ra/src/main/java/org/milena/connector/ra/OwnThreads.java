@@ -89,7 +89,7 @@ class OwnThreads implements Executor, AutoCloseable {
                 // woken, but perhaps for nothing
             }
         } catch (InterruptedException e) {
-            LOG.log(Level.DEBUG, "Somebody interrupted a thread that does nothing", e);
+            LOG.log(Level.DEBUG, "An idle thread of the resource adapter was interrupted", e);
         }
         free--;
         Runnable next = tasks.poll();

@@ -281,13 +281,14 @@ final class PartitionDelivery {
         ConsumedRecord first = inHand.peekFirst();
         if (records > 1) {
             singly = records;
-            LOG.log(Level.WARNING, "The delivery of " + records + " records, from " + first + " on, to group " + config.consumer().groupId()
-                    + " failed; they are delivered one by one now", why);
+            LOG.log(Level.WARNING, "The delivery of " + records + " records starting at " + first + " to group " + config.consumer().groupId()
+                    + " failed. They are redelivered one by one", why);
         } else if (noRetry || isOverLimit(least)) {
             condemned = true;
         } else {
             long delay = config.redeliveryDelayMs(attempts);
-            LOG.log(Level.WARNING, "Delivery " + attempts + " of " + first + " to group " + config.consumer().groupId() + " failed; the next is in "
+            LOG.log(Level.WARNING, "Delivery " + attempts + " of " + first + " to group " + config.consumer().groupId() + " failed. "
+                    + "The record is redelivered in "
                     + delay + " ms", why);
             waitFor(delay);
         }
@@ -317,8 +318,8 @@ final class PartitionDelivery {
         }
         shared.statistics().deadLettered(cause);
         LOG.log(Level.ERROR, record + " could not be delivered to group " + config.consumer().groupId() + " in " + attempts
-                + " deliveries, and is in " + shared.deadLetters().topic(record) + " now"
-                + (cause == null ? "; the server died with it, or nobody knows why" : ""), cause);
+                + " attempts, and was written to the dead-letter topic " + shared.deadLetters().topic(record)
+                + (cause == null ? ". The cause is unknown; the application server may have stopped during the delivery" : ""), cause);
         goOn(next, true);
     }
 
@@ -345,7 +346,8 @@ final class PartitionDelivery {
                         + ". This does not count as a delivery attempt, and delivery resumes automatically: " + denied.getMessage());
             }
         } else if (!feed.isLost() && prevented == TELL_AFTER) {
-            LOG.log(Level.WARNING, feed + " waits, group " + config.consumer().groupId() + " can't go on at offset " + position + ": " + why.getMessage(), why);
+            LOG.log(Level.WARNING, "Delivery of " + feed + " to group " + config.consumer().groupId() + " cannot proceed at offset " + position
+                    + " and is being retried: " + why.getMessage(), why);
         }
         waitFor(config.postponementMs(prevented - 1));
     }
@@ -365,7 +367,7 @@ final class PartitionDelivery {
             }
             feed.commit(here(false), atMostMs);
         } catch (ClientException e) {
-            LOG.log(Level.DEBUG, "The end of the delivery of " + feed + " was not noted", e);
+            LOG.log(Level.DEBUG, "The final offset commit for " + feed + " failed", e);
         }
     }
 }

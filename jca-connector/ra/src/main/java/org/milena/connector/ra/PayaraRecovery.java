@@ -66,7 +66,8 @@ final class PayaraRecovery implements AutoCloseable {
         try {
             return new PayaraRecovery(context.getClass().getClassLoader(), factory, beans);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "XA branches of a crashed server are not found by themselves: Payara is none that is known", e);
+            LOG.log(System.Logger.Level.WARNING, "This Payara version is not recognized, so XA branches are not recovered automatically after "
+                    + "a crash", e);
             return null;
         }
     }
@@ -100,7 +101,7 @@ final class PayaraRecovery implements AutoCloseable {
         try {
             question.ask();
         } catch (ResourceException e) {
-            LOG.log(System.Logger.Level.WARNING, "XA branches in doubt can't be asked for", e);
+            LOG.log(System.Logger.Level.WARNING, "The in-doubt XA branches cannot be listed for recovery", e);
         }
     }
 
@@ -114,7 +115,7 @@ final class PayaraRecovery implements AutoCloseable {
             Object transactions = locatorType.getMethod("getService", Class.class, Annotation[].class).invoke(locator, type, new Annotation[0]);
             type.getMethod("recover", XAResource[].class).invoke(transactions, (Object) new XAResource[0]);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "Payara may keep the class loader of this adapter after its end", e);
+            LOG.log(System.Logger.Level.WARNING, "Payara may keep the class loader of this adapter after undeploy", e);
         }
         return null;
     }
@@ -130,7 +131,8 @@ final class PayaraRecovery implements AutoCloseable {
                 leave(handle.getMethod("getService").invoke(recovery));
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "The transaction manager goes on asking for branches of an adapter that has stopped", e);
+            LOG.log(System.Logger.Level.WARNING, "The stopped resource adapter could not be unregistered from the transaction manager, "
+                    + "which will keep scanning it for XA branches", e);
         }
     }
 

@@ -74,7 +74,7 @@ public class RecordActivationSpec extends ListenerProperties implements Activati
         String servers = access.bootstrapServers();
         ResourceManagers.check("resourceManager", resourceManager);
         if (deadLetterTopic == null) {
-            throw new IllegalArgumentException("deadLetterTopic must be set; deliveryCountLimit=0 keeps records that fail");
+            throw new IllegalArgumentException("deadLetterTopic must be set. To retry failed records indefinitely instead, set deliveryCountLimit=0");
         }
         ClientConfig client = new ClientConfig(clientId, number("requestTimeoutMs", 1, requestTimeoutMs), number("deliveryTimeoutMs", 1, deliveryTimeoutMs),
                 number("retryBackoffMs", 1, retryBackoffMs), number("metadataMaxAgeMs", 1, metadataMaxAgeMs), MAX_DEAD_LETTER_BYTES);
@@ -84,7 +84,8 @@ public class RecordActivationSpec extends ListenerProperties implements Activati
                 number("redeliveryBackoffMs", 0, redeliveryBackoffMs), number("redeliveryBackoffMaxMs", 0, redeliveryBackoffMaxMs), deadLetterTopic,
                 number("transactionTimeoutMs", 1, transactionTimeoutMs), name, number("resourceOutageTimeoutMs", 0, resourceOutageTimeoutMs));
         config.consumer().topics().stream().filter(topic -> config.deadLetterTopic(topic).equals(topic)).findAny().ifPresent(topic -> {
-            throw new IllegalArgumentException("deadLetterTopic must not be " + topic + ", which topics names: a record that fails there would come back for ever");
+            throw new IllegalArgumentException("deadLetterTopic must not be " + topic + ", which is also listed in topics: "
+                    + "a failed record would be redelivered forever");
         });
         if (config.queue()) {
             checkQueue(config);
@@ -108,7 +109,7 @@ public class RecordActivationSpec extends ListenerProperties implements Activati
         refuseInQueue(config.deliveryCountLimit() == 0, "deliveryCountLimit=0", "a share group always limits the deliveries of a record");
         for (String topic : config.consumer().topics()) {
             String target = config.deadLetterTopic(topic);
-            refuseInQueue(config.consumer().topics().contains(target), "deadLetterTopic " + target, "topics names it too");
+            refuseInQueue(config.consumer().topics().contains(target), "deadLetterTopic " + target, "it is also listed in topics");
         }
     }
 
@@ -137,7 +138,8 @@ public class RecordActivationSpec extends ListenerProperties implements Activati
         }
         String server = ResourceManagers.nameOfThisServer(remote);
         if (server == null) {
-            throw new IllegalArgumentException("groupInstanceId: " + SERVER + " is not known here, the server does not say its name; write another name");
+            throw new IllegalArgumentException("groupInstanceId: " + SERVER + " cannot be resolved, because the name of this application server is "
+                    + "unknown. Use an explicit id");
         }
         return groupInstanceId.replace(SERVER, server.replaceAll("[^a-zA-Z0-9._-]", "-"));
     }

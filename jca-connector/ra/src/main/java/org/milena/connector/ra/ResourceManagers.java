@@ -52,7 +52,7 @@ final class ResourceManagers {
     /** @param key what it was set by @throws IllegalArgumentException naming what it may be */
     static void check(String key, String name) {
         if (name != null && (name.contains(ResourceManager.SEPARATOR) || name.length() > MAX_NAME)) {
-            throw new IllegalArgumentException(key + " must be of at most " + MAX_NAME + " characters without " + ResourceManager.SEPARATOR
+            throw new IllegalArgumentException(key + " must have at most " + MAX_NAME + " characters and no " + ResourceManager.SEPARATOR
                     + ", not \"" + name + "\"");
         }
     }

@@ -79,7 +79,7 @@ final class TopicChannel implements Channel, AutoCloseable {
         } catch (ClientException e) {
             client.close();
             writer.close();
-            throw new IllegalArgumentException(settings.bootstrapServers() + " takes no part in XA transactions, which need Milena."
+            throw new IllegalArgumentException(settings.bootstrapServers() + " does not support XA transactions, which need Milena."
                     + " With Apache Kafka, set transactional = false", e);
         }
     }

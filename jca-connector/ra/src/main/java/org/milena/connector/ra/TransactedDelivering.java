@@ -49,7 +49,8 @@ final class TransactedDelivering implements Delivering {
         }
         Branch branch = resource.branch();
         if (branch == null || !branch.isOpen()) { // the server could not enlist the resource, or its start failed, and it went on all the same
-            return prevented(new IllegalStateException("The server has begun the transaction without the group's offset, and its own log may say why"));
+            return prevented(new IllegalStateException("The application server began the transaction without enlisting the resource that commits the "
+                    + "group's offset. Its log may have the cause"));
         }
         long begunNanos = System.nanoTime();
         PayaraInvocation payara = endpoints.payaraInvocation();
@@ -132,7 +133,7 @@ final class TransactedDelivering implements Delivering {
         if (thrown == null ? end == DeliveryResource.End.REFUSED : branch.doomed().isTemporary()) {
             return new Outcome(Outcome.Kind.UNKNOWN, cause);
         }
-        return new Outcome(Outcome.Kind.FAILED, cause != null ? cause : new IllegalStateException("The bean has set its transaction to be rolled back"));
+        return new Outcome(Outcome.Kind.FAILED, cause != null ? cause : new IllegalStateException("The bean marked its transaction for rollback"));
     }
 
     /**
@@ -141,7 +142,7 @@ final class TransactedDelivering implements Delivering {
      */
     private ClientException addProgress(Branch branch, Progress progress) throws ClientException {
         if (resource.branch() == null) {
-            throw new IllegalStateException("The transaction has ended before the bean has");
+            throw new IllegalStateException("The transaction ended before the bean's method returned");
         }
         if (branch.doomed() != null) {
             throw branch.doomed();

@@ -28,8 +28,8 @@ import org.milena.broker.metadata.MetadataImages;
 public final class LostPartitions {
 
     /** What an operator is told to do. */
-    public static final String ADVICE = "is a disk not mounted, or a directory missing in log.dirs? Where the records are gone for good, "
-            + "kafka-leader-election --election-type unclean begins a partition anew, empty";
+    public static final String ADVICE = "check that all disks are mounted and that log.dirs lists every directory. "
+            + "If the records are permanently lost, run kafka-leader-election --election-type unclean to recreate a partition with an empty log";
 
     private static final System.Logger LOG = System.getLogger(LostPartitions.class.getName());
 
@@ -76,7 +76,7 @@ public final class LostPartitions {
         for (TopicImage topic : topics) {
             if (in(topic, context.logs()).stream().anyMatch(p -> asked.test(new TopicPartition(topic.name(), p.index())))) {
                 all.add(changes.run(topic.name(), () -> beginAnew(topic.id(), asked, begun)).exceptionally(error -> {
-                    LOG.log(WARNING, "Lost partitions of topic " + topic.name() + " could not be begun anew", TopicChanges.cause(error));
+                    LOG.log(WARNING, "Lost partitions of topic " + topic.name() + " could not be recreated", TopicChanges.cause(error));
                     return null;
                 }));
             }
@@ -98,7 +98,8 @@ public final class LostPartitions {
         context.broker().makeAnew(lost);
         return led.thenAccept(shown -> {
             List<Integer> indexes = lost.partitions().stream().map(PartitionImage::index).toList();
-            LOG.log(WARNING, "Partitions {0} of topic {1} begin anew, empty, as an operator wants it: their records were in no log directory",
+            LOG.log(WARNING, "Partitions {0} of topic {1} were recreated with empty logs at the request of an operator, "
+                    + "because no log directory held their records",
                     indexes, topic.name());
             indexes.forEach(index -> begun.add(new TopicPartition(topic.name(), index)));
         });

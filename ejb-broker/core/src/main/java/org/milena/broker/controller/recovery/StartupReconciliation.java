@@ -101,12 +101,13 @@ public final class StartupReconciliation {
             return;
         }
         if (names.contains(found.name())) {
-            LOG.log(ERROR, "The log directories hold topic {0} with id {1}, but the database knows that name under another id: these logs "
-                    + "are left alone. Move them away, or restore the database that belongs to them", found.name(), found.id());
+            LOG.log(ERROR, "The log directories hold topic {0} with id {1}, but the metadata database has another id for that name. "
+                    + "These logs are not served or changed. Move them out of the log directories, or restore the matching database", found.name(),
+                    found.id());
             return;
         }
         if (!Topic.isValid(found.name())) {
-            LOG.log(ERROR, "The log directories hold a topic with the invalid name {0}: left alone", found.name());
+            LOG.log(ERROR, "The log directories hold a topic with the invalid name {0}. Its logs are not served or changed", found.name());
             return;
         }
         register(found);
@@ -118,7 +119,7 @@ public final class StartupReconciliation {
         try {
             ConfigValidation.topic(configs, config);
         } catch (ApiException e) {
-            LOG.log(ERROR, "The settings beside the logs of topic " + found.name() + " can't be used", e);
+            LOG.log(ERROR, "The configs saved with the logs of topic " + found.name() + " are invalid and are ignored", e);
             configs = Map.of();
             held = true;
         }
@@ -128,8 +129,9 @@ public final class StartupReconciliation {
         context.store().createTopic(row);
         topics.put(id, row);
         names.add(row.name());
-        LOG.log(WARNING, "Topic {0} (id {1}) with {2} partition(s) was in the log directories but not in the database: registered again {3}",
-                row.name(), id, row.partitions().size(), held ? "without its settings, which are unknown" : "with settings " + configs);
+        LOG.log(WARNING, "Topic {0} (id {1}) with {2} partition(s) was in the log directories but not in the metadata database. "
+                + "It was registered again {3}",
+                row.name(), id, row.partitions().size(), held ? "without its configs, which are unknown" : "with configs " + configs);
     }
 
     private static int partitionCount(FoundTopic found) {
@@ -147,7 +149,8 @@ public final class StartupReconciliation {
     /** Logs beyond the database's partitions: an addition that a crash cut short after the logs were made is completed. */
     private void adoptPartitions(TopicRow known, FoundTopic found) {
         if (!known.name().equals(found.name())) {
-            LOG.log(ERROR, "Topic id {0} is {1} in the database but {2} in the log directories: these logs are left alone",
+            LOG.log(ERROR, "Topic id {0} has the name {1} in the metadata database but {2} in the log directories. "
+                    + "These logs are not served or changed",
                     known.id(), known.name(), found.name());
             return;
         }
@@ -160,7 +163,7 @@ public final class StartupReconciliation {
         List<PartitionRow> all = new ArrayList<>(known.partitions());
         all.addAll(added);
         topics.put(known.id(), with(known, all));
-        LOG.log(WARNING, "Topic {0} has logs for {1} partitions, the database knew {2}: the others are added",
+        LOG.log(WARNING, "Topic {0} has logs for {1} partitions, but the metadata database had only {2}. The missing partitions were added",
                 known.name(), all.size(), known.partitions().size());
     }
 
@@ -173,7 +176,7 @@ public final class StartupReconciliation {
         known.configs().keySet().forEach(key -> changes.putIfAbsent(key, null));
         context.store().alterConfigs("topic", known.name(), changes);
         topics.put(known.id(), new TopicRow(known.id(), known.name(), known.internal(), known.configsHeld(), known.partitions(), newer));
-        LOG.log(WARNING, "Topic {0} has the settings again that lie beside its logs: {1}, not {2} as the database says", known.name(), newer,
+        LOG.log(WARNING, "Restored the configs of topic {0} from its log directory: {1}. The outdated metadata database had {2}", known.name(), newer,
                 known.configs());
     }
 
@@ -189,7 +192,7 @@ public final class StartupReconciliation {
                 try {
                     context.logs().getOrCreate(partition, topic.id(), logConfig, false);
                 } catch (KafkaStorageException e) {
-                    LOG.log(WARNING, "The log of {0} can''t be made: {1}", partition, e.getMessage());
+                    LOG.log(WARNING, "The log of {0} cannot be created: {1}", partition, e.getMessage());
                 }
             }
         }
@@ -212,15 +215,15 @@ public final class StartupReconciliation {
     private static void warnOfHeld(Collection<TopicImage> images) {
         Set<String> held = images.stream().filter(TopicImage::configsHeld).map(TopicImage::name).collect(Collectors.toCollection(TreeSet::new));
         if (!held.isEmpty()) {
-            LOG.log(WARNING, "The settings of these topics are unknown: retention, compaction and DeleteRecords are held for each of them "
-                    + "until these are set (kafka-configs --alter): {0}. Topics: {1}", UnknownSettings.WANTED, held);
+            LOG.log(WARNING, "The configs of some topics are unknown. Retention, compaction and DeleteRecords are suspended for each topic until you "
+                    + "set these configs with kafka-configs --alter: {0}. Topics: {1}", UnknownSettings.WANTED, held);
         }
     }
 
     private static void warnOfLost(MetadataImage image, LogManager logs) {
         List<TopicPartition> lost = LostPartitions.in(image, logs);
         if (!lost.isEmpty()) {
-            LOG.log(ERROR, "{0} partitions have no leader, as no log directory that can be read holds them: {1}. Partitions: {2}",
+            LOG.log(ERROR, "{0} partitions have no leader, because no readable log directory holds them: {1}. Partitions: {2}",
                     String.valueOf(lost.size()), LostPartitions.ADVICE, lost);
         }
     }

@@ -88,8 +88,8 @@ public final class PartitionCreation {
             throw new UnknownTopicOrPartitionException();
         }
         if (topic.internal()) {
-            throw new InvalidPartitionsException("The number of partitions of " + topic.name() + " can't be changed: it says where the state of each "
-                    + "group and transactional id lies, which would be lost.");
+            throw new InvalidPartitionsException("The number of partitions of " + topic.name() + " cannot be changed: "
+                    + "it determines which partition stores the state of each group or transactional id, so that state would be lost.");
         }
         SchemaTopic.requireNotOwned(topic.name(), context.image(), "add partitions to");
         int existing = topic.partitions().size();

@@ -127,10 +127,10 @@ public final class RecordDeletion {
         if (topic.internal()) {
             throw new InvalidTopicException("Cannot delete records of internal topic " + tp.topic());
         }
-        PartitionLog log = context.logs().log(tp).orElseThrow(() -> new NotLeaderOrFollowerException("No leader of " + tp + " is here"));
+        PartitionLog log = context.logs().log(tp).orElseThrow(() -> new NotLeaderOrFollowerException("This broker is not the leader of " + tp));
         if (log.config().held()) {
-            throw new PolicyViolationException("The settings of topic " + tp.topic() + " are unknown: its records are kept until these are set: "
-                    + UnknownSettings.WANTED);
+            throw new PolicyViolationException("The configs of topic " + tp.topic()
+                    + " are unknown, so its records cannot be deleted until you set these configs: " + UnknownSettings.WANTED);
         }
         if (log.config().cleanupCompact() && !log.config().cleanupDelete()) {
             throw new PolicyViolationException("Records of partition can not be deleted due to the configured policy");

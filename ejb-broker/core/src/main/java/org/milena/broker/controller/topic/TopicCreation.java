@@ -182,7 +182,7 @@ public final class TopicCreation {
         return made.whenCompleteAsync((led, error) -> {
             beingMade.remove(unified, row.name());
             if (error == null) {
-                LOG.log(INFO, "Created topic {0} with id {1} and {2} partition(s), settings {3}", topic.name(), topic.id(),
+                LOG.log(INFO, "Created topic {0} with id {1} and {2} partition(s), configs {3}", topic.name(), topic.id(),
                         topic.partitions().size(), topic.configs());
             } else if (!(TopicChanges.cause(error) instanceof NoSpaceException)) { // of which the log directory has told
                 LOG.log(WARNING, "Topic " + row.name() + " could not be created", TopicChanges.cause(error));

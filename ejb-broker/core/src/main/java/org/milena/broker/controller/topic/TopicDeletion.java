@@ -140,8 +140,8 @@ public final class TopicDeletion {
             context.store().deleteTopic(topic.id());
             return publication.delete(topic).handle((gone, error) -> {
                 if (error != null) {
-                    LOG.log(WARNING, "Topic " + topic.name() + " (id " + topic.id() + ") is deleted, but not all of its logs could be removed: "
-                            + "that is done when the broker starts with their directories online", TopicChanges.cause(error));
+                    LOG.log(WARNING, "Topic " + topic.name() + " (id " + topic.id() + ") is deleted, but not all of its logs could be removed. "
+                            + "They will be removed when the broker next starts with their log directories online", TopicChanges.cause(error));
                 } else {
                     LOG.log(INFO, "Deleted topic {0} with id {1}", topic.name(), topic.id());
                 }
@@ -150,7 +150,8 @@ public final class TopicDeletion {
         } catch (OutcomeUnknownException e) {
             // The next start may find it deleted, and what was written to it until then would go, too.
             LOG.log(WARNING, "Topic " + topic.name() + " (id " + topic.id()
-                    + ") may be deleted: it is not served until the next start, which knows", e);
+                    + ") may or may not have been deleted in the metadata database. It is unavailable until the broker restarts and reads the "
+                    + "outcome", e);
             publication.hide(topic);
             throw e;
         } finally {

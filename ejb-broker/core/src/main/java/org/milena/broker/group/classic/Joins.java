@@ -144,7 +144,7 @@ final class Joins {
         }
         if (group.is(COMPLETING_REBALANCE)) {
             // The leader may have the old id in hand: its assignment would miss the new one.
-            return rebalances.prepare(group, "static member " + newId + " comes back" + join.reason());
+            return rebalances.prepare(group, "static member " + newId + " rejoins" + join.reason());
         }
         return rebalances.completeIfAllJoined(group);
     }

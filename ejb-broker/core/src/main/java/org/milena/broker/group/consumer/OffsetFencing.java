@@ -54,7 +54,8 @@ final class OffsetFencing {
     private static CommitPartitionValidator notTaken(ConsumerGroup group, ConsumerMember member) {
         return (topic, topicId, partition) -> {
             if (group.wasTakenOnTrust(member.memberId(), topic, topicId, partition)) {
-                throw stale(member, "Partition " + topic + "-" + partition + " was assigned to the member, which did not know yet, and taken back.");
+                throw stale(member, "Partition " + topic + "-" + partition + " was assigned to the member and revoked again before the member "
+                        + "learned of the assignment.");
             }
         };
     }

@@ -72,7 +72,8 @@ public final class SealedOffsets {
     /** May a producer add to its transaction? */
     public void checkGrowth(long producerId) {
         if (sealed.contains(producerId)) {
-            throw new InvalidTxnStateException("The transaction of producer " + producerId + " is being prepared, or is: it takes no more offsets");
+            throw new InvalidTxnStateException("The transaction of producer " + producerId + " is preparing or prepared, "
+                    + "so no more offsets can be added to it");
         }
         if (unknown.contains(producerId)) {
             throw notTold();
@@ -109,6 +110,6 @@ public final class SealedOffsets {
     }
 
     private static ApiException notTold() {
-        return new CoordinatorLoadInProgressException("The transaction coordinator has not said yet which of the offsets that are pending are in doubt");
+        return new CoordinatorLoadInProgressException("The transaction coordinator has not yet reported which pending offsets are in doubt");
     }
 }

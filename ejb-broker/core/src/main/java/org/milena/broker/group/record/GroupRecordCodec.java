@@ -112,7 +112,7 @@ public final class GroupRecordCodec {
             int highest = key instanceof GroupKey.OffsetCommit || key instanceof GroupKey.GroupMetadata ? HIGHEST_SUPPORTED : 0;
             if (version < 0 || version > highest) {
                 throw new IllegalStateException("Version " + version + " of a value with key " + key
-                        + " is not known here; up to " + highest + " can be read");
+                        + " is not supported. The highest supported version is " + highest);
             }
             return decodeValue(key, version, bytes);
         } catch (java.nio.BufferUnderflowException | IllegalArgumentException | NullPointerException e) {

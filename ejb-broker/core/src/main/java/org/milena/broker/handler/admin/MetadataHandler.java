@@ -196,11 +196,11 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
     private void create(List<String> names) {
         administration.autoCreate(names).whenComplete((response, error) -> {
             if (error != null) {
-                LOG.log(WARNING, "Topics " + names + ", which a client asked for, could not be created", error);
+                LOG.log(WARNING, "Topics " + names + " could not be created automatically", error);
             } else {
                 response.topics().stream().filter(result -> result.errorCode() != Errors.NONE.code()
                         && result.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code()) // another client's request was quicker, or came to another broker
-                        .forEach(result -> LOG.log(WARNING, "Topic {0}, which a client asked for, was not created: {1}", result.name(),
+                        .forEach(result -> LOG.log(WARNING, "Topic {0} could not be created automatically: {1}", result.name(),
                                 result.errorMessage()));
             }
         });

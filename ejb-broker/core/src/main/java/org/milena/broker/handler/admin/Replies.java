@@ -27,7 +27,7 @@ final class Replies {
         AtomicBoolean answered = new AtomicBoolean();
         Timer.Task task = context.schedule(timeoutMs, () -> {
             if (answered.compareAndSet(false, true)) {
-                context.fail(new TimeoutException("The request was not done within its timeout of " + timeoutMs + " ms"));
+                context.fail(new TimeoutException("The request did not complete within its timeout of " + timeoutMs + " ms"));
             }
         });
         work.whenComplete((response, error) -> {

@@ -120,7 +120,8 @@ public final class CopyBudget {
             stalled = stalled();
         }
         for (RequestContext client : stalled) {
-            LOG.log(Level.INFO, "Closing connection {0}: it does not read its answers, and others wait for the memory", client.connectionId());
+            LOG.log(Level.INFO, "Closing connection {0}: the client is not reading its fetch responses, and other fetches are waiting for the memory",
+                    client.connectionId());
             client.closeConnection();
         }
         return null;

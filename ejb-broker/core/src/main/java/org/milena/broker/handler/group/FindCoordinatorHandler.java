@@ -125,7 +125,8 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
     private Coordinator find(RequestContext context, byte keyType, String key) {
         Kind kind = kinds.get(keyType);
         if (kind == null) {
-            return error(key, Errors.INVALID_REQUEST, "This broker coordinates groups and transactions; key type " + keyType + " is not served.");
+            return error(key, Errors.INVALID_REQUEST, "Coordinator key type " + keyType + " is not supported. "
+                    + "This broker coordinates only groups and transactions.");
         }
         MetadataImage image = metadata.get();
         TopicImage topic = image.topic(kind.topic());

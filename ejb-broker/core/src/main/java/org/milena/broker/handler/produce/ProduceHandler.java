@@ -123,7 +123,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         RequestContext context = operation.context();
         if (request.transactionalId() == null) {
             if (isTransactional(request)) {
-                context.fail(new TransactionalIdAuthorizationException("Transactional records come with a transactional id"));
+                context.fail(new TransactionalIdAuthorizationException("A produce request with transactional records must have a transactional id"));
                 return;
             }
             append(operation, request, Map.of());

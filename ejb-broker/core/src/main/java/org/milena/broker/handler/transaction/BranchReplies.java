@@ -80,6 +80,6 @@ final class BranchReplies {
     private static void failed(RequestContext context, String request, List<BranchRequest> named, Throwable error) {
         LOG.log(error instanceof ApiException ? Level.DEBUG : Level.ERROR, "The request " + request + " about XA branches "
                 + named.stream().map(each -> each.xid() + " of " + each.resourceManager() + " (transactional id " + each.transactionalId() + ")").toList()
-                + " from client \"" + context.clientId() + "\" at " + context.connectionId() + " failed and is to come again", error);
+                + " from client \"" + context.clientId() + "\" at " + context.connectionId() + " failed. The client is expected to retry it", error);
     }
 }

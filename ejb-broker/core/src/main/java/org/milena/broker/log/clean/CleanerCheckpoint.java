@@ -28,7 +28,8 @@ final class CleanerCheckpoint {
                 read(new String(disk.readAll(file), StandardCharsets.UTF_8));
             } catch (RuntimeException e) {
                 offsets.clear();
-                LOG.log(System.Logger.Level.WARNING, "Ignoring unreadable " + file + ": compaction of this directory starts from the log starts", e);
+                LOG.log(System.Logger.Level.WARNING, "Ignoring unreadable " + file
+                        + ". Compaction in this directory restarts from the log start offsets", e);
             }
         }
     }

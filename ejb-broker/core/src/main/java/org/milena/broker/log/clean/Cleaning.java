@@ -60,7 +60,7 @@ final class Cleaning {
         offsets.clear();
         List<CleanableSegment> dirty = plan.dirtySegments();
         if (dirty.isEmpty()) {
-            throw new Abandoned("retention was faster");
+            throw new Abandoned("retention has already deleted its dirty segments");
         }
         CleanedTransactions transactions = new CleanedTransactions(log.abortedTransactions(dirty.get(0).baseOffset(), plan.firstUncleanable()));
         for (int i = 0; i < dirty.size(); i++) {
@@ -146,7 +146,7 @@ final class Cleaning {
         }
         if (!log.replace(group, cleaned)) {
             writer.discard();
-            throw new Abandoned("its segments changed meanwhile");
+            throw new Abandoned("its segments changed during the compaction");
         }
     }
 
@@ -174,7 +174,7 @@ final class Cleaning {
             throw new Abandoned("it was closed");
         }
         if (!log.config().cleanupCompact()) {
-            throw new Abandoned("it is not to be compacted any more");
+            throw new Abandoned("its cleanup.policy no longer includes compact");
         }
     }
 }

@@ -110,7 +110,7 @@ public final class LogCleaner {
             LOG.log(System.Logger.Level.DEBUG, () -> "Compacted " + partition + " up to offset " + cleanUpTo + " (" + offsets.size() + " keys)");
             return true;
         } catch (Cleaning.Abandoned e) {
-            LOG.log(System.Logger.Level.DEBUG, () -> "Compaction of " + partition + " was given up: " + e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, () -> "Compaction of " + partition + " was aborted: " + e.getMessage());
             return false;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             failed(plan.log(), e);
@@ -120,13 +120,13 @@ public final class LogCleaner {
 
     private void failed(CleanableLog log, Throwable e) {
         if (e instanceof IOException) {
-            setAside(log, postponed::add, "the disk failed; it is tried again after the others", e);
+            setAside(log, postponed::add, "an I/O error occurred. It will be retried after the other partitions", e);
         } else if (e instanceof OutOfMemoryError) {
-            setAside(log, postponed::add, "the memory did not suffice; it is tried again after the others", e);
+            setAside(log, postponed::add, "the JVM ran out of memory. It will be retried after the other partitions", e);
         } else if (e instanceof CorruptRecordException) {
             setAside(log, this::leaveAlone, e.getMessage(), null);
         } else {
-            setAside(log, this::leaveAlone, "it is left as it is until the broker starts anew", e);
+            setAside(log, this::leaveAlone, "an unexpected error occurred. It will not be compacted until the broker restarts", e);
         }
     }
 

@@ -127,7 +127,7 @@ public final class SegmentSwap {
                 int length = header.getInt(BatchCursor.LENGTH_OFFSET);
                 if (length < BatchCursor.RECORDS_OFFSET - BatchCursor.LOG_OVERHEAD) {
                     throw new IOException("Damaged compacted segment " + log + " at position " + position + ": a batch claims " + length
-                        + " bytes. Nothing was changed; the segments it replaces are beside it.");
+                        + " bytes. Nothing was changed; the segments it replaces are in the same directory.");
                 }
                 position += BatchCursor.LOG_OVERHEAD + length;
             }

@@ -64,7 +64,7 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
     public CompletionStage<ByteBuffer> apply(ByteBuffer frame) {
         int limit = peer.client().settings().maxRequestBytes();
         if (frame.remaining() < SHORTEST_FRAME) {
-            return CompletableFuture.failedFuture(new IOException("A frame of " + frame.remaining() + " bytes is no request"));
+            return CompletableFuture.failedFuture(new IOException("A frame of " + frame.remaining() + " bytes is too short to be a request"));
         }
         if (frame.remaining() > limit) {
             return CompletableFuture.failedFuture(new IOException("A request of " + frame.remaining()

@@ -133,7 +133,7 @@ class BranchFaultsTest {
                     next.incrementAndGet();
                     return again;
                 });
-                assertThat(log.messages()).containsExactly("Branch " + unsure + " of rm, of whose outcome nobody knew, "
+                assertThat(log.messages()).containsExactly("Branch " + unsure + " of rm, whose outcome was unknown, "
                         + (committed ? "was committed" : "was not committed, and is rolled back"));
                 List<String> values = ProducerTest.read(broker, "t", next.get() + (committed ? 1 : 0), "isolation.level", "read_committed")
                         .stream().map(ConsumerRecord::value).toList();
@@ -171,7 +171,7 @@ class BranchFaultsTest {
                     return false;
                 });
                 assertThat(log.messages()).containsExactly("Branch " + xid
-                        + " of rm, of whose outcome nobody knew, was not committed, and is rolled back");
+                        + " of rm, whose outcome was unknown, was not committed, and is rolled back");
                 assertThat(manager.recover(cluster)).isEmpty();
                 assertThat(ProducerTest.read(broker, "t", next.get(), "isolation.level", "read_committed")).extracting(ConsumerRecord::value)
                         .containsOnly("next");
@@ -206,7 +206,7 @@ class BranchFaultsTest {
                     manager.settle(cluster);
                     return !log.messages().isEmpty();
                 });
-                assertThat(log.messages()).containsExactly("Branch " + xids.get(1 - silent) + " of rm, of whose outcome nobody knew, was committed");
+                assertThat(log.messages()).containsExactly("Branch " + xids.get(1 - silent) + " of rm, whose outcome was unknown, was committed");
             }
         }
     }
@@ -227,7 +227,7 @@ class BranchFaultsTest {
                 responses.set(2); // to the listing, and to the first attempt to take the name
                 try (Cluster hasty = new Cluster(stalling, new ClientConfig("c", 30_000, 400, 10, 300_000, 1_000_000))) {
                     assertThatThrownBy(() -> new ResourceManager(new ServerProcess("rm", "p2"), "i").recover(hasty))
-                            .hasMessageContaining("goes by the name rm");
+                            .hasMessageContaining("uses the resource manager name rm");
                 }
             });
         }
@@ -317,7 +317,8 @@ class BranchFaultsTest {
             Xid xid = ResourceManagerTest.xid();
             Branch branch = manager.begin(cluster, xid, 60_000);
             assertThatThrownBy(() -> branch.send(List.of(OutboundRecord.to("refused").value("v")))).isInstanceOf(ClientException.class)
-                    .hasMessageContaining("takes no part in XA transactions").hasMessageContaining("with Apache Kafka use LocalTransaction or NoTransaction");
+                    .hasMessageContaining("does not support XA transactions")
+                    .hasMessageContaining("With Apache Kafka, use LocalTransaction or NoTransaction");
             assertRefused(XAException.XA_RBROLLBACK, () -> manager.prepare(cluster, xid));
             assertThat(admin.listTransactions().all().get()).isEmpty();
         }

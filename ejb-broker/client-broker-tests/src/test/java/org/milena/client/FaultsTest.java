@@ -171,7 +171,7 @@ class FaultsTest {
         try (ServerSocket silent = new ServerSocket(0)) {
             SocketIo sockets = new SocketIo(List.of(new Endpoint(Endpoint.UNKNOWN, "127.0.0.1", silent.getLocalPort())), task -> new Thread(task).start());
             try (sockets; Cluster cluster = new Cluster(sockets, new ClientConfig("c", 100, 1_000, 10, 300_000, 1_000_000))) {
-                assertThatThrownBy(cluster::check).hasMessageMatching("127.0.0.1:\\d+ gave no answer to API_VERSIONS within 100 ms");
+                assertThatThrownBy(cluster::check).hasMessageMatching("127.0.0.1:\\d+ did not respond to API_VERSIONS within 100 ms");
             }
         }
     }

@@ -273,7 +273,8 @@ class GroupConsumerTest {
             Wait.until("the partition is assigned again", () -> sleeper.feeds.containsKey("silent-0"));
             assertThat(sleeper.feed("silent-0").start().offset()).isEqualTo(2);
             assertThat(before.isLost()).isTrue();
-            assertThatThrownBy(() -> before.commit(GroupOffset.at(5), 5_000)).hasMessage("silent-0 was taken away from this member of group g-silent");
+            assertThatThrownBy(() -> before.commit(GroupOffset.at(5), 5_000))
+                    .hasMessage("silent-0 is no longer assigned to this member of group g-silent");
         }
     }
 

@@ -395,10 +395,11 @@ class ResourceManagerTest {
             try (Cluster cluster = cluster(way)) {
                 send(first, cluster, open, topic, "open");
                 assertThatThrownBy(() -> second.recover(others)).isInstanceOfSatisfying(XAException.class, e -> assertThat(e.errorCode).isEqualTo(XAException.XAER_RMFAIL))
-                        .hasMessageContaining("Another server that is running goes by the name twins-" + way).hasMessageContaining("resourceManager")
+                        .hasMessageContaining("Another running application server uses the resource manager name twins-" + way)
+                        .hasMessageContaining("resourceManager")
                         .hasMessageContaining("milena.connector.server.name");
                 assertThatThrownBy(() -> send(second, others, refused, topic, "refused")).isInstanceOf(ClientException.class)
-                        .hasMessageContaining("goes by the name twins-" + way);
+                        .hasMessageContaining("uses the resource manager name twins-" + way);
                 second.rollback(others, refused);
                 first.commit(cluster, open, true);
                 send(first, cluster, xid(), topic, "left behind");
@@ -419,7 +420,7 @@ class ResourceManagerTest {
         try (Cluster cluster = cluster(way)) {
             Branch branch = manager.begin(cluster, xid(), 3_600_000);
             assertThatThrownBy(() -> branch.send(List.of(record("timeout", "v")))).isInstanceOf(ClientException.class)
-                    .hasMessageContaining("transaction.max.timeout.ms allows no transaction of 3600000 ms");
+                    .hasMessageContaining("transaction.max.timeout.ms is less than the requested transaction timeout of 3600000 ms");
         }
     }
 }

@@ -43,7 +43,7 @@ class PartitionerTest {
     @Test
     void aPartitionThatIsNotThereIsRefusedByName() {
         assertThatThrownBy(() -> partitioner.partition(OutboundRecord.to("t").partition(5), topic(1, 1, 1, 1, 1)))
-                .hasMessage("Topic t has 5 partitions, no partition 5");
+                .hasMessage("Topic t has 5 partitions, so there is no partition 5");
     }
 
     @Test

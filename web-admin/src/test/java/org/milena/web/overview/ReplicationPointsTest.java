@@ -32,7 +32,7 @@ class ReplicationPointsTest {
                 new Point("Offline partitions (1), which have no leader and cannot be read or written: single-0.", "/topic/single", true),
                 new Point("Partitions (1) whose ISR is below min.insync.replicas, so that they refuse writes with acks=all: orders-1.",
                         "/topic/orders", true),
-                new Point("Brokers 3, 4 are offline. Start them, or remove them from the cluster if they are gone for good.", "/brokers", false),
+                new Point("Brokers 3, 4 are offline. Start them, or remove them from the cluster if they are permanently lost.", "/brokers", false),
                 new Point("Under-replicated partitions (1): orders-1.", "/topic/orders", false),
                 new Point("The follower of orders-1 on broker 2 has made no progress for 45 s (leader: broker 1): /données is full",
                         "/topic/orders", false));

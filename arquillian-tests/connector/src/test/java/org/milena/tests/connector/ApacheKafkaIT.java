@@ -210,8 +210,8 @@ class ApacheKafkaIT {
     void xaIsRefusedAndTheBeanIsToldWhatToDo() throws Exception {
         HttpResponse<String> answer = send("XATransaction", "x", false);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(503);
-        assertThat(answer.body()).contains(BOOTSTRAP + " " + documented("takes no part in XA transactions: it has no durable prepare. That needs Milena;"
-                + " with Apache Kafka use LocalTransaction or NoTransaction as the connection factory's transaction support"));
+        assertThat(answer.body()).contains(BOOTSTRAP + " " + documented("does not support XA transactions, which need Milena's durable prepare."
+                + " With Apache Kafka, use LocalTransaction or NoTransaction as the connection factory's transaction support"));
         assertThat(read(TOPIC, "read_uncommitted", 5)).doesNotContain("x");
     }
 

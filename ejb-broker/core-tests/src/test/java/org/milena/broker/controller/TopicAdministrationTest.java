@@ -208,8 +208,9 @@ class TopicAdministrationTest {
         more.topics().add(new CreatePartitionsTopic().setName("__consumer_offsets").setCount(100).setAssignments(null));
         assertThat(broker.admin.createPartitions(more).join().results()).singleElement().satisfies(result -> {
             assertThat(result.errorCode()).isEqualTo(Errors.INVALID_PARTITIONS.code());
-            assertThat(result.errorMessage()).isEqualTo("The number of partitions of __consumer_offsets can't be changed: it says where the state of each group "
-                    + "and transactional id lies, which would be lost.");
+            assertThat(result.errorMessage())
+                    .isEqualTo("The number of partitions of __consumer_offsets cannot be changed: it determines which partition stores the state of each group "
+                    + "or transactional id, so that state would be lost.");
         });
     }
 

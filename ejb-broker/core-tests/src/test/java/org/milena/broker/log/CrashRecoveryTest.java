@@ -265,7 +265,7 @@ class CrashRecoveryTest {
         assertThatThrownBy(() -> fixture.log().flush()).isInstanceOf(KafkaStorageException.class).hasMessageContaining("Input/output error");
         disk.fault((operation, file) -> { });
         SegmentedLog log = (SegmentedLog) fixture.manager.log(LogFixture.TP).orElseThrow();
-        assertThatThrownBy(log::flush).isInstanceOf(KafkaStorageException.class).hasMessageContaining("offline since a flush of orders-0 failed");
+        assertThatThrownBy(log::flush).isInstanceOf(KafkaStorageException.class).hasMessageContaining("offline because a flush of orders-0 failed");
         assertThatThrownBy(() -> fixture.append("b")).isInstanceOf(KafkaStorageException.class);
         fixture.close();
         assertThat(disk.exists(DIR.resolve(LogNames.CLEAN_SHUTDOWN))).isFalse();

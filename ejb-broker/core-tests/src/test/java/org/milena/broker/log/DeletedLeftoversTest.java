@@ -90,7 +90,7 @@ class DeletedLeftoversTest {
         startWithAll();
         fixture.manager.deleteLeftovers(Set.of(new Uuid(1, 1)));
         assertThatThrownBy(() -> fixture.manager.getOrCreate(LogFixture.TP, NEXT, fixture.config)).isInstanceOf(KafkaStorageException.class)
-                .hasMessageContaining("exists twice");
+                .hasMessageContaining("Duplicate logs were found");
     }
 
     @Test

@@ -109,7 +109,8 @@ class TornTailTest {
         });
         Map<Path, byte[]> damaged = disk.image();
         assertThatThrownBy(() -> open(1500)).isInstanceOf(KafkaStorageException.class)
-                .hasMessageContaining("and yet it is whole: its size is damaged").hasMessageContaining("kafka-dump-log --deep-iteration --files " + file);
+                .hasMessageContaining("the batch is complete and its length field is corrupt")
+                .hasMessageContaining("kafka-dump-log --deep-iteration --files " + file);
         damaged.forEach((path, bytes) -> {
             if (path.toString().endsWith(LogSegment.LOG)) {
                 assertThat(disk.image().get(path)).as(path.toString()).isEqualTo(bytes);

@@ -118,7 +118,7 @@ class TransactionalLogTest {
         log().sealTransaction(1, (short) 0);
         assertThat(guard(1, 0, 1, true)).as("nothing to ask").isNull();
         assertThatThrownBy(() -> append(fixture.transactional(1, 0, 1, "late"), null)).isInstanceOf(InvalidTxnStateException.class)
-                .hasMessage("The transaction of producer 1 in epoch 0 is being prepared, or is: no more records enter it in orders-0");
+                .hasMessage("The transaction of producer 1 in epoch 0 is preparing or prepared, so it cannot append more records to orders-0");
         assertThatThrownBy(() -> log().checkTransaction(1, (short) 0, null)).isInstanceOf(InvalidTxnStateException.class);
         assertThat(append(fixture.transactional(1, 0, 0, "a"), null).duplicate()).as("what is there is told again").isTrue();
         append(fixture.transactional(2, 0, 0, "other"), guard(2, 0, 0, true));
@@ -185,7 +185,7 @@ class TransactionalLogTest {
         append(fixture.transactional(1, 0, 1, "goes on"), guard(1, 0, 1, true));
         assertThat(log().unconfirmedTransactions()).extracting(UnconfirmedTransaction::producerId).containsExactly(2L);
         assertThatThrownBy(() -> log().endTransaction(TransactionEnd.of(FIRST, false), 0)).isInstanceOf(InvalidTxnStateException.class)
-                .hasMessage("No unconfirmed transaction of producer 1 hangs in orders-0");
+                .hasMessage("No unconfirmed transaction of producer 1 is open in orders-0");
         end(1, 1, 0, true);
         assertThatThrownBy(() -> log().endTransaction(TransactionEnd.of(FIRST, false), 0)).isInstanceOf(InvalidTxnStateException.class);
         assertThat(log().logEndOffset()).as("nothing was written").isEqualTo(4);
@@ -204,7 +204,7 @@ class TransactionalLogTest {
     void theNextTransactionWaitsForTheEndOfOneThatHangs() {
         leftOpen();
         assertThatThrownBy(() -> guard(1, 1, 0, true)).isInstanceOf(ConcurrentTransactionsException.class)
-                .hasMessage("A transaction of producer 1 in epoch 0 hangs in orders-0: its records must not become part of the next one");
+                .hasMessage("Producer 1 has a hanging transaction of epoch 0 in orders-0, which must end before the next transaction can write there");
         log().endTransaction(TransactionEnd.of(FIRST, false), 0);
         append(fixture.transactional(1, 1, 0, "next"), guard(1, 1, 0, true));
     }
@@ -366,7 +366,7 @@ class TransactionalLogTest {
             fixture.append("filler " + i);
         }
         assertThatThrownBy(() -> log().advanceLogStart(5)).isInstanceOf(OffsetOutOfRangeException.class)
-                .hasMessage("Cannot delete records of orders-0 before offset 5: those from offset 1 on belong to a transaction that is not decided");
+                .hasMessage("Cannot delete records of orders-0 before offset 5: those from offset 1 on are held back by an open transaction");
         log().advanceLogStart(1);
         fixture.now.addAndGet(100 * 86_400_000L);
         fixture.manager.enforceRetention();

@@ -190,7 +190,8 @@ class InVmAccessTest {
     @Test
     void whatIsNoRequestClosesTheConnectionAndSaysSo() throws Exception {
         var connection = access.apply(null, closed::countDown);
-        assertThatThrownBy(connection.apply(ByteBuffer.allocate(7)).toCompletableFuture()::get).hasRootCauseMessage("A frame of 7 bytes is no request");
+        assertThatThrownBy(connection.apply(ByteBuffer.allocate(7)).toCompletableFuture()::get)
+                .hasRootCauseMessage("A frame of 7 bytes is too short to be a request");
         assertThatThrownBy(connection.apply(ByteBuffer.allocate((1 << 20) + 1)).toCompletableFuture()::get)
                 .hasRootCauseMessage("A request of 1048577 bytes is larger than socket.request.max.bytes = 1048576");
         CompletionStage<ByteBuffer> nonsense = connection.apply(ByteBuffer.allocate(100).putShort(0, (short) 999));
@@ -203,7 +204,8 @@ class InVmAccessTest {
         var connection = access.apply(null, closed::countDown);
         heartbeat(connection);
         correlation--;
-        assertThatThrownBy(heartbeat(connection).toCompletableFuture()::get).hasRootCauseMessage("Correlation id 0 is in use by a request under way");
+        assertThatThrownBy(heartbeat(connection).toCompletableFuture()::get)
+                .hasRootCauseMessage("Correlation id 0 is in use by an in-flight request");
     }
 
     @Test

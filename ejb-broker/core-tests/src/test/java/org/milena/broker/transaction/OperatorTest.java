@@ -201,7 +201,7 @@ class OperatorTest {
             assertThat(forgetHeuristically()).isEqualTo(XaAnswer.OK);
             assertThat(forgetHeuristically()).isEqualTo(XaAnswer.NOT_KNOWN);
             assertThat(logged.messages()).containsExactly(
-                    "An operator forgot the outcome of branch 131077:01:0102 of crm (transactional id id) without its transaction manager");
+                    "An operator ran forget for branch 131077:01:0102 of crm (transactional id id) without its transaction manager");
         }
         assertThat(f.decide(p, 1, true)).isEqualTo(XaAnswer.NOT_KNOWN);
     }

@@ -105,8 +105,10 @@ class PrepareTest {
         try (Logged logged = new Logged(BranchCoordinator.class.getName())) {
             Set<BranchContent> acknowledged = Set.of(inA, inC, new Offset("g", A, 43));
             assertThat(onePhase ? f.commitOnePhase(p, 1, acknowledged) : f.prepare(p, 1, acknowledged)).isEqualTo(XaAnswer.ROLLED_BACK);
-            assertThat(logged.messages()).singleElement().asString().endsWith("cannot be committed and is rolled back: Its client was acknowledged what is gone, "
-                    + "as after a power cut: offset 43 of group g for " + A + ", records up to sequence number 1 in partition 7 of topic " + inC.topicId());
+            assertThat(logged.messages()).singleElement().asString()
+                    .endsWith("cannot be committed and is rolled back: Writes that were acknowledged to the client are missing, "
+                    + "as can happen after a power failure: offset 43 of group g for " + A
+                    + ", records up to sequence number 1 in partition 7 of topic " + inC.topicId());
         }
         assertThat(f.stateName()).isEqualTo(TransactionState.COMPLETE_ABORT);
         Producer next = p.plus(1);

@@ -176,7 +176,7 @@ class TransactionLogCodecTest {
         TransactionLogValue newer = kafkas(transaction(TransactionState.ONGOING, 4, 5, 2), List.of());
         newer.unknownTaggedFields().add(new RawTaggedField(10_000, new byte[] {1}));
         assertThatThrownBy(() -> TransactionLogCodec.decodeValue("my-id", ByteBuffer.wrap(MessageUtil.toVersionPrefixedBytes((short) 1, newer))))
-                .hasMessage("Version 1 of tag 10000 is not known here; up to 0 can be read");
+                .hasMessage("Version 1 of tag 10000 is not supported. The highest supported version is 0");
         TransactionLogValue half = kafkas(transaction(TransactionState.ONGOING, 4, 5, 2), List.of());
         half.unknownTaggedFields().add(new RawTaggedField(10_002, new byte[] {0, 1}));
         assertThatThrownBy(() -> TransactionLogCodec.decodeValue("my-id", ByteBuffer.wrap(MessageUtil.toVersionPrefixedBytes((short) 1, half))))
@@ -193,7 +193,7 @@ class TransactionLogCodecTest {
         }
         bytes[1] = 2;
         assertThatThrownBy(() -> TransactionLogCodec.decodeValue("my-id", ByteBuffer.wrap(bytes)))
-                .hasMessage("Version 2 of the value of transactional id my-id is not known here; up to 1 can be read");
+                .hasMessage("Version 2 of the value of transactional id my-id is not supported. The highest supported version is 1");
         bytes[1] = 1;
         bytes[2 + 8 + 2 + 4] = 6;
         assertThatThrownBy(() -> TransactionLogCodec.decodeValue("my-id", ByteBuffer.wrap(bytes)))

@@ -69,7 +69,7 @@ public final class TransactionsCommand {
     private void list(Arguments wanted) throws ToolException {
         List<WaitingBranch> found = find(wanted);
         if (found.isEmpty()) {
-            out.println("No branch is waiting for its transaction manager.");
+            out.println("No branch waits for its transaction manager.");
         } else {
             Report.list(found, out);
         }
@@ -80,7 +80,7 @@ public final class TransactionsCommand {
         if (found.isEmpty() && wanted.xid() != null) {
             throw notWaiting(wanted);
         } else if (found.isEmpty()) {
-            out.println("No branch is waiting for its transaction manager.");
+            out.println("No branch waits for its transaction manager.");
         } else {
             Report.describe(found, out);
         }

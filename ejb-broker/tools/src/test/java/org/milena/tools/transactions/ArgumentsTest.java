@@ -17,20 +17,20 @@ class ArgumentsTest {
         "list|--bootstrap-server is missing.",
         "--bootstrap-server|--bootstrap-server needs a value.",
         "--bootstrap-server= list|--bootstrap-server needs a value.",
-        "--bootstrap-server localhost list|\"localhost\" is no address of a broker, which is written as host:port.",
-        "--bootstrap-server localhost:x list|\"localhost:x\" is no address of a broker, which is written as host:port.",
-        "--bootstrap-server localhost:70000 list|\"localhost:70000\" is no address of a broker, which is written as host:port.",
-        "--bootstrap-server localhost:1 end|There is no command end.",
-        "--bootstrap-server localhost:1 list describe|One command at a time, not list describe.",
+        "--bootstrap-server localhost list|\"localhost\" is not a valid broker address. Expected host:port.",
+        "--bootstrap-server localhost:x list|\"localhost:x\" is not a valid broker address. Expected host:port.",
+        "--bootstrap-server localhost:70000 list|\"localhost:70000\" is not a valid broker address. Expected host:port.",
+        "--bootstrap-server localhost:1 end|Unknown command end.",
+        "--bootstrap-server localhost:1 list describe|Expected one command, but got: list describe.",
         "--bootstrap-server localhost:1 commit|commit needs --xid.",
         "--bootstrap-server localhost:1 forget --yes|forget needs --xid.",
-        "--bootstrap-server localhost:1 commit --xid 131077|\"131077\" is no Xid, which is written as format:global id:qualifier, such as 131077:0102:03.",
-        "--bootstrap-server localhost:1 commit --xid 131077::03|\"131077::03\" is no Xid, which is written as format:global id:qualifier, such as 131077:0102:03.",
+        "--bootstrap-server localhost:1 commit --xid 131077|\"131077\" is not a valid Xid. Expected format:global id:qualifier, such as 131077:0102:03.",
+        "--bootstrap-server localhost:1 commit --xid 131077::03|\"131077::03\" is not a valid Xid. Expected format:global id:qualifier, such as 131077:0102:03.",
         "--bootstrap-server localhost:1 list --xid 1:01:02 --xid 1:01:02|--xid is given twice.",
-        "--bootstrap-server localhost:1 list --force|There is no option --force.",
-        "--bootstrap-server localhost:1 list --yes=no|There is no option --yes=no.",
-        "--bootstrap-server localhost:1 list --timeout-ms soon|\"soon\" is no number of milliseconds.",
-        "--bootstrap-server localhost:1 list --timeout-ms 0|\"0\" is no number of milliseconds."})
+        "--bootstrap-server localhost:1 list --force|Unknown option --force.",
+        "--bootstrap-server localhost:1 list --yes=no|Unknown option --yes=no.",
+        "--bootstrap-server localhost:1 list --timeout-ms soon|\"soon\" is not a positive number of milliseconds.",
+        "--bootstrap-server localhost:1 list --timeout-ms 0|\"0\" is not a positive number of milliseconds."})
     void wrongArgumentsAreNamedAboveTheUsage(String line, String complaint) {
         Ran ran = Ran.with("", line.isEmpty() ? new String[0] : line.split(" "));
         assertThat(ran.failed()).isEqualTo(complaint + "\n\n" + Arguments.USAGE + "\n");

@@ -102,7 +102,8 @@ class TransactionsCommandTest {
         assertThat(one).containsPattern("Prepared at:       20\\d\\d-\\d\\d-\\d\\dT[0-9:.]+Z, (\\d+m )?\\d+s ago\n");
         assertThat(withoutTimes(run("describe").ok())).startsWith(withoutTimes(one) + "\nXid:               1:09:\n")
                 .contains("  Qualifier:       none\n");
-        assertThat(run("describe", "--xid", "1:0a:").failed()).isEqualTo("No branch 1:0a: waits for its transaction manager; list shows those that do.\n");
+        assertThat(run("describe", "--xid", "1:0a:").failed())
+                .isEqualTo("No branch 1:0a: is waiting for its transaction manager. Run list to see the waiting branches.\n");
     }
 
     private static String withoutTimes(String description) {
@@ -115,51 +116,59 @@ class TransactionsCommandTest {
         String out = typing("commit\n", "commit", "--xid", XID).ok();
         assertThat(out.replaceFirst("for (\\d+m )?\\d+s", "for T")).isEqualTo("""
                 Branch 131077:00016e6f64652d37:0378 of resource manager crm (transactional id crm-1) has been in doubt for T
-                and holds back orders-0, orders-1.
+                and blocks read_committed consumers of orders-0, orders-1.
 
-                This commits it without its transaction manager: a heuristic decision, which can't be undone. Its records
-                become readable, its offsets count. Nobody here knows what the other resources of the transaction did: look at
-                them, and at the log of the transaction manager, first. If that decided otherwise, or does, the transaction is torn, and
-                people have to mend it. When the transaction manager asks for the branch it is answered XA_HEURCOM, until it forgets it.
+                This commits it without its transaction manager. This heuristic decision cannot be undone.
+                Its records become visible to read_committed consumers, and its offset commits take effect.
 
-                Type commit to go on: Branch 131077:00016e6f64652d37:0378 is committed. Its transaction manager is answered XA_HEURCOM \
-                until it forgets the branch.
+                The broker does not know the outcome in the transaction's other resources, such as a database. Check them and the
+                transaction manager's log first. If the transaction manager has made the opposite decision, or makes it later, the
+                topics and those resources become inconsistent, and you must repair the data manually.
+
+                When the transaction manager tries to complete the branch, the broker returns XA_HEURCOM until the branch is forgotten.
+
+                Type commit to confirm: Branch 131077:00016e6f64652d37:0378 is committed. The broker returns XA_HEURCOM \
+                to its transaction manager until the branch is forgotten.
                 """);
         assertThat(PreparedBranches.committed(broker, "orders")).containsExactly("v0");
         assertThat(commits(branch)).isEqualTo(XaAnswer.HEURISTICALLY_COMMITTED);
         assertThat(table(run("list").ok()).get(1)).startsWith(XID, "crm", "crm-1", "HeuristicallyCommitted");
         assertThat(run("describe").ok()).contains("State:             committed by an operator; its transaction manager has not forgotten it yet\n");
-        assertThat(run("commit", "--xid", XID).ok()).as("again").isEqualTo("Branch " + XID + ": an operator has committed it before.\n");
+        assertThat(run("commit", "--xid", XID).ok()).as("again").isEqualTo("Branch " + XID + ": an operator has already committed it.\n");
         assertThat(run("rollback", "--xid", XID).failed())
-                .isEqualTo("Branch " + XID + " can't be rolled back: an operator has committed it before.\n");
+                .isEqualTo("Branch " + XID + " cannot be rolled back: an operator has already committed it.\n");
     }
 
     @Test
     void aBranchIsRolledBackAndForgotten() throws Exception {
         BranchRequest branch = prepared();
         assertThat(run("forget", "--yes", "--xid", XID).failed())
-                .isEqualTo("Branch " + XID + " is in doubt: there is no outcome to forget. Commit it, or roll it back, first.\n");
-        assertThat(run("rollback", "--yes", "--xid", XID).ok()).contains("This rolls it back without its transaction manager", "Its records\nare never read, its offsets never count.", "answered XA_HEURRB, until")
-                .endsWith("\n\nBranch " + XID + " is rolled back. Its transaction manager is answered XA_HEURRB until it forgets the branch.\n");
+                .isEqualTo("Branch " + XID + " is still in doubt, so there is no heuristic decision to forget. Commit it or roll it back first.\n");
+        assertThat(run("rollback", "--yes", "--xid", XID).ok())
+                .contains("This rolls it back without its transaction manager", "Its records are aborted, so read_committed consumers skip them", "returns XA_HEURRB until")
+                .endsWith("\n\nBranch " + XID
+                        + " is rolled back. The broker returns XA_HEURRB to its transaction manager until the branch is forgotten.\n");
         assertThat(PreparedBranches.committed(broker, "orders")).isEmpty();
         assertThat(commits(branch)).isEqualTo(XaAnswer.HEURISTICALLY_ROLLED_BACK);
         assertThat(typing("forget\n", "forget", "--xid", XID).ok()).isEqualTo("""
                 An operator has rolled back branch 131077:00016e6f64652d37:0378 of resource manager crm (transactional id crm-1).
 
-                This takes away the memory of it. A transaction manager that still knows the branch is answered XAER_NOTA then, and believes
-                that all went as it decided. Forget what the transaction manager has been told, or what belongs to one that is gone for good.
+                This deletes the broker's record of that decision, which cannot be undone. A transaction manager that later tries to
+                complete the branch receives XAER_NOTA and assumes that its own decision was applied. Forget the branch only if its
+                transaction manager has already received the heuristic outcome, or is permanently lost.
 
-                Type forget to go on: Branch 131077:00016e6f64652d37:0378 is forgotten.
+                Type forget to confirm: Branch 131077:00016e6f64652d37:0378 is forgotten.
                 """);
         assertThat(commits(branch)).isEqualTo(XaAnswer.NOT_KNOWN);
-        assertThat(run("forget", "--xid", XID).failed()).isEqualTo("No branch " + XID + " waits for its transaction manager; list shows those that do.\n");
+        assertThat(run("forget", "--xid", XID).failed())
+                .isEqualTo("No branch " + XID + " is waiting for its transaction manager. Run list to see the waiting branches.\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "yes\n", "rollback\n", "Commit\n"})
     void whatIsNotConfirmedIsNotDone(String typed) throws Exception {
         BranchRequest branch = prepared();
-        assertThat(typing(typed, "commit", "--xid", XID).failed()).isEqualTo("Not confirmed: nothing was done.\n");
+        assertThat(typing(typed, "commit", "--xid", XID).failed()).isEqualTo("Not confirmed: nothing was changed.\n");
         assertThat(table(run("list").ok()).get(1)).contains("Prepared");
         assertThat(commits(branch)).as("its transaction manager decides").isEqualTo(XaAnswer.OK);
     }
@@ -169,8 +178,9 @@ class TransactionsCommandTest {
     void whichOfTwoBranchesMustBeSaid() throws Exception {
         BranchRequest first = prepared();
         BranchRequest second = PreparedBranches.prepare(broker, "stock", 1, "erp-1", NARAYANA, "erp");
-        assertThat(run("commit", "--yes", "--xid", XID).failed()).isEqualTo("Xid " + XID + " is that of 2 branches: say which one by --resource-manager or"
-                + " --transactional-id, as list shows them.\n");
+        assertThat(run("commit", "--yes", "--xid", XID).failed())
+                .isEqualTo("Xid " + XID + " matches 2 branches. Select one with --resource-manager or"
+                + " --transactional-id; run list to see their values.\n");
         run("rollback", "--yes", "--xid", XID, "--resource-manager", "erp").ok();
         run("commit", "--yes", "--xid", XID, "--transactional-id", "crm-1").ok();
         assertThat(commits(first)).isEqualTo(XaAnswer.HEURISTICALLY_COMMITTED);

@@ -40,9 +40,10 @@ class TransactionsJarIT {
             assertThat(java("", "--bootstrap-server", broker.bootstrap(), "list")).as("and no line of a log")
                     .matches("(?s)0 Xid +ResourceManager +TransactionalId +State +Age +Partitions\\R131077:0102:03 +crm +crm-1 +Prepared +.*s +orders-0\\R");
             assertThat(java("commit\n", "--bootstrap-server", broker.bootstrap(), "commit", "--xid", "131077:0102:03"))
-                    .startsWith("0 Branch 131077:0102:03 of resource manager crm").contains("Type commit to go on: Branch 131077:0102:03 is committed.");
+                    .startsWith("0 Branch 131077:0102:03 of resource manager crm")
+                    .contains("Type commit to confirm: Branch 131077:0102:03 is committed.");
             assertThat(PreparedBranches.committed(broker, "orders")).containsExactly("v0");
         }
-        assertThat(java("", "--bootstrap-server", "127.0.0.1:1", "list")).startsWith("1 Can't connect to 127.0.0.1:1: ");
+        assertThat(java("", "--bootstrap-server", "127.0.0.1:1", "list")).startsWith("1 Cannot connect to 127.0.0.1:1: ");
     }
 }

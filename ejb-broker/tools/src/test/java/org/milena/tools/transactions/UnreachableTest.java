@@ -80,15 +80,16 @@ class UnreachableTest {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        String nobody = "Can't connect to 127.0.0.1:" + port + ": Connection refused";
+        String nobody = "Cannot connect to 127.0.0.1:" + port + ": Connection refused";
         assertThat(Ran.with("", "--bootstrap-server", "127.0.0.1:" + port, "list").failed()).isEqualTo(nobody + ".\n");
         assertThat(Ran.with("", "--bootstrap-server", "127.0.0.1:" + port + ",nowhere.invalid:9092", "list").failed())
-                .isEqualTo(nobody + "; Can't connect to nowhere.invalid:9092: the host is unknown.\n");
+                .isEqualTo(nobody + "; Cannot connect to nowhere.invalid:9092: the host is unknown.\n");
     }
 
     @Test
     void anApacheKafka() throws IOException {
-        assertThat(complaint((in, out) -> answer(in, out, versions(0, 1, 2, 3, 18)))).isEqualTo("ADDRESS knows no XA branches: it is no Milena, or an older one.\n");
+        assertThat(complaint((in, out) -> answer(in, out, versions(0, 1, 2, 3, 18))))
+                .isEqualTo("ADDRESS does not support listing or completing XA branches: it is not a Milena broker, or runs an earlier release.\n");
     }
 
     @Test
@@ -96,22 +97,22 @@ class UnreachableTest {
         assertThat(complaint((in, out) -> {
             in.readFully(new byte[in.readInt()]);
             out.write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-        })).isEqualTo("ADDRESS is no broker: it does not answer in Kafka's protocol." + HINT);
+        })).isEqualTo("ADDRESS does not respond with the Kafka protocol." + HINT);
         assertThat(complaint((in, out) -> in.readFully(new byte[in.readInt()]))).as("it hangs up")
-                .isEqualTo("ADDRESS is no broker: it does not answer in Kafka's protocol." + HINT);
+                .isEqualTo("ADDRESS does not respond with the Kafka protocol." + HINT);
     }
 
     @Test
     void aBrokerThatCanNotSayYet() throws IOException {
         byte[] later = ByteBuffer.allocate(16).putInt(XAException.XAER_RMFAIL).putLong(1).putInt(0).array();
         assertThat(complaint(milena(later), "--timeout-ms", "2000"))
-                .isEqualTo("ADDRESS can't say within 2000 ms which branches wait: its coordinators are being loaded, or a disk fails.\n");
+                .isEqualTo("ADDRESS was unable for 2000 ms to list the branches: a transaction coordinator is loading, or a disk has failed.\n");
     }
 
     @Test
     void aBrokerThatRefuses() throws IOException {
         byte[] invalid = ByteBuffer.allocate(16).putInt(XAException.XAER_INVAL).putLong(1).putInt(0).array();
-        assertThat(complaint(milena(invalid))).isEqualTo("ADDRESS refuses the request: XA code -5.\n");
+        assertThat(complaint(milena(invalid))).isEqualTo("ADDRESS rejected the request with XA code -5.\n");
     }
 
     @Test
@@ -119,12 +120,12 @@ class UnreachableTest {
         assertThat(complaint((in, out) -> {
             answer(in, out, versions(PrivateApiKey.OPERATE_XA_BRANCHES.id()));
             in.readFully(new byte[in.readInt()]);
-        })).isEqualTo("ADDRESS gave no answer: the connection was closed. Look with list what has happened." + HINT);
+        })).isEqualTo("ADDRESS did not respond: the connection was closed. Run list to see the current state of the branches." + HINT);
     }
 
     @Test
     void anAnswerOfOtherBytes() throws IOException {
         assertThat(complaint(milena(new byte[] {1, 2, 3})))
-                .startsWith("ADDRESS gave an answer that can't be read: org.apache.kafka.common.protocol.types.SchemaException");
+                .startsWith("ADDRESS sent a response that cannot be parsed: org.apache.kafka.common.protocol.types.SchemaException");
     }
 }

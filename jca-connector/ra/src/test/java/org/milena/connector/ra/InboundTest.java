@@ -513,9 +513,11 @@ class InboundTest {
                 "maxConcurrency must be at least 1, not 0", s -> s.setMaxConcurrency("0"),
                 "deliveryCountLimit must be at least 0, not -1", s -> s.setDeliveryCountLimit("-1"),
                 "bootstrapServers: \"nowhere\" is not host:port", s -> s.setBootstrapServers("nowhere"),
-                "deadLetterTopic must be set; deliveryCountLimit=0 keeps records that fail", s -> s.setDeadLetterTopic(""),
-                "deadLetterTopic must not be wrong, which topics names: a record that fails there would come back for ever", s -> s.setDeadLetterTopic("wrong"),
-                "groupInstanceId: {server} is not known here, the server does not say its name; write another name", s -> s.setGroupInstanceId("{server}"));
+                "deadLetterTopic must be set. To retry failed records indefinitely instead, set deliveryCountLimit=0", s -> s.setDeadLetterTopic(""),
+                "deadLetterTopic must not be wrong, which is also listed in topics: a failed record would be redelivered forever", s ->
+                s.setDeadLetterTopic("wrong"),
+                "groupInstanceId: {server} cannot be resolved, because the name of this application server is unknown. Use an explicit id", s ->
+                s.setGroupInstanceId("{server}"));
         wrong.forEach((message, property) -> {
             RecordActivationSpec spec = fixture("wrong").spec;
             property.accept(spec);

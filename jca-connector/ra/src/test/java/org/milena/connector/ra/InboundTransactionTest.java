@@ -285,7 +285,7 @@ class InboundTransactionTest {
             assertThat(seen).containsExactly("bad#1", "bad#2", "good#1");
             assertThat(endpoints.ends).startsWith("rolled back", "rolled back");
             assertThat(InboundFixture.header(InboundFixture.read(broker, "marked.DLT", 1).get(0), DeadLetter.CAUSE_MESSAGE))
-                    .isEqualTo("The bean has set its transaction to be rolled back");
+                    .isEqualTo("The bean marked its transaction for rollback");
         }
     }
 
@@ -398,7 +398,7 @@ class InboundTransactionTest {
             server.spec.setBootstrapServers(kafka.bootstrap());
             server.spec.setResourceManager(name);
             assertThatThrownBy(() -> server.deploy(bean, true)).isInstanceOf(NotSupportedException.class).hasMessageStartingWith("Group g-kafkas-" + name + ": ")
-                    .hasMessageContaining("takes no part in XA transactions")
+                    .hasMessageContaining("does not support XA transactions")
                     .hasMessageEndingWith("A bean whose method has @TransactionAttribute(NOT_SUPPORTED) can consume from there");
         }
     }

@@ -140,7 +140,7 @@ class ResourceAdapterTest {
             assertThatThrownBy(() -> connection.send(OutboundRecord.to("refused").partition(1).value("x".repeat(2_000_000))))
                     .isInstanceOfSatisfying(MilenaException.class, e -> assertThat(e.getErrorCode()).isEqualTo("MESSAGE_TOO_LARGE"));
             assertThatThrownBy(() -> connection.send(OutboundRecord.to("refused").partition(7).value("v")))
-                    .isInstanceOf(MilenaException.class).hasMessage("Topic refused has 2 partitions, no partition 7");
+                    .isInstanceOf(MilenaException.class).hasMessage("Topic refused has 2 partitions, so there is no partition 7");
             assertThatThrownBy(() -> connection.send("not a name", "v"))
                     .isInstanceOfSatisfying(MilenaException.class, e -> assertThat(e.getErrorCode()).isEqualTo("INVALID_TOPIC_EXCEPTION"));
         }
@@ -278,7 +278,7 @@ class ResourceAdapterTest {
         connection.close();
         transaction.commit();
         assertThat(committed("outlives")).containsExactly("v");
-        assertThatThrownBy(transaction::commit).isInstanceOf(LocalTransactionException.class).hasMessage("The connection is in no transaction");
+        assertThatThrownBy(transaction::commit).isInstanceOf(LocalTransactionException.class).hasMessage("The connection is not in a transaction");
     }
 
     @Test

@@ -92,7 +92,7 @@ class ServerDefaultsTest {
         MilenaResourceAdapter adapter = new MilenaResourceAdapter();
         adapter.start(new FakeServer());
         Map<String, String> wrong = Map.of("milena.connector.bootstrap.servers: \"nowhere\" is not host:port", "milena.connector.bootstrap.servers=nowhere",
-                "milena.connector.server.name must be of at most 200 characters without #, not \"a#b\"", "milena.connector.server.name=a#b");
+                "milena.connector.server.name must have at most 200 characters and no #, not \"a#b\"", "milena.connector.server.name=a#b");
         try {
             wrong.forEach((message, setting) -> {
                 unset();

@@ -190,7 +190,7 @@ class XaConnectionTest {
         connection.send("doomed", "lost");
         resource().end(failed, XAResource.TMFAIL);
         assertThatThrownBy(() -> connection.send("doomed", "meant for it")).as("the reaper is rolling back, the bean still sends (rules 19)")
-                .isInstanceOf(MilenaException.class).hasMessageContaining("the transaction manager gave it up");
+                .isInstanceOf(MilenaException.class).hasMessageContaining("the transaction manager ended it with TMFAIL");
         assertRefused(XAException.XA_RBROLLBACK, () -> resource().commit(failed, true));
         assertThatThrownBy(() -> connection.send("doomed", "too late")).isInstanceOf(MilenaException.class);
         Xid next = xid();
@@ -217,7 +217,8 @@ class XaConnectionTest {
         Xid xid = xid();
         MilenaConnection connection = connection();
         resource().start(xid, XAResource.TMNOFLAGS);
-        assertThatThrownBy(() -> connection.send(OutboundRecord.to("doomed").partition(7).value("v"))).hasMessage("Topic doomed has 1 partitions, no partition 7");
+        assertThatThrownBy(() -> connection.send(OutboundRecord.to("doomed").partition(7).value("v")))
+                .hasMessage("Topic doomed has 1 partitions, so there is no partition 7");
         assertThat(server.doomed).isTrue();
         resource().end(xid, XAResource.TMSUCCESS);
         assertRefused(XAException.XA_RBROLLBACK, () -> resource().prepare(xid));
@@ -277,7 +278,8 @@ class XaConnectionTest {
         assertThat(resource().getTransactionTimeout()).isEqualTo(3_600);
         Xid xid = xid();
         resource().start(xid, XAResource.TMNOFLAGS);
-        assertThatThrownBy(() -> connection.send("timeout", "v")).hasMessageContaining("transaction.max.timeout.ms allows no transaction of 3600000 ms");
+        assertThatThrownBy(() -> connection.send("timeout", "v"))
+                .hasMessageContaining("transaction.max.timeout.ms is less than the requested transaction timeout of 3600000 ms");
         resource().end(xid, XAResource.TMFAIL);
         resource().rollback(xid);
         assertThat(resource().setTransactionTimeout(0)).isTrue();
@@ -289,7 +291,7 @@ class XaConnectionTest {
     void aServerWithoutANameMustBeGivenOne() throws Exception {
         factory.setResourceManager(" ");
         connection();
-        assertThatThrownBy(this::resource).isInstanceOf(InvalidPropertyException.class).hasMessageContaining("resourceManager must be set");
+        assertThatThrownBy(this::resource).isInstanceOf(InvalidPropertyException.class).hasMessageContaining("Set resourceManager");
         try {
             System.setProperty("jboss.node.name", "localhost");
             assertThatThrownBy(() -> factory.createManagedConnection(null, null).getXAResource()).isInstanceOf(InvalidPropertyException.class);
@@ -299,7 +301,8 @@ class XaConnectionTest {
             System.clearProperty("jboss.node.name");
         }
         factory.setResourceManager("a#b");
-        assertThatThrownBy(() -> factory.createManagedConnection(null, null)).hasMessage("resourceManager must be of at most 200 characters without #, not \"a#b\"");
+        assertThatThrownBy(() -> factory.createManagedConnection(null, null))
+                .hasMessage("resourceManager must have at most 200 characters and no #, not \"a#b\"");
     }
 
     /** A container that is made anew has another host name, and must find what the old one has prepared. */
@@ -335,7 +338,8 @@ class XaConnectionTest {
             factory.setResourceManager(name);
             connection();
             assertThatThrownBy(this::resource).isInstanceOf(NotSupportedException.class)
-                    .hasMessageContaining("takes no part in XA transactions").hasMessageContaining("with Apache Kafka use LocalTransaction or NoTransaction");
+                    .hasMessageContaining("does not support XA transactions")
+                    .hasMessageContaining("With Apache Kafka, use LocalTransaction or NoTransaction");
             assertThat(pool.only.getLocalTransaction()).isNotNull();
         }
         factory.setBootstrapServers("127.0.0.1:" + nobody);

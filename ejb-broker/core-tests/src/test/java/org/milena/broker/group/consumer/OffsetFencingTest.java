@@ -88,7 +88,7 @@ class OffsetFencingTest {
         CommitPartitionValidator commit = transactional("a");
         commit.validate("foo", foo, 1 - gone);
         assertThatThrownBy(() -> commit.validate("foo", foo, gone)).isInstanceOf(StaleMemberEpochException.class)
-                .hasMessage("Partition foo-" + gone + " was assigned to the member, which did not know yet, and taken back.");
+                .hasMessage("Partition foo-" + gone + " was assigned to the member and revoked again before the member learned of the assignment.");
         assertThatThrownBy(() -> commit.validate("foo", Uuid.ZERO_UUID, gone)).isInstanceOf(StaleMemberEpochException.class);
         transactional("b").validate("foo", foo, gone);
         b.leave();

@@ -45,7 +45,7 @@ class BranchRepliesTest {
                     found -> BranchMessages.response(List.of(BRANCH, BRANCH), found));
             String name = "131077:0102:03 of crm (transactional id id)";
             assertThat(logged.messages()).containsExactly("The request prepare about XA branches [" + name + ", " + name
-                    + "] from client \"tm\" at 127.0.0.1:9092-127.0.0.1:5000-3 failed and is to come again");
+                    + "] from client \"tm\" at 127.0.0.1:9092-127.0.0.1:5000-3 failed. The client is expected to retry it");
         }
         assertComesAgain("prepare");
     }

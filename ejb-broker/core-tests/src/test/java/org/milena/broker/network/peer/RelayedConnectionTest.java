@@ -174,7 +174,7 @@ class RelayedConnectionTest {
     @Test
     void aFrameOfAnImpossibleSizeFailsAlone() throws Exception {
         connect();
-        assertThatThrownBy(connection.apply(ByteBuffer.allocate(3)).toCompletableFuture()::get).hasMessageContaining("is no request");
+        assertThatThrownBy(connection.apply(ByteBuffer.allocate(3)).toCompletableFuture()::get).hasMessageContaining("is too short to be a request");
         assertThatThrownBy(connection.apply(ByteBuffer.allocate(TwoBrokers.MAX_REQUEST + 1)).toCompletableFuture()::get)
                 .hasMessageContaining("socket.request.max.bytes");
         heartbeat();

@@ -14,7 +14,7 @@ public final class AccessCopy {
     }
 
     /** Whether the database has no user, which means that no broker has completed a start with it: the first start creates one. */
-    public static boolean isWanted(Database to) {
+    public static boolean isNeeded(Database to) {
         return to.<Boolean>call(entities -> new AccessRepository(entities).users().isEmpty());
     }
 
@@ -41,9 +41,9 @@ public final class AccessCopy {
         return to.callDurably(entities -> {
             AccessRepository repository = new AccessRepository(entities);
             for (ConsoleUser user : users) {
-                ConsoleUser copy = repository.user(user.getName());
-                copy.permit(user.getRole(), user.getTopics(), user.getGroups());
-                copy.identify(user.isCompany(), user.getPassword(), user.getPasswordChangedAt());
+                ConsoleUser copy = repository.findOrCreateUser(user.getName());
+                copy.setPermissions(user.getRole(), user.getTopics(), user.getGroups());
+                copy.setLogin(user.isCompany(), user.getPassword(), user.getPasswordChangedAt());
             }
             entities.flush();
             credentials.forEach(entities::merge);

@@ -107,7 +107,7 @@ public record AccessRepository(EntityManager entities) {
     }
 
     /** Returns the user of this name. If there is none, a new user is stored with the transaction. */
-    public ConsoleUser user(String name) {
+    public ConsoleUser findOrCreateUser(String name) {
         ConsoleUser stored = findUser(name);
         if (stored == null) {
             stored = new ConsoleUser(name);
@@ -183,7 +183,7 @@ public record AccessRepository(EntityManager entities) {
     }
 
     /** Deletes the audit entries that are older than {@code before}, in epoch milliseconds, and all but the newest {@code maxEntries}. */
-    public void forgetAudit(long before, long maxEntries) {
+    public void pruneAudit(long before, long maxEntries) {
         Counter counter = entities.find(Counter.class, AUDIT);
         if (counter != null) {
             entities.createQuery("delete from AuditEntry a where a.changedAt < :before or a.id <= :last")

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public class Change {
 
     /** The most topic ids that an entry lists. For a larger change it records only that any topic may have changed. */
-    public static final int MOST_TOPICS = 100;
+    public static final int MAX_TOPICS = 100;
 
     /** The change number: the count of all changes up to and including this one. */
     @Id
@@ -33,7 +33,7 @@ public class Change {
 
     Change(long id, Collection<UUID> topics, boolean settings) {
         this.id = id;
-        this.topics = topics.size() > MOST_TOPICS ? null : topics.stream().map(UUID::toString).collect(Collectors.joining(","));
+        this.topics = topics.size() > MAX_TOPICS ? null : topics.stream().map(UUID::toString).collect(Collectors.joining(","));
         this.settings = settings;
     }
 

@@ -22,7 +22,7 @@ final class ConnectionFailure {
     }
 
     /** Whether a retry may succeed. All causes are examined, because the application server's pool may wrap the driver's exception. */
-    static boolean mayPass(Throwable error) {
+    static boolean isTransient(Throwable error) {
         boolean isTransient = false;
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof SSLException) {

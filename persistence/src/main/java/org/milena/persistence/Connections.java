@@ -6,11 +6,11 @@ import java.sql.Statement;
 import java.util.Properties;
 
 /**
- * Connections to a database of our own. {@linkplain KeptConnections A few} to PostgreSQL are kept open, because an idle broker polls it all the
+ * Connections to a database of our own. {@linkplain ConnectionPool A few} to PostgreSQL are kept open, because an idle broker polls it all the
  * time; {@link ConnectionGuard} validates them before each use.
  *
  * <p>An H2 database is opened by its first connection and closed with its last; one is therefore kept until {@link #close()}, and
- * {@linkplain KeptConnections a few more} for use.
+ * {@linkplain ConnectionPool a few more} for use.
  *
  * <p>Thread-safe.
  */
@@ -32,7 +32,7 @@ final class Connections implements PlainDataSource, AutoCloseable {
     /** To H2, until it is closed; guarded by this. */
     private Connection keptOpen;
     /** To PostgreSQL, or to the same open H2 database; replaced only while holding this. */
-    private volatile KeptConnections kept;
+    private volatile ConnectionPool kept;
     /** Of the same; null where it is another process's. Guarded by this. */
     private H2File file;
 
@@ -41,7 +41,7 @@ final class Connections implements PlainDataSource, AutoCloseable {
         postgreSql = h2 ? null : new PostgreSqlUrl(settings);
         // Without a delay every commit is written before it returns; H2's own default loses the last half second of a
         // halted process. The shutdown hook is ours to avoid: it would hold our class loader until the server ends.
-        url = h2 ? WholeChunks.url(settings.url()) + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0" : postgreSql.url();
+        url = h2 ? ChunkSyncFilePath.url(settings.url()) + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0" : postgreSql.url();
         driver = h2 ? org.h2.Driver.load() : new org.postgresql.Driver();
         if (h2) {
             unregisterH2();
@@ -56,7 +56,7 @@ final class Connections implements PlainDataSource, AutoCloseable {
         }
         if (!h2) {
             properties.putAll(postgreSql.properties());
-            kept = new KeptConnections(this::connectToPostgreSql, KEPT_TO_POSTGRESQL);
+            kept = new ConnectionPool(this::connectToPostgreSql, KEPT_TO_POSTGRESQL);
         }
         try {
             if (h2) {
@@ -70,7 +70,7 @@ final class Connections implements PlainDataSource, AutoCloseable {
 
     @Override
     public Connection getConnection() throws SQLException {
-        return h2 ? connectToH2() : kept.take();
+        return h2 ? connectToH2() : kept.borrow();
     }
 
     private Connection connectToPostgreSql() throws SQLException {
@@ -91,7 +91,7 @@ final class Connections implements PlainDataSource, AutoCloseable {
 
     private void openH2() throws SQLException {
         keptOpen = connect();
-        kept = new KeptConnections(this::connect, KEPT_TO_H2);
+        kept = new ConnectionPool(this::connect, KEPT_TO_H2);
         file = H2File.of(keptOpen);
     }
 
@@ -105,18 +105,18 @@ final class Connections implements PlainDataSource, AutoCloseable {
         }
         try {
             execute("SELECT 1");
-            return kept.take();
+            return kept.borrow();
         } catch (SQLException e) {
             LOG.log(System.Logger.Level.WARNING, "Opening the metadata database again: " + Redaction.of(e).getMessage());
             letGo();
             openH2();
-            return kept.take();
+            return kept.borrow();
         }
     }
 
     /** What is left of a transaction in the closed file can make H2 forget that the new one is open; nobody could open it any more. */
     private void letGo() {
-        kept.end();
+        kept.abandon();
         try (Connection closing = keptOpen) {
             execute("SHUTDOWN IMMEDIATELY");
         } catch (SQLException e) {
@@ -134,7 +134,7 @@ final class Connections implements PlainDataSource, AutoCloseable {
     synchronized void cleanFile() {
         if (keptOpen != null && file != null) {
             try {
-                file.clean();
+                file.compactIfNeeded();
             } catch (RuntimeException e) {
                 LOG.log(System.Logger.Level.WARNING, "The file of the metadata database could not be compacted, so it keeps growing. Check its disk",
                         e);
@@ -147,7 +147,7 @@ final class Connections implements PlainDataSource, AutoCloseable {
     public synchronized void close() {
         try {
             if (keptOpen != null) {
-                kept.end();
+                kept.abandon();
                 execute("SHUTDOWN");
             } else if (!h2) {
                 kept.close();

@@ -46,11 +46,11 @@ public class ConsoleUser {
     /** Creates a user without any permissions. */
     ConsoleUser(String name) {
         this.name = name;
-        permit("", List.of(), List.of());
+        setPermissions("", List.of(), List.of());
     }
 
     /** Sets the role, and the prefixes of the topics and groups that the user may access. A prefix must not contain a line break. */
-    public final void permit(String newRole, List<String> newTopics, List<String> newGroups) {
+    public final void setPermissions(String newRole, List<String> newTopics, List<String> newGroups) {
         role = newRole;
         topics = String.join(SEPARATOR, newTopics);
         groups = String.join(SEPARATOR, newGroups);
@@ -62,7 +62,7 @@ public class ConsoleUser {
      * @param newCompany  whether a trusted proxy or an OIDC provider authenticates the user
      * @param newPassword the hash of the password; null if the user has none
      */
-    public void identify(boolean newCompany, String newPassword, long changedAt) {
+    public void setLogin(boolean newCompany, String newPassword, long changedAt) {
         company = newCompany;
         password = newPassword;
         passwordChangedAt = changedAt;

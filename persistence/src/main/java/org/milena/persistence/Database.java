@@ -87,7 +87,7 @@ public final class Database implements AutoCloseable {
             try {
                 return openNow(settings, ConnectionGuard::newThread);
             } catch (DatabaseException e) {
-                if (!ConnectionFailure.mayPass(e) || System.nanoTime() - began > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS)) {
+                if (!ConnectionFailure.isTransient(e) || System.nanoTime() - began > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS)) {
                     throw e;
                 }
                 if (!said) {
@@ -214,7 +214,7 @@ public final class Database implements AutoCloseable {
      */
     public Optional<ClusterState> beat(int broker, long incarnation) {
         try {
-            return heartbeat.beat(broker, incarnation);
+            return heartbeat.send(broker, incarnation);
         } catch (SQLException e) {
             throw failed(e);
         }

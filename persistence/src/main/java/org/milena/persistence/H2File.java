@@ -8,8 +8,8 @@ import org.h2.mvstore.MVStore;
 /**
  * Controls the compaction of an open H2 database's file. For each change, H2 appends new copies of all affected pages. By default it overwrites old
  * pages after 45 seconds, and a power failure at that time could lose changes that were already synced. It also rewrites the few old pages that are
- * still in use only if it delays writes, which Milena must not allow. So this class disables overwriting, and only {@link #clean} reclaims space,
- * with a sync after each step.
+ * still in use only if it delays writes, which Milena must not allow. So this class disables overwriting, and only {@link #compactIfNeeded} reclaims
+ * space, with a sync after each step.
  */
 final class H2File {
 
@@ -32,7 +32,7 @@ final class H2File {
     }
 
     /** Called after each change. Compacts the file once it has grown to twice its size after the last compaction. */
-    void clean() {
+    void compactIfNeeded() {
         if (store.getFileStore().size() <= compactAboveBytes) {
             return;
         }

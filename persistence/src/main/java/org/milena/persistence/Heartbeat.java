@@ -31,13 +31,13 @@ final class Heartbeat {
     }
 
     /** Returns the state of the cluster; empty if this incarnation of the broker is no longer registered. */
-    synchronized Optional<ClusterState> beat(int broker, long incarnation) throws SQLException {
+    synchronized Optional<ClusterState> send(int broker, long incarnation) throws SQLException {
         try (Connection connection = source.getConnection()) {
-            return beat(connection, broker, incarnation);
+            return send(connection, broker, incarnation);
         }
     }
 
-    private static Optional<ClusterState> beat(Connection connection, int broker, long incarnation) throws SQLException {
+    private static Optional<ClusterState> send(Connection connection, int broker, long incarnation) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(HEARTBEAT_SQL)) {
             statement.setInt(1, broker);
             statement.setLong(2, incarnation);

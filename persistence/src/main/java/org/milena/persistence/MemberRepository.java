@@ -20,7 +20,7 @@ public record MemberRepository(EntityManager entities) {
     }
 
     /** Registers an incarnation of a broker in place of the previous one, or updates the details of the same incarnation. */
-    public void register(int id, long incarnation, RegisteredMember.About details) {
+    public void register(int id, long incarnation, RegisteredMember.Details details) {
         RegisteredMember member = member(id);
         if (member == null) {
             member = new RegisteredMember(id);

@@ -18,7 +18,7 @@ public class RegisteredMember {
      * @param rack      null if the broker has none
      * @param level     the feature level of the broker's release
      */
-    public record About(String state, List<String> addresses, String rack, int level) {
+    public record Details(String state, List<String> addresses, String rack, int level) {
     }
 
     @Id
@@ -61,7 +61,7 @@ public class RegisteredMember {
         this.level = level;
     }
 
-    void register(long newIncarnation, About details) {
+    void register(long newIncarnation, Details details) {
         incarnation = newIncarnation;
         beats++;
         state = details.state();
@@ -82,7 +82,7 @@ public class RegisteredMember {
         return beats;
     }
 
-    public About getAbout() {
-        return new About(state, addresses.isEmpty() ? List.of() : List.of(addresses.split("\n")), rack, level);
+    public Details getDetails() {
+        return new Details(state, addresses.isEmpty() ? List.of() : List.of(addresses.split("\n")), rack, level);
     }
 }

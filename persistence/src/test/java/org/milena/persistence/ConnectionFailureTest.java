@@ -11,7 +11,7 @@ class ConnectionFailureTest {
 
     private static boolean isTransient(String sqlState, String message, Throwable cause) {
         SQLException poolException = new SQLException("of a server's pool", new SQLException(message, sqlState, cause));
-        return ConnectionFailure.mayPass(new DatabaseException("can't be opened", poolException));
+        return ConnectionFailure.isTransient(new DatabaseException("can't be opened", poolException));
     }
 
     @Test

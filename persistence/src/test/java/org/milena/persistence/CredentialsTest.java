@@ -61,7 +61,7 @@ class CredentialsTest {
         try (ConnectionGuard guard = new ConnectionGuard(pool, "data source", Deadlines.DEFAULT, Thread::new)) {
             SQLException error = catchThrowableOfType(SQLException.class, guard.forUse(Deadlines.Use.TRANSACTION)::getConnection);
             assertThat(stackTrace(error)).contains("Wrong driver for jdbc:postgresql://a/db?password=***").doesNotContain("secret");
-            assertThat(ConnectionFailure.mayPass(error)).as("the SQL state is kept").isTrue();
+            assertThat(ConnectionFailure.isTransient(error)).as("the SQL state is kept").isTrue();
         }
     }
 

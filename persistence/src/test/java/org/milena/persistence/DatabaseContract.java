@@ -170,9 +170,9 @@ abstract class DatabaseContract {
         try (Database database = Database.open(settings())) {
             database.call(e -> {
                 AccessRepository access = new AccessRepository(e);
-                ConsoleUser user = access.user(anna);
-                user.permit("OPERATOR", List.of("orders.", "bills,"), List.of());
-                user.identify(false, "hash", 7);
+                ConsoleUser user = access.findOrCreateUser(anna);
+                user.setPermissions("OPERATOR", List.of("orders.", "bills,"), List.of());
+                user.setLogin(false, "hash", 7);
                 e.flush();
                 access.add(new AccessToken(first, "1".repeat(64), 1, null, null));
                 access.add(new AccessToken(second, "2".repeat(64), 2, 9L, null));
@@ -238,17 +238,17 @@ abstract class DatabaseContract {
             assertThat(subjects(database, "aNNa", 0, most, most, 10)).containsExactly("axb", "a%b");
             assertThat(subjects(database, "topics", 11, 20, most, 10)).containsExactly("Cxd", "c_d");
             database.call(e -> {
-                new AccessRepository(e).forgetAudit(0, 3);
+                new AccessRepository(e).pruneAudit(0, 3);
                 return null;
             });
             assertThat(subjects(database, "", 0, most, most, 10)).containsExactly("Cxd", "c_d", "axb");
             database.call(e -> {
-                new AccessRepository(e).forgetAudit(20, 100);
+                new AccessRepository(e).pruneAudit(20, 100);
                 return null;
             });
             assertThat(subjects(database, "", 0, most, most, 10)).containsExactly("Cxd", "c_d");
             database.call(e -> {
-                new AccessRepository(e).forgetAudit(most, 100);
+                new AccessRepository(e).pruneAudit(most, 100);
                 return null;
             });
             audit(database, "Anna", 30, "later");
@@ -256,7 +256,7 @@ abstract class DatabaseContract {
                 .satisfies(entry -> assertThat(entry.getId()).as("no id is given twice").isGreaterThan(third + 1));
             audit(database, "Anna", 0, "end");
             database.call(e -> {
-                new AccessRepository(e).forgetAudit(most, 100);
+                new AccessRepository(e).pruneAudit(most, 100);
                 return null;
             });
         }

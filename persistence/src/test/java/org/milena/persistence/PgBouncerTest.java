@@ -94,7 +94,7 @@ class PgBouncerTest extends DatabaseContract {
 
     private static void assertRefused(String url, String user, String message) {
         List<String> waitMessages;
-        try (LoggedWaiting log = new LoggedWaiting()) {
+        try (DatabaseWaitLog log = new DatabaseWaitLog()) {
             assertThatThrownBy(() -> Database.open(DatabaseSettings.url(url, user, "")))
                 .isInstanceOf(DatabaseException.class).hasMessageContaining(message);
             waitMessages = log.messages();

@@ -54,7 +54,7 @@ class PostgreSqlFaultsTest {
         server = PostgreSql.startOrSkip();
         try (Database database = Database.open(settings(server.url()))) {
             database.callDurably(entities -> {
-                new MemberRepository(entities).register(BROKER, 1, new RegisteredMember.About("ACTIVE", List.of(), "Köln", 1));
+                new MemberRepository(entities).register(BROKER, 1, new RegisteredMember.Details("ACTIVE", List.of(), "Köln", 1));
                 return null;
             });
         }
@@ -84,9 +84,9 @@ class PostgreSqlFaultsTest {
         try (PostgreSql standby = server.startStandby()) {
             String url = "jdbc:postgresql://127.0.0.1:" + standby.port() + ",127.0.0.1:" + server.port() + "/postgres?hostRecheckSeconds=0";
             assertThatThrownBy(() -> Database.openNow(settings(standby.url()), Thread::new)).hasMessageContaining("read-only")
-                .matches(ConnectionFailure::mayPass, "a start waits for the promotion");
+                .matches(ConnectionFailure::isTransient, "a start waits for the promotion");
             assertThatThrownBy(() -> Database.openNow(settings(url + "&targetServerType=any"), Thread::new), "the user's setting counts")
-                .hasMessageContaining("The server is read-only").matches(ConnectionFailure::mayPass, "a start waits for the promotion");
+                .hasMessageContaining("The server is read-only").matches(ConnectionFailure::isTransient, "a start waits for the promotion");
             try (Database database = Database.open(settings(url))) {
                 assertThat(portWrittenTo(database)).isEqualTo(server.port());
                 standby.promote();
@@ -269,14 +269,14 @@ class PostgreSqlFaultsTest {
     }
 
     private static PlainDataSource serverPool(String url) {
-        KeptConnections kept = new KeptConnections(() -> connect(url), 20);
+        ConnectionPool kept = new ConnectionPool(() -> connect(url), 20);
         return () -> {
-            Connection connection = kept.take();
+            Connection connection = kept.borrow();
             if (connection.isValid(0)) {
                 return connection;
             }
             connection.close();
-            return kept.take();
+            return kept.borrow();
         };
     }
 

@@ -37,7 +37,7 @@ class PostgreSqlTest extends DatabaseContract {
     @Test
     void oneThatIsNotThereYetIsWaitedFor() throws Exception {
         server.stop();
-        try (LoggedWaiting log = new LoggedWaiting()) {
+        try (DatabaseWaitLog log = new DatabaseWaitLog()) {
             CompletableFuture<Database> opening = CompletableFuture.supplyAsync(() -> Database.open(settings()));
             log.await();
             server.restart();
@@ -99,20 +99,21 @@ class PostgreSqlTest extends DatabaseContract {
             database.call(e -> e.createQuery("delete from ConsoleUser").executeUpdate());
             h2.call(e -> {
                 AccessRepository access = new AccessRepository(e);
-                ConsoleUser user = access.user("anna");
-                user.permit("READER", List.of("orders."), List.of("a", "b"));
-                user.identify(false, "hash", 7);
+                ConsoleUser user = access.findOrCreateUser("anna");
+                user.setPermissions("READER", List.of("orders."), List.of("a", "b"));
+                user.setLogin(false, "hash", 7);
                 e.flush();
                 access.add(new AccessToken(new AccessToken.Key("anna", "ci"), "1".repeat(64), 1, 2L, 3L));
                 access.append(IntStream.range(0, 2500).mapToObj(i -> new AuditEntry(i, new AuditEntry.Author("anna", "", "rest", "CreateTopics"),
                     new AuditEntry.Change("topic " + i, null, "after", "done", "topic " + i, null))).toList());
                 return null;
             });
-            assertThat(AccessCopy.isWanted(database)).isTrue();
+            assertThat(AccessCopy.isNeeded(database)).isTrue();
             assertThat(AccessCopy.run(h2, database)).isEqualTo(1);
-            assertThat(AccessCopy.isWanted(database)).isFalse();
+            assertThat(AccessCopy.isNeeded(database)).isFalse();
             assertThat(database.<List<ConsoleUser>>call(e -> new AccessRepository(e).users())).singleElement()
-                .usingRecursiveComparison().ignoringFields("version").isEqualTo(h2.<ConsoleUser>call(e -> new AccessRepository(e).user("anna")));
+                .usingRecursiveComparison().ignoringFields("version")
+                .isEqualTo(h2.<ConsoleUser>call(e -> new AccessRepository(e).findOrCreateUser("anna")));
             assertThat(database.<List<AccessToken>>call(e -> new AccessRepository(e).tokens())).singleElement().usingRecursiveComparison()
                 .isEqualTo(h2.<List<AccessToken>>call(e -> new AccessRepository(e).tokens()).get(0));
             List<AuditEntry> audit = database.call(e -> new AccessRepository(e).audit("", 0, Long.MAX_VALUE, Long.MAX_VALUE, 3000));

@@ -28,15 +28,15 @@ public final class AddedSources {
     }
 
     /** Returns false if git is not installed, or if the clone is too shallow to contain the release. */
-    public boolean canBeToldSince(String release) throws IOException, InterruptedException {
+    public boolean hasHistorySince(String release) throws IOException, InterruptedException {
         return git("merge-base", "--is-ancestor", release, "HEAD").exitCode == 0;
     }
 
     /** Returns the added files that still exist, including uncommitted ones. */
     public List<Path> since(String release) throws IOException, InterruptedException {
         Set<String> added = new TreeSet<>();
-        follow(changes("log", "--reverse", "--first-parent", "-m", "--format=", release + "..HEAD"), added);
-        follow(changes("diff", "HEAD"), added);
+        applyChanges(changes("log", "--reverse", "--first-parent", "-m", "--format=", release + "..HEAD"), added);
+        applyChanges(changes("diff", "HEAD"), added);
         git("ls-files", "--others", "--exclude-standard", "--", "*.java").lines().forEach(added::add);
         return added.stream().map(root::resolve).filter(Files::exists).toList();
     }
@@ -50,7 +50,7 @@ public final class AddedSources {
     }
 
     /** @param changes git's {@code --name-status} lines, oldest first: a status letter and the file name, or both names for a rename */
-    private static void follow(Stream<String> changes, Set<String> added) {
+    private static void applyChanges(Stream<String> changes, Set<String> added) {
         changes.filter(line -> !line.isEmpty()).map(line -> line.split("\t")).forEach(change -> {
             switch (change[0].charAt(0)) {
                 case 'A' -> added.add(change[1]);
@@ -65,20 +65,20 @@ public final class AddedSources {
         });
     }
 
-    private Answer git(String... arguments) throws IOException, InterruptedException {
+    private GitResult git(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("git", "-C", root.toString()));
         command.addAll(List.of(arguments));
         Process process;
         try {
             process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         } catch (IOException noGit) {
-            return new Answer(-1, noGit.getMessage());
+            return new GitResult(-1, noGit.getMessage());
         }
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Answer(process.waitFor(), output);
+        return new GitResult(process.waitFor(), output);
     }
 
-    private record Answer(int exitCode, String output) {
+    private record GitResult(int exitCode, String output) {
 
         Stream<String> lines() {
             assertEquals(0, exitCode, "git's exit code");

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 public final class SpreadsheetCells {
 
     /** The characters that start a formula, including their full-width East Asian forms. */
-    private static final String FORMULA = "=+-@\uff1d\uff0b\uff0d\uff20";
+    private static final String FORMULA_PREFIXES = "=+-@\uff1d\uff0b\uff0d\uff20";
     private static final String LINE_BREAKS = "\r\n\013\f\u0085\u2028\u2029";
     private static final String SEPARATORS = ",;\t" + LINE_BREAKS;
     /** A negative number, optionally followed by spaces and the closing brackets that may follow it in JSON. */
@@ -33,7 +33,8 @@ public final class SpreadsheetCells {
         String openingSeparators = "";
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            boolean formula = (atStart || !openingSeparators.isEmpty()) && FORMULA.indexOf(c) >= 0 && !isNumber(text, i, atStart, openingSeparators);
+            boolean formula = (atStart || !openingSeparators.isEmpty()) && FORMULA_PREFIXES.indexOf(c) >= 0
+                    && !isNumber(text, i, atStart, openingSeparators);
             if (formula || i == 0 && "\t\r\n".indexOf(c) >= 0) {
                 escaped.append('\'');
             }

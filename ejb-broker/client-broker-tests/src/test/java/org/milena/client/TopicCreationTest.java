@@ -42,7 +42,7 @@ class TopicCreationTest {
     }
 
     private static TopicDefinition definition(String name, int partitions, Map<String, String> configs) {
-        return new TopicDefinition(name, partitions, TopicDefinition.BROKERS_DEFAULT, configs);
+        return new TopicDefinition(name, partitions, TopicDefinition.BROKER_DEFAULT, configs);
     }
 
     private static int partitions(String topic) throws Exception {
@@ -68,7 +68,7 @@ class TopicCreationTest {
             assertThat(cluster.define(definition(topic, 5, configs), TIMEOUT_MS).isEmpty()).isTrue();
             assertThat(cluster.define(definition(topic, 5, Map.of("cleanup.policy", "delete, compact")), TIMEOUT_MS).isEmpty())
                     .as("the topic exists and matches").isTrue();
-            assertThat(cluster.define(definition("default-" + way, TopicDefinition.BROKERS_DEFAULT, Map.of()), TIMEOUT_MS).isEmpty()).isTrue();
+            assertThat(cluster.define(definition("default-" + way, TopicDefinition.BROKER_DEFAULT, Map.of()), TIMEOUT_MS).isEmpty()).isTrue();
         }
         assertThat(partitions(topic)).isEqualTo(5);
         assertThat(config(topic, "retention.ms")).isEqualTo("4711");

@@ -9,15 +9,15 @@ final class BlockStream extends InputStream {
 
     /** Supplies the decompressed blocks in order. */
     @FunctionalInterface
-    interface Blocks {
+    interface BlockSource {
         /** Returns the next block, or null after the last one. */
         ByteBuffer next() throws IOException;
     }
 
-    private final Blocks blocks;
+    private final BlockSource blocks;
     private ByteBuffer block = ByteBuffer.allocate(0);
 
-    BlockStream(Blocks blocks) {
+    BlockStream(BlockSource blocks) {
         this.blocks = blocks;
     }
 

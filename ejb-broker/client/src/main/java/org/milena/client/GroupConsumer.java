@@ -36,7 +36,7 @@ public final class GroupConsumer {
         void lost(PartitionFeed feed);
 
         /** This member's, but nobody knows where to begin before an XA branch is decided. Told once for each partition and branch. */
-        default void waits(String partition, UndecidedBranch branch) {
+        default void waits(String partition, InDoubtBranch branch) {
         }
     }
 
@@ -52,7 +52,7 @@ public final class GroupConsumer {
     private final ConsumerConfig config;
     private final Listener listener;
     private final GroupOffsets offsets;
-    private final UndecidedOffsets undecided;
+    private final BlockedOffsets undecided;
     private final FormerMembers former;
     private final Membership membership;
     private final ConsumedTopics topics;
@@ -75,7 +75,7 @@ public final class GroupConsumer {
         this.listener = listener;
         GroupCoordinator coordinator = new GroupCoordinator(cluster, config.groupId());
         this.offsets = new GroupOffsets(coordinator);
-        this.undecided = new UndecidedOffsets(cluster);
+        this.undecided = new BlockedOffsets(cluster);
         this.former = new FormerMembers(cluster, coordinator, config);
         this.membership = new Membership(coordinator, config);
         this.topics = new ConsumedTopics(fetching);
@@ -253,11 +253,11 @@ public final class GroupConsumer {
         } catch (ClientException e) {
             if (e.error() == Errors.UNSTABLE_OFFSET_COMMIT) {
                 former.rollBack(Deadline.after(QUESTION_MS));
-                UndecidedBranch holder = undecided.holder(feed.id(), e.holder(), Deadline.after(QUESTION_MS));
+                InDoubtBranch holder = undecided.identifyBranch(feed.id(), e.holder(), Deadline.after(QUESTION_MS));
                 if (holder != null) {
                     listener.waits(topics.topic(feed.id().topic()).name() + "-" + feed.partition(), holder);
                 }
-                if (undecided.isTold(feed.id())) { // which says more than the error
+                if (undecided.isBranchReported(feed.id())) { // which says more than the error
                     feed.failed(e.getMessage(), true, cluster.config().backoff(feed.failures()));
                     return;
                 }

@@ -49,7 +49,7 @@ final class TopicCreation {
             return TopicDifferences.NONE;
         }
         if (error != Errors.NONE) {
-            throw refused(definition, error.message(), error);
+            throw creationFailure(definition, error.message(), error);
         }
         return differences(definition, existing, response.brokers().iterator().next(), deadline);
     }
@@ -66,11 +66,11 @@ final class TopicCreation {
                 broker.version(ApiKeys.CREATE_TOPICS, 4, 7), request).await(deadline)).topics().iterator().next();
         Errors error = Errors.forCode(result.errorCode());
         if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
-            throw refused(definition, result.errorMessage() == null ? error.message() : result.errorMessage(), error);
+            throw creationFailure(definition, result.errorMessage() == null ? error.message() : result.errorMessage(), error);
         }
     }
 
-    private static ClientException refused(TopicDefinition definition, String reason, Errors error) {
+    private static ClientException creationFailure(TopicDefinition definition, String reason, Errors error) {
         return ClientException.of("Topic " + definition.name() + " cannot be created as declared: " + reason + " (" + error + ")", error,
                 Needs.toCreate(definition.name()));
     }
@@ -81,7 +81,7 @@ final class TopicCreation {
         List<String> commands = new ArrayList<>();
         String commonOptions = " --bootstrap-server " + broker.host() + ":" + broker.port() + " --alter";
         int partitions = existing.partitions().size();
-        if (definition.partitions() != TopicDefinition.BROKERS_DEFAULT && definition.partitions() != partitions) {
+        if (definition.partitions() != TopicDefinition.BROKER_DEFAULT && definition.partitions() != partitions) {
             descriptions.add("it has " + partitions + (partitions == 1 ? " partition" : " partitions") + ", not " + definition.partitions()
                     + (definition.partitions() < partitions ? ", and the partition count cannot be reduced" : ""));
             if (definition.partitions() > partitions) {
@@ -89,12 +89,12 @@ final class TopicCreation {
             }
         }
         int replicationFactor = partitions == 0 ? 0 : existing.partitions().get(0).replicaNodes().size();
-        if (definition.replicationFactor() != TopicDefinition.BROKERS_DEFAULT && definition.replicationFactor() != replicationFactor) {
+        if (definition.replicationFactor() != TopicDefinition.BROKER_DEFAULT && definition.replicationFactor() != replicationFactor) {
             descriptions.add("its replication factor is " + replicationFactor + ", not " + definition.replicationFactor()
                     + " (kafka-reassign-partitions.sh can change it)");
         }
         List<String> configs = new ArrayList<>();
-        Map<String, String> actualConfigs = configs(definition, deadline);
+        Map<String, String> actualConfigs = describeConfigs(definition, deadline);
         new TreeMap<>(definition.configs()).forEach((name, declared) -> {
             String value = actualConfigs.get(name);
             if (value == null) {
@@ -120,7 +120,7 @@ final class TopicCreation {
      * Returns the topic's current values of the configs in the definition. If the broker returns an error, for example because the client may not
      * describe configs, the defined values are returned, so that no difference is reported.
      */
-    private Map<String, String> configs(TopicDefinition definition, Deadline deadline) throws ClientException {
+    private Map<String, String> describeConfigs(TopicDefinition definition, Deadline deadline) throws ClientException {
         if (definition.configs().isEmpty()) {
             return Map.of();
         }

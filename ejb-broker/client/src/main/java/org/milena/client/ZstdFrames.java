@@ -20,11 +20,11 @@ import java.util.List;
 final class ZstdFrames {
 
     private static final int MAGIC = 0xFD2FB528;
-    private static final int LARGEST_BLOCK = 128 * 1024;
-    private static final int LARGEST_WINDOW = 8 * 1024 * 1024;
-    /** {@link #LARGEST_WINDOW} encoded as a window descriptor: exponent 13 (1 KiB times 2^13) and mantissa 0. */
-    private static final byte LARGEST_WINDOW_DESCRIPTOR = 13 << 3;
-    private static final int SHORTEST_HEADER = 6;
+    private static final int MAX_BLOCK_BYTES = 128 * 1024;
+    private static final int MAX_WINDOW_BYTES = 8 * 1024 * 1024;
+    /** {@link #MAX_WINDOW_BYTES} encoded as a window descriptor: exponent 13 (1 KiB times 2^13) and mantissa 0. */
+    private static final byte MAX_WINDOW_DESCRIPTOR = 13 << 3;
+    private static final int MIN_HEADER_BYTES = 6;
     private static final int SINGLE_SEGMENT = 0x20;
     private static final int CHECKSUM = 0x04;
     private static final int DICTIONARY = 0x03;
@@ -32,11 +32,11 @@ final class ZstdFrames {
     /**
      * The position and limits of one frame.
      *
-     * @param blocks the offset of the first block, after the frame header
+     * @param blocksOffset the offset of the first block, after the frame header
      * @param window the window size, which is the maximum distance of a back-reference
-     * @param most   an upper bound of the decompressed size
+     * @param maxBytes   an upper bound of the decompressed size
      */
-    private record Frame(int blocks, int end, long window, long most, boolean hasChecksum) {
+    private record Frame(int blocksOffset, int end, long window, long maxBytes, boolean hasChecksum) {
     }
 
     private ZstdFrames() {
@@ -53,18 +53,18 @@ final class ZstdFrames {
         try {
             ByteBuffer in = ByteBuffer.wrap(bytes, offset, bytes.length - offset).order(ByteOrder.LITTLE_ENDIAN);
             while (in.hasRemaining()) {
-                frames.add(frame(in));
+                frames.add(parseFrame(in));
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new IOException("the zstd data ends within a frame", e);
         }
-        if (frames.stream().allMatch(frame -> frame.window() <= LARGEST_WINDOW)) {
+        if (frames.stream().allMatch(frame -> frame.window() <= MAX_WINDOW_BYTES)) {
             return new ZstdInputStream(new ByteArrayInputStream(bytes, offset, bytes.length - offset));
         }
         return new ByteArrayInputStream(decompress(bytes, frames));
     }
 
-    private static Frame frame(ByteBuffer in) throws IOException {
+    private static Frame parseFrame(ByteBuffer in) throws IOException {
         if (in.getInt() != MAGIC) {
             throw new IOException("the zstd data does not begin with a frame header");
         }
@@ -82,7 +82,7 @@ final class ZstdFrames {
             last = (header & 1) != 0;
             int length = header >>> 3;
             int type = header >> 1 & 3;
-            maxBytes += type == 2 ? LARGEST_BLOCK : length;
+            maxBytes += type == 2 ? MAX_BLOCK_BYTES : length;
             in.position(in.position() + (type == 1 ? 1 : length)); // a block of type 1 is one byte, repeated
         }
         boolean hasChecksum = (descriptor & CHECKSUM) != 0;
@@ -106,14 +106,14 @@ final class ZstdFrames {
     }
 
     private static byte[] decompress(byte[] bytes, List<Frame> frames) throws IOException {
-        long maxBytes = frames.stream().mapToLong(Frame::most).sum();
+        long maxBytes = frames.stream().mapToLong(Frame::maxBytes).sum();
         byte[] output = new byte[(int) Math.min(maxBytes, Decompression.MOST_AT_ONCE)];
         ZstdDecompressor zstd = new ZstdDecompressor();
         int length = 0;
         for (Frame frame : frames) {
-            int header = frame.blocks() - SHORTEST_HEADER;
+            int header = frame.blocksOffset() - MIN_HEADER_BYTES;
             ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(header).putInt(MAGIC).put((byte) (frame.hasChecksum() ? CHECKSUM : 0))
-                    .put(LARGEST_WINDOW_DESCRIPTOR);
+                    .put(MAX_WINDOW_DESCRIPTOR);
             try {
                 length += zstd.decompress(bytes, header, frame.end() - header, output, length, output.length - length);
             } catch (RuntimeException e) {

@@ -11,7 +11,7 @@ import org.milena.broker.authorizer.Service;
 import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.group.RequestInfo;
-import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.handler.audit.PreviousState;
 import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.ReplicaManager;
@@ -21,7 +21,7 @@ record AccessStage(AccessControl control) {
 
     static AccessStage start(BrokerContext context, PartitionStage partitions, GroupStage groups, AccessStore store, String consolePath) {
         RequestInfo internal = new RequestInfo(ApiKeys.OFFSET_FETCH.latestVersion(), "", "");
-        FormerState former = new FormerState(context.metadata()::image, group -> groups.coordinator().fetchOffsets(internal, group, false),
+        PreviousState former = new PreviousState(context.metadata()::image, group -> groups.coordinator().fetchOffsets(internal, group, false),
                 partition -> logStartOffset(partitions.replicas(), partition));
         AccessControl control = context.resources().add(new AccessControl(store, context.config().get(), context.clock(),
                 context.threads().factory("access"), former, consolePath, partitions.topics().securityLevel(),

@@ -14,7 +14,7 @@ import org.milena.broker.cache.store.CacheLink;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
-import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
@@ -26,9 +26,9 @@ import org.milena.broker.handler.cluster.ControllerApis;
 import org.milena.broker.handler.cluster.EnvelopeApi;
 import org.milena.broker.handler.cluster.ShareStateApi;
 import org.milena.broker.handler.cluster.TransactionPartitionApis;
-import org.milena.broker.handler.member.Members;
+import org.milena.broker.handler.member.BrokerAuthenticator;
 import org.milena.broker.handler.transaction.NameClaims;
-import org.milena.broker.handler.transaction.OtherNames;
+import org.milena.broker.handler.transaction.RemoteNameLookup;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
 import org.milena.broker.handler.transaction.ServerNameCheck;
 import org.milena.broker.health.ClusterHealth;
@@ -143,7 +143,7 @@ final class Clustered implements Topology {
     /** A broker that requires TLS accepts plaintext only from a broker that may run an earlier release; a new one may not have been seen yet. */
     private boolean acceptsPlaintextFrom(int broker) {
         return !security.requiresTls() || !topics.securityLevel().isFinal()
-                && members().stream().map(Seen::member).noneMatch(member -> member.id() == broker && member.level() >= SecurityLevel.LEVEL);
+                && members().stream().map(MemberStatus::member).noneMatch(member -> member.id() == broker && member.level() >= SecurityLevel.LEVEL);
     }
 
     private void wakeHeartbeats() {
@@ -171,7 +171,7 @@ final class Clustered implements Topology {
     }
 
     @Override
-    public List<Seen> members() {
+    public List<MemberStatus> members() {
         return membership.members();
     }
 
@@ -179,7 +179,7 @@ final class Clustered implements Topology {
     public boolean unregister(int broker, long incarnation) {
         boolean removed = store.unregister(broker, incarnation);
         if (removed) {
-            membership.removed(broker);
+            membership.onUnregistered(broker);
         }
         return removed;
     }
@@ -233,17 +233,18 @@ final class Clustered implements Topology {
 
     @Override
     public void followUsers(AccessControl access) {
-        access.followOthers();
+        access.enableClusterMode();
     }
 
     @Override
     public NameClaims nameClaims(ResourceManagerNames names) {
-        return NameClaims.clustered(names, new OtherNames(nodeId, image, peers));
+        return NameClaims.clustered(names, new RemoteNameLookup(nodeId, image, peers));
     }
 
     @Override
     public void registerInterBrokerApis(ApiRegistry apis, Operations operations, TransactionStage transactions) {
-        Members members = new Members(nodeId, () -> image.get().clusterId(), secret, security.fingerprint(), this::acceptsPlaintextFrom,
+        BrokerAuthenticator members = new BrokerAuthenticator(nodeId, () -> image.get().clusterId(), secret, security.fingerprint(),
+                this::acceptsPlaintextFrom,
                 context.clock());
         operations.register(apis);
         apis.register(members.api());
@@ -251,7 +252,7 @@ final class Clustered implements Topology {
         apis.register(cacheLink.api());
         apis.register(ShareStateApi.of(transactions.shareStates()));
         apis.register(new SchemaAppends(replicas).api());
-        ControllerApis.register(apis, controllership::answer);
+        ControllerApis.register(apis, controllership::handle);
         TransactionPartitionApis.register(apis, replicas, transactions.durability(), transactions.coordinator(), transactions.names(),
                 context.environment().server());
     }
@@ -264,7 +265,7 @@ final class Clustered implements Topology {
         producerIds.next((id, error) -> { }); // Allocates a block of ids, so that new producers can start during an outage of the database.
         String server = context.environment().server();
         if (server != null) {
-            context.observe(new ServerNameCheck(nodeId, server, new OtherNames(nodeId, image, peers)));
+            context.observe(new ServerNameCheck(nodeId, server, new RemoteNameLookup(nodeId, image, peers)));
         }
     }
 
@@ -272,7 +273,7 @@ final class Clustered implements Topology {
     public void leave(Timer timer) {
         if (leaving.compareAndSet(false, true)) {
             cacheReplication.stop();
-            new ControlledShutdown(context, timer, () -> register(Member.State.STOPPED, List.of()), this::resign, controllership::tellOthers,
+            new ControlledShutdown(context, timer, () -> register(Member.State.STOPPED, List.of()), this::resign, controllership::notifyOtherBrokers,
                     heartbeats.get()).start();
         }
     }

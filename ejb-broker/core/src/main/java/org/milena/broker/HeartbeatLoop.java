@@ -65,7 +65,7 @@ final class HeartbeatLoop implements AutoCloseable {
 
     /** Another broker's port has refused a connection, so its process has probably ended. */
     void connectionRefused(int broker) {
-        membership.refused(broker);
+        membership.onConnectionRefused(broker);
         wakeUp();
     }
 
@@ -77,7 +77,7 @@ final class HeartbeatLoop implements AutoCloseable {
         try {
             state = heartbeat();
         } finally {
-            next = scheduler.schedule(Membership.INTERVAL_MS, this::run);
+            next = scheduler.schedule(Membership.HEARTBEAT_INTERVAL_MS, this::run);
         }
     }
 
@@ -85,7 +85,7 @@ final class HeartbeatLoop implements AutoCloseable {
         try {
             long sentNanos = context.clock().nanoTime();
             MetadataImage before = context.metadata().image();
-            membership.beat();
+            membership.heartbeat();
             status.succeeded();
             lease.renew(sentNanos, () -> rejoin.apply(before));
             if (state == State.DISCONNECTED) {

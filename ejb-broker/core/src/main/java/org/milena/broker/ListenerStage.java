@@ -22,8 +22,8 @@ import org.milena.broker.network.Server;
 import org.milena.broker.network.peer.PeerLinks;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
 import org.milena.broker.network.tls.TlsListeners;
-import org.milena.broker.operation.LocalNumbers;
 import org.milena.broker.operation.Operations;
+import org.milena.broker.operation.StatisticsSources;
 import org.milena.broker.operation.TopicRates;
 import org.milena.broker.quota.QuotaManager;
 import org.milena.broker.service.ClientProperties;
@@ -53,7 +53,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         housekeeping.tasks().everySecond(rates::tick);
         QuotaManager quotas = startQuotas(context, partitions, housekeeping, apis);
         ListenerRegistry groupListeners = startGroupListeners(context, groups, housekeeping, apis);
-        LocalNumbers numbers = new LocalNumbers(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
+        StatisticsSources numbers = new StatisticsSources(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
                 quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel(), groupListeners);
         metrics.observeShares(shares.partitions()::statistics, shares.sessions()::count);
         Operations operations = context.resources().add(new Operations(apis, context.metadata()::image, access.control()::limits, context.config(),

@@ -12,7 +12,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.FileLogManager;
-import org.milena.broker.log.LastStop;
+import org.milena.broker.log.LastShutdown;
 import org.milena.broker.log.LogCache.Use;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManagerOptions;
@@ -25,7 +25,8 @@ import org.milena.broker.resource.DescriptorBudget;
 import org.milena.broker.resource.DiskSpaceGuard;
 
 /** The first stage of a broker's start: the event loops, the segment cache, and the open and recovered logs. */
-record LogStage(Network network, Caching caching, FileLogManager manager, LastStop lastStop, DiskSpaceGuard diskSpace, DescriptorBudget descriptors) {
+record LogStage(Network network, Caching caching, FileLogManager manager, LastShutdown lastStop, DiskSpaceGuard diskSpace,
+                DescriptorBudget descriptors) {
 
     private static final long FLUSHER_STOP_MS = 15_000;
 
@@ -36,7 +37,7 @@ record LogStage(Network network, Caching caching, FileLogManager manager, LastSt
         TieredHistory.check(platform.disk(), config.logDirs(), config.flag("milena.adopt.without.remote.records"));
         DescriptorBudget descriptors = new DescriptorBudget(platform.descriptors());
         Network network = platform.openNetwork(config, context.resources());
-        LastStop lastStop = platform.lastStop(config.logDirs());
+        LastShutdown lastStop = platform.lastStop(config.logDirs());
         Caching caching = platform.openCache(context.config(), context.resources());
         FileLogManager logs = open(context, network, descriptors, caching);
         startFlushers(context, logs);

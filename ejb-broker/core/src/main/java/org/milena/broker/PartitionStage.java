@@ -11,8 +11,8 @@ import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.platform.Resources;
-import org.milena.broker.replication.PartitionFollower;
 import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.replication.ReplicaReconciler;
 import org.milena.broker.transaction.ProducerIds;
 
 /**
@@ -34,7 +34,7 @@ record PartitionStage(Topology topology, Executor metadataThread, ProducerIds pr
         logs.manager().joinCluster(clusterId);
         Function<ReplicaManager, TopicAdministration> administration = replicas -> new TopicAdministration(
                 new AdminContext(context.config(), store, context.metadata(), logs.manager(),
-                        new PartitionFollower(context.config(), logs.manager(), replicas, disks::get), metadataThread, disks::get,
+                        new ReplicaReconciler(context.config(), logs.manager(), replicas, disks::get), metadataThread, disks::get,
                         transactions::deleteTopic), context.clock());
         Topology topology = context.environment().members().get()
                 .<Topology>map(members -> new Clustered(context, logs, clusterId, administration, members))

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership;
-import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.cluster.NoPeers;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.TopicAdministration;
@@ -30,11 +30,11 @@ final class Standalone implements Topology {
 
     private final ReplicaManager replicas;
     private final TopicAdministration topics;
-    private final List<Seen> members;
+    private final List<MemberStatus> members;
 
     Standalone(BrokerContext context, LogStage logs, String clusterId, Function<ReplicaManager, TopicAdministration> administration) {
         BrokerImage self = context.advertised(List.of());
-        members = List.of(new Seen(new Member(self.id(), 0, 0, Member.State.ACTIVE, List.of(), self.rack(), Membership.LEVEL), true));
+        members = List.of(new MemberStatus(new Member(self.id(), 0, 0, Member.State.ACTIVE, List.of(), self.rack(), Membership.LEVEL), true));
         replicas = new ReplicaManager(logs.manager(), logs.diskSpace(), context.metadata()::image);
         topics = administration.apply(replicas);
         topics.start(clusterId, List.of(self));
@@ -61,7 +61,7 @@ final class Standalone implements Topology {
     }
 
     @Override
-    public List<Seen> members() {
+    public List<MemberStatus> members() {
         return members;
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.milena.broker.access.AccessControl;
-import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.ApiRegistry;
@@ -42,7 +42,7 @@ sealed interface Topology permits Standalone, Clustered {
     ClusterHealth health();
 
     /** All registered brokers, including this one and those that are offline. */
-    List<Seen> members();
+    List<MemberStatus> members();
 
     /** Removes an incarnation of another broker from the cluster. Blocks; returns false if the broker has replicas or has restarted. */
     boolean unregister(int broker, long incarnation);

@@ -21,7 +21,7 @@ public record Message(int partition, StoredRecord stored) {
     }
 
     /** Returns an estimate of the record's size on the heap. */
-    int bytes() {
+    int heapBytes() {
         int bytes = 200 + length(stored.key()) + length(stored.value());
         for (Header header : stored.headers()) {
             bytes += 100 + 2 * header.name().length() + length(header.value());

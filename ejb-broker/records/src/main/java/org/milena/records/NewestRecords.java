@@ -15,7 +15,7 @@ public final class NewestRecords {
     private final TopicReader reader;
     private final Executor executor;
     private final int limit;
-    private final Findings findings;
+    private final SearchResults findings;
     private final List<PartitionCursor> cursors = new ArrayList<>();
     private final List<PartitionCursor> bounded = new ArrayList<>();
 
@@ -34,7 +34,7 @@ public final class NewestRecords {
         this.reader = reader;
         this.executor = executor;
         this.limit = limit;
-        this.findings = new Findings(true, limit);
+        this.findings = new SearchResults(true, limit);
     }
 
     /** Reads the newest records of these partitions. */
@@ -65,7 +65,7 @@ public final class NewestRecords {
     }
 
     private CompletionStage<Void> scan(PartitionCursor cursor) {
-        if (!findings.needs(cursor)) {
+        if (!findings.needsMoreFrom(cursor)) {
             return CompletableFuture.completedStage(null);
         }
         return reader.read(cursor.partition(), cursor.fetchOffset(), cursor.fetchLimit()).thenComposeAsync(page -> {

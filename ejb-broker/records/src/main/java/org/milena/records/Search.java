@@ -41,7 +41,7 @@ public final class Search {
         /** No partition could be read, or the search ended with an unexpected error. */
         FAILED;
 
-        public boolean isEnd() {
+        public boolean isTerminal() {
             return this != WAITING && this != RUNNING;
         }
     }
@@ -49,22 +49,22 @@ public final class Search {
     /**
      * The progress of a search.
      *
-     * @param passed    the number of offsets scanned so far
+     * @param scanned    the number of offsets scanned so far
      * @param total     the number of offsets in the searched range; the search ends earlier if its page is full
      * @param records   the number of records examined
      * @param bytes     the size of the keys and values of those records
      * @param found     the number of records in the page
      * @param shortened whether the memory limit ended the page early
-     * @param heldBack  the number of offsets beyond the last stable offset, which cannot be read while a transaction is open
+     * @param unstableOffsets  the number of offsets beyond the last stable offset, which cannot be read while a transaction is open
      * @param skipped   the records that the filter could not fully examine
      * @param problems  the reasons why partitions could not be read
      */
-    public record Progress(State state, long passed, long total, long records, long bytes, int found, boolean shortened, long heldBack,
+    public record Progress(State state, long scanned, long total, long records, long bytes, int found, boolean shortened, long unstableOffsets,
             List<Skipped> skipped, List<String> problems) {
 
         /** Returns the progress from 0 to 100. */
         public int percent() {
-            return state == State.DONE ? 100 : total == 0 ? 0 : (int) Math.min(99, passed * 100 / total);
+            return state == State.DONE ? 100 : total == 0 ? 0 : (int) Math.min(99, scanned * 100 / total);
         }
     }
 
@@ -77,7 +77,7 @@ public final class Search {
     private final CountDownLatch endLatch = new CountDownLatch(1);
     private final List<PartitionCursor> cursors = new ArrayList<>();
     private final List<PartitionCursor> failedCursors = new ArrayList<>();
-    private final Findings results;
+    private final SearchResults results;
     /** The offset at which this page begins in each searched partition, in ascending order of partitions. */
     private final Map<Integer, Long> pageStartOffsets = new TreeMap<>();
     /** "Previous" and "next" refer to the scan direction: the next page of a backward scan has lower offsets. */
@@ -98,7 +98,7 @@ public final class Search {
         this.source = source;
         this.started = started;
         this.matcher = new RecordMatcher(query.filter(), reader.forTopic(query.topic()), () -> state == State.CANCELLED);
-        this.results = new Findings(query.isBackward(), query.limit());
+        this.results = new SearchResults(query.isBackward(), query.limit());
     }
 
     public String id() {
@@ -149,12 +149,12 @@ public final class Search {
     public Progress progress() {
         State current = state;
         Progress snapshot = lastProgress;
-        return new Progress(current, snapshot.passed, snapshot.total, snapshot.records, snapshot.bytes, results.size(), results.isShortened(),
-                snapshot.heldBack, snapshot.skipped, snapshot.problems);
+        return new Progress(current, snapshot.scanned, snapshot.total, snapshot.records, snapshot.bytes, results.size(), results.isShortened(),
+                snapshot.unstableOffsets, snapshot.skipped, snapshot.problems);
     }
 
     /** Returns an estimate of the size of the results on the heap. */
-    int memory() {
+    int heapBytes() {
         return results.bytes();
     }
 
@@ -171,12 +171,12 @@ public final class Search {
 
     /** Returns false, without changing the state, if the search has already ended. */
     private synchronized boolean transitionTo(State next) {
-        if (state.isEnd()) {
+        if (state.isTerminal()) {
             return false;
         }
-        ended = next.isEnd() ? Instant.now() : null;
+        ended = next.isTerminal() ? Instant.now() : null;
         state = next;
-        if (next.isEnd()) {
+        if (next.isTerminal()) {
             endLatch.countDown();
         }
         return true;
@@ -188,7 +188,7 @@ public final class Search {
      * @param shouldYield checked after each fetch: whether to yield to a waiting search
      * @return true if the search has yielded and must be continued later
      */
-    boolean advance(BooleanSupplier shouldYield, Pace throttle, LongSupplier nanoTime) throws InterruptedException {
+    boolean advance(BooleanSupplier shouldYield, ScanThrottle throttle, LongSupplier nanoTime) throws InterruptedException {
         if (!transitionTo(State.RUNNING)) {
             return false;
         }
@@ -197,10 +197,10 @@ public final class Search {
                 prepare();
                 prepared = true;
             }
-            for (PartitionCursor next = next(); next != null; next = next()) {
+            for (PartitionCursor next = nextCursor(); next != null; next = nextCursor()) {
                 long startNanos = nanoTime.getAsLong();
                 read(next);
-                throttle.rest(retries > 0 ? RETRY_NANOS : nanoTime.getAsLong() - startNanos);
+                throttle.pause(retries > 0 ? RETRY_NANOS : nanoTime.getAsLong() - startNanos);
                 if (state == State.CANCELLED) {
                     return false;
                 }
@@ -272,10 +272,10 @@ public final class Search {
     }
 
     /** Returns the cursor of the partition to read next, or null if the page is complete. */
-    private PartitionCursor next() {
+    private PartitionCursor nextCursor() {
         PartitionCursor next = null;
         for (PartitionCursor cursor : cursors) {
-            if (!failedCursors.contains(cursor) && results.needs(cursor)) {
+            if (!failedCursors.contains(cursor) && results.needsMoreFrom(cursor)) {
                 if (cursor.isNew()) {
                     return cursor;
                 }
@@ -336,7 +336,7 @@ public final class Search {
             problems = new ArrayList<>(problems);
             problems.add(problems.size() < MAX_PROBLEMS ? problem : "Further partitions could not be read either");
         }
-        lastProgress = new Progress(state, previous.passed + scanned, previous.total, previous.records + page.size(), previous.bytes + bytes, 0,
-                false, previous.heldBack, matcher.skipped(), List.copyOf(problems));
+        lastProgress = new Progress(state, previous.scanned + scanned, previous.total, previous.records + page.size(), previous.bytes + bytes, 0,
+                false, previous.unstableOffsets, matcher.skipped(), List.copyOf(problems));
     }
 }

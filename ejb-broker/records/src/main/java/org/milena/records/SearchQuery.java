@@ -57,7 +57,7 @@ public record SearchQuery(String topic, Set<Integer> partitions, Start start, lo
     }
 
     /** Returns the query for another page of the same search. */
-    public SearchQuery at(PageStart pageStart) {
+    public SearchQuery withPage(PageStart pageStart) {
         return new SearchQuery(topic, partitions, start, offset, since, until, limit, filter, pageStart);
     }
 

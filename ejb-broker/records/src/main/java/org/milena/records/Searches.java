@@ -19,13 +19,13 @@ import org.milena.records.filter.ExpressionException;
 /**
  * Runs and retains the searches of this application server. Thread-safe.
  *
- * <p>{@value #AT_A_TIME} searches run at a time, on dedicated threads. While other searches are queued, a running search yields its thread after a
- * time slice of a few seconds, so that a short search never waits for a scan of a terabyte. A search continues if its user leaves the page. Once it
+ * <p>{@value #MAX_CONCURRENT} searches run at a time, on dedicated threads. While other searches are queued, a running search yields its thread after
+ * a time slice of a few seconds, so that a short search never waits for a scan of a terabyte. A search continues if its user leaves the page. Once it
  * has ended, it is removed ten minutes after the last access, or earlier if the limits on memory or on searches per user require it.
  */
 public final class Searches implements AutoCloseable {
 
-    static final int AT_A_TIME = 2;
+    static final int MAX_CONCURRENT = 2;
     static final int MAX_UNFINISHED = 20;
     private static final int MAX_PER_USER = 5;
     private static final int MAX_BYTES = 128 << 20;
@@ -38,7 +38,7 @@ public final class Searches implements AutoCloseable {
     private final RecordOperations records;
     private final TopicOperations topics;
     private final ContentReader reader;
-    private final Pace throttle;
+    private final ScanThrottle throttle;
     private final LongSupplier nanoTime;
     private final ScheduledThreadPoolExecutor threads;
     /** The retained searches by id, oldest first. */
@@ -60,16 +60,17 @@ public final class Searches implements AutoCloseable {
 
     /** @param threads the application server's thread factory, whose threads may call the broker */
     public Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threads) {
-        this(records, topics, reader, threads, Pace.QUARTER, System::nanoTime);
+        this(records, topics, reader, threads, ScanThrottle.QUARTER_DUTY_CYCLE, System::nanoTime);
     }
 
-    Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threads, Pace throttle, LongSupplier nanoTime) {
+    Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threads, ScanThrottle throttle,
+             LongSupplier nanoTime) {
         this.records = records;
         this.topics = topics;
         this.reader = reader;
         this.throttle = throttle;
         this.nanoTime = nanoTime;
-        this.threads = new ScheduledThreadPoolExecutor(AT_A_TIME, threads);
+        this.threads = new ScheduledThreadPoolExecutor(MAX_CONCURRENT, threads);
         this.threads.setKeepAliveTime(10, TimeUnit.SECONDS);
         this.threads.allowCoreThreadTimeOut(true);
     }
@@ -79,7 +80,7 @@ public final class Searches implements AutoCloseable {
      * removed.
      *
      * @throws ExpressionException if the filter's expression is invalid
-     * @throws BusyException       if too many searches are running or queued
+     * @throws TooManySearchesException       if too many searches are running or queued
      */
     public Search start(Caller caller, SearchQuery query) throws ExpressionException {
         Search search = new Search(caller.name(), query, new RecordSource(records, topics, caller, query.topic()), reader, Instant.now());
@@ -113,7 +114,7 @@ public final class Searches implements AutoCloseable {
     }
 
     /** Returns the position of a search in the queue, starting at 1; 0 if the search is not queued. */
-    public synchronized int place(Search search) {
+    public synchronized int queuePosition(Search search) {
         return waiting.indexOf(search) + 1;
     }
 
@@ -122,12 +123,12 @@ public final class Searches implements AutoCloseable {
         if (userSearches.size() >= MAX_PER_USER) {
             remove(userSearches.get(0));
         }
-        if (searches.values().stream().filter(entry -> !entry.search.state().isEnd()).count() >= MAX_UNFINISHED) {
-            throw new BusyException(MAX_UNFINISHED + " searches are already running or queued. Wait for one to finish, or cancel one");
+        if (searches.values().stream().filter(entry -> !entry.search.state().isTerminal()).count() >= MAX_UNFINISHED) {
+            throw new TooManySearchesException(MAX_UNFINISHED + " searches are already running or queued. Wait for one to finish, or cancel one");
         }
         List<Search> finished =
-                new ArrayList<>(searches.values().stream().map(entry -> entry.search).filter(search -> search.state().isEnd()).toList());
-        while (!finished.isEmpty() && searches.values().stream().mapToLong(entry -> entry.search.memory()).sum() > MAX_BYTES) {
+                new ArrayList<>(searches.values().stream().map(entry -> entry.search).filter(search -> search.state().isTerminal()).toList());
+        while (!finished.isEmpty() && searches.values().stream().mapToLong(entry -> entry.search.heapBytes()).sum() > MAX_BYTES) {
             remove(finished.remove(0));
         }
     }
@@ -167,7 +168,7 @@ public final class Searches implements AutoCloseable {
     }
 
     private synchronized void cleanUp() {
-        forgetOld();
+        removeExpired();
         cleanupScheduled = !searches.isEmpty() && !threads.isShutdown();
         if (cleanupScheduled) {
             threads.schedule(this::cleanUp, CLEANUP_INTERVAL_SECONDS, TimeUnit.SECONDS);
@@ -175,8 +176,9 @@ public final class Searches implements AutoCloseable {
     }
 
     /** Removes the searches that have ended and have not been accessed during the retention period. */
-    synchronized void forgetOld() {
-        searches.values().stream().filter(entry -> entry.search.state().isEnd() && nanoTime.getAsLong() - entry.lastAccessNanos > RETENTION_NANOS)
+    synchronized void removeExpired() {
+        searches.values().stream().filter(entry -> entry.search.state().isTerminal()
+                && nanoTime.getAsLong() - entry.lastAccessNanos > RETENTION_NANOS)
                 .map(entry -> entry.search).toList().forEach(this::remove);
     }
 

@@ -16,13 +16,13 @@ import org.milena.records.filter.RecordMatcher;
 import org.milena.records.filter.Skipped;
 
 /**
- * Follows the newest records of a topic. It has no thread and reads only when {@link #look} is called, so a console page that is closed or paused
+ * Follows the newest records of a topic. It has no thread and reads only when {@link #poll} is called, so a console page that is closed or paused
  * causes no load. If more records have arrived since the last call than one call reads, the older ones are skipped and counted.
  */
 public final class Tail {
 
     /** The approximate number of new records that one poll examines, divided evenly among the partitions that have any. */
-    static final int MAX_NEW = 1000;
+    static final int MAX_RECORDS_PER_POLL = 1000;
     /** The approximate number of existing records that the first poll reads. */
     private static final int INITIAL_RECORDS = 20;
     private static final int MAX_READ_BYTES = 4 << 20;
@@ -61,7 +61,7 @@ public final class Tail {
      *
      * @throws OperationException if the topic cannot be described
      */
-    public synchronized View look() throws InterruptedException {
+    public synchronized View poll() throws InterruptedException {
         List<Integer> partitions = query.partitions().isEmpty() ? source.partitions() : List.copyOf(query.partitions());
         Map<Integer, Offsets> readable = source.offsets(partitions);
         int unavailable = partitions.size() - readable.size();
@@ -74,7 +74,7 @@ public final class Tail {
         int remainingBytes = MAX_READ_BYTES;
         for (Map.Entry<Integer, Offsets> partition : readable.entrySet()) {
             try {
-                remainingBytes -= read(partition.getKey(), partition.getValue(), Math.max(1, MAX_NEW / readable.size()), matches);
+                remainingBytes -= read(partition.getKey(), partition.getValue(), Math.max(1, MAX_RECORDS_PER_POLL / readable.size()), matches);
             } catch (OperationException e) {
                 unavailable++;
             }
@@ -106,7 +106,7 @@ public final class Tail {
         int bytesRead = 0;
         for (StoredRecord stored : page.records()) {
             Message message = new Message(partition, stored);
-            bytesRead += message.bytes();
+            bytesRead += message.heapBytes();
             if (matcher.matches(partition, stored)) {
                 matches.add(message);
             }
@@ -116,9 +116,9 @@ public final class Tail {
 
     private void retain(Message message) {
         retained.addFirst(message);
-        bytes += message.bytes();
+        bytes += message.heapBytes();
         while (retained.size() > query.limit() || bytes > MAX_RETAINED_BYTES && retained.size() > 1) {
-            bytes -= retained.removeLast().bytes();
+            bytes -= retained.removeLast().heapBytes();
         }
     }
 }

@@ -23,12 +23,12 @@ final class MemoryTopic implements RecordOperations {
     static final Caller CALLER = new Caller("kim", Caller.Origin.CONSOLE, "127.0.0.1");
 
     final List<TreeMap<Long, StoredRecord>> partitions = new ArrayList<>();
-    final Map<Integer, Long> firsts = new HashMap<>();
+    final Map<Integer, Long> logStartOffsets = new HashMap<>();
     final Map<Integer, OperationException> failures = new HashMap<>();
     final List<RecordQuery> reads = new ArrayList<>();
     final List<NewRecord> sent = new ArrayList<>();
     /** The number of offsets between the last stable offset and the end of each partition, as if a transaction were open. */
-    int heldBack;
+    int unstableOffsets;
     /** The maximum number of records in a page, regardless of the query's limit. */
     int pageSize = 1000;
     /** Runs before each read. */
@@ -56,7 +56,7 @@ final class MemoryTopic implements RecordOperations {
     }
 
     private synchronized long logStartOffset(int partition) {
-        return firsts.getOrDefault(partition, 0L);
+        return logStartOffsets.getOrDefault(partition, 0L);
     }
 
     private synchronized long logEndOffset(int partition) {
@@ -65,7 +65,7 @@ final class MemoryTopic implements RecordOperations {
 
     @Override
     public CompletionStage<Offsets> offsets(Caller caller, String topic, int partition) {
-        return respond(partition, () -> new Offsets(logStartOffset(partition), logEndOffset(partition), logEndOffset(partition) - heldBack));
+        return respond(partition, () -> new Offsets(logStartOffset(partition), logEndOffset(partition), logEndOffset(partition) - unstableOffsets));
     }
 
     @Override
@@ -85,7 +85,7 @@ final class MemoryTopic implements RecordOperations {
         if (query.from() < logStartOffset(query.partition()) || query.from() > logEndOffset(query.partition())) {
             throw new OperationException(1, "OFFSET_OUT_OF_RANGE", false, "There is no offset " + query.from());
         }
-        long stableEnd = logEndOffset(query.partition()) - heldBack;
+        long stableEnd = logEndOffset(query.partition()) - unstableOffsets;
         List<StoredRecord> records = partitions.get(query.partition()).tailMap(query.from()).values().stream()
                 .filter(stored -> stored.offset() < stableEnd).limit(Math.min(pageSize, query.limit())).toList();
         return new RecordPage(records, records.isEmpty() ? stableEnd : records.get(records.size() - 1).offset() + 1, stableEnd);

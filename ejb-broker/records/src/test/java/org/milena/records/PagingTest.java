@@ -58,14 +58,14 @@ class PagingTest {
         Search first = search(topic, query(Start.NEWEST, 3, Filter.NONE));
         topic.add(0, record(4, "new", "v"));
         topic.partitions.get(1).remove(1L);
-        topic.firsts.put(0, 1L);
+        topic.logStartOffsets.put(0, 1L);
 
-        Search second = search(topic, first.query().at(first.older().orElseThrow()));
+        Search second = search(topic, first.query().withPage(first.older().orElseThrow()));
 
         assertThat(first.newer()).isEmpty();
         assertThat(offsets(second)).containsExactly("0:2", "0:1", "1:0");
         assertThat(second.older()).isEmpty();
-        assertThat(ids(walk(topic, second.query().at(second.newer().orElseThrow()), false))).containsExactly("1:3", "0:3", "1:2", "0:4");
+        assertThat(ids(walk(topic, second.query().withPage(second.newer().orElseThrow()), false))).containsExactly("1:3", "0:3", "1:2", "0:4");
     }
 
     @Test
@@ -73,7 +73,7 @@ class PagingTest {
         MemoryTopic topic = orders(1, 20);
         Search first = search(topic, new SearchQuery("orders", Set.of(0), Start.OFFSET, 7, null, null, 2, Filter.NONE));
 
-        assertThat(offsets(search(topic, first.query().at(first.older().orElseThrow())))).containsExactly("0:5", "0:6");
+        assertThat(offsets(search(topic, first.query().withPage(first.older().orElseThrow())))).containsExactly("0:5", "0:6");
     }
 
     @Test
@@ -100,7 +100,7 @@ class PagingTest {
         topic.beforeRead = topic.failures::clear;
         topic.failures.clear();
 
-        List<Search> pages = walk(topic, first.query().at(first.older().orElseThrow()), true);
+        List<Search> pages = walk(topic, first.query().withPage(first.older().orElseThrow()), true);
         pages.add(first);
 
         assertThat(first.progress().problems()).containsExactly("offline");
@@ -137,7 +137,7 @@ class PagingTest {
             Search page = search(topic, next.get());
             pages.add(page);
             assertThat(pages.size()).as("paging ends").isLessThan(1000);
-            next = (older ? page.older() : page.newer()).map(first::at);
+            next = (older ? page.older() : page.newer()).map(first::withPage);
         }
         return pages;
     }

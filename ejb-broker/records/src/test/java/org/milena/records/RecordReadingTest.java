@@ -14,8 +14,8 @@ class RecordReadingTest {
 
     private final StoredPartitions stored = new StoredPartitions();
 
-    private RecordWalk scan(int limit, Position... from) {
-        return new RecordWalk(stored.reader(), SAME_THREAD, List.of(from), limit).read().toCompletableFuture().join();
+    private ForwardScan scan(int limit, Position... from) {
+        return new ForwardScan(stored.reader(), SAME_THREAD, List.of(from), limit).read().toCompletableFuture().join();
     }
 
     private static Position at(int partition, long offset) {
@@ -29,11 +29,11 @@ class RecordReadingTest {
     @Test
     void readsPartitionsInOrderAndReturnsTheNextPositions() {
         IntStream.range(0, 5).forEach(i -> stored.add(0, i, i, 1).add(1, i * 2L, i, 1));
-        RecordWalk first = scan(7, at(0, 1), at(1, 0));
+        ForwardScan first = scan(7, at(0, 1), at(1, 0));
         assertThat(offsets(first.found())).containsExactly("0:1", "0:2", "0:3", "0:4", "1:0", "1:2", "1:4");
         assertThat(first.isAtEnd()).isFalse();
         assertThat(first.positions()).containsExactly(new Position(0, 5, true), at(1, 5));
-        RecordWalk rest = scan(7, at(0, 5), at(1, 5));
+        ForwardScan rest = scan(7, at(0, 5), at(1, 5));
         assertThat(offsets(rest.found())).containsExactly("1:6", "1:8");
         assertThat(rest.isAtEnd()).isTrue();
     }
@@ -41,7 +41,7 @@ class RecordReadingTest {
     @Test
     void aResultIsLimitedInBytes() {
         IntStream.range(0, 30).forEach(i -> stored.add(0, i, i, 1 << 20));
-        RecordWalk scan = scan(1000, at(0, 0));
+        ForwardScan scan = scan(1000, at(0, 0));
         assertThat(scan.found()).hasSizeBetween(8, 10);
         assertThat(scan.isAtEnd()).isFalse();
     }
@@ -56,7 +56,7 @@ class RecordReadingTest {
 
     @Test
     void pagesToOlderRecordsAndReportsTheLimitThatEndedAPage() {
-        stored.add(0, 0, 10, 1).add(0, 1, 40, 1).add(1, 0, 20, 1).add(1, 1, 30, 1).add(2, 0, 1, 1).end(2, 30_000);
+        stored.add(0, 0, 10, 1).add(0, 1, 40, 1).add(1, 0, 20, 1).add(1, 1, 30, 1).add(2, 0, 1, 1).endOffset(2, 30_000);
         NewestRecords.Page first = before(3, List.of(at(0, 2), at(1, 2)));
         NewestRecords.Page second = before(3, first.older());
         assertThat(first.truncated()).isFalse();
@@ -70,21 +70,21 @@ class RecordReadingTest {
 
     @Test
     void findsTheNewestOfAllPartitionsByTime() {
-        stored.add(0, 0, 10, 1).add(0, 1, 40, 1).add(1, 0, 20, 1).add(1, 1, 30, 1).end(2, 0);
+        stored.add(0, 0, 10, 1).add(0, 1, 40, 1).add(1, 0, 20, 1).add(1, 1, 30, 1).endOffset(2, 0);
         assertThat(newest(3, 0, 1, 2)).containsExactly("1:0", "1:1", "0:1");
         assertThat(newest(10, 0, 1, 2)).containsExactly("0:0", "1:0", "1:1", "0:1");
     }
 
     @Test
     void findsTheNewestRecordsAcrossOffsetGaps() {
-        stored.add(0, 3, 1, 1).add(0, 5, 2, 1).add(0, 1000, 3, 1).end(0, 5000);
+        stored.add(0, 3, 1, 1).add(0, 5, 2, 1).add(0, 1000, 3, 1).endOffset(0, 5000);
         assertThat(newest(2, 0)).containsExactly("0:5", "0:1000");
         assertThat(newest(3, 0)).containsExactly("0:3", "0:5", "0:1000");
     }
 
     @Test
     void crossesALongGapInFewReadsAndStopsAtTheScanLimit() {
-        stored.add(0, 0, 1, 1).end(0, 20_000).add(1, 0, 1, 1).end(1, 1_000_000);
+        stored.add(0, 0, 1, 1).endOffset(0, 20_000).add(1, 0, 1, 1).endOffset(1, 1_000_000);
         assertThat(newest(1, 0, 1)).containsExactly("0:0");
         assertThat(stored.reads).isLessThanOrEqualTo(30);
     }

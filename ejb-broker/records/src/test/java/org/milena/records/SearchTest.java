@@ -48,7 +48,7 @@ class SearchTest {
     void findsTheNewestRecordAcrossALongGapInFewReads() throws Exception {
         MemoryTopic topic = orders(1, 5000);
         topic.add(0, record(100_000, "open", "transaction"));
-        topic.heldBack = 1;
+        topic.unstableOffsets = 1;
 
         assertThat(offsets(search(topic, query(Start.NEWEST, 1, Filter.NONE)))).containsExactly("0:4999");
         assertThat(topic.reads).hasSizeLessThan(30);
@@ -80,7 +80,7 @@ class SearchTest {
             Comparator<Message> byTime = Comparator.comparing(message -> message.stored().timestamp());
             List<String> expected = all.stream().filter(message -> filter.isEmpty() || new String(message.stored().value()).equals("v3"))
                     .filter(message -> until == null || message.stored().timestamp().isBefore(until))
-                    .sorted(start == Start.NEWEST ? byTime.reversed() : byTime).limit(query.limit()).map(SearchTest::place).toList();
+                    .sorted(start == Start.NEWEST ? byTime.reversed() : byTime).limit(query.limit()).map(SearchTest::partitionAndOffset).toList();
 
             assertThat(offsets(search(topic, query))).as("seed %d, round %d, %s", seed, round, query).isEqualTo(expected);
         }
@@ -103,7 +103,7 @@ class SearchTest {
         MemoryTopic topic = orders(1, 5000);
         topic.beforeRead = () -> {
             if (topic.reads.size() == 1) {
-                topic.firsts.put(0, 3500L);
+                topic.logStartOffsets.put(0, 3500L);
             }
         };
         Filter matchesNothing = new Filter("nowhere", "", "", "", "");
@@ -111,10 +111,10 @@ class SearchTest {
         assertThat(search(topic, query(Start.OLDEST, 9, matchesNothing)).progress()).satisfies(progress -> {
             assertThat(progress.state()).isEqualTo(Search.State.DONE);
             assertThat(progress.records()).isEqualTo(2500);
-            assertThat(progress.passed()).isEqualTo(progress.total());
+            assertThat(progress.scanned()).isEqualTo(progress.total());
         });
         topic.reads.clear();
-        topic.firsts.clear();
+        topic.logStartOffsets.clear();
         assertThat(search(topic, query(Start.NEWEST, 9, matchesNothing)).progress().state()).isEqualTo(Search.State.DONE);
     }
 
@@ -122,13 +122,13 @@ class SearchTest {
     void anUnreadablePartitionIsReportedAndTheOthersAreSearched() throws Exception {
         MemoryTopic topic = orders(2, 20);
         topic.failures.put(1, new OperationException(5, "LEADER_NOT_AVAILABLE", true, "Partition orders-1 has no leader"));
-        topic.heldBack = 3;
+        topic.unstableOffsets = 3;
 
         Search search = search(topic, query(Start.OLDEST, 100, Filter.NONE));
 
         assertThat(search.messages()).hasSize(7);
         assertThat(search.progress().problems()).containsExactly("Partition orders-1 has no leader");
-        assertThat(search.progress().heldBack()).isEqualTo(3);
+        assertThat(search.progress().unstableOffsets()).isEqualTo(3);
 
         topic.failures.put(0, topic.failures.get(1));
         assertThat(search(topic, query(Start.OLDEST, 100, Filter.NONE)).state()).isEqualTo(Search.State.FAILED);
@@ -166,7 +166,7 @@ class SearchTest {
 
         assertThat(offsets(search)).hasSizeBetween(5, 7).startsWith("0:19", "0:18");
         assertThat(search.progress().shortened()).isTrue();
-        assertThat(search.memory()).isLessThanOrEqualTo(Findings.MAX_BYTES);
+        assertThat(search.heapBytes()).isLessThanOrEqualTo(SearchResults.MAX_BYTES);
     }
 
     @Test
@@ -215,10 +215,10 @@ class SearchTest {
     }
 
     static List<String> offsets(Search search) {
-        return search.messages().stream().map(SearchTest::place).toList();
+        return search.messages().stream().map(SearchTest::partitionAndOffset).toList();
     }
 
-    private static String place(Message message) {
+    private static String partitionAndOffset(Message message) {
         return message.partition() + ":" + message.stored().offset();
     }
 

@@ -62,7 +62,7 @@ class SearchesTest {
         Wait.until("two searches are running", () -> pagePermits.getQueueLength() == 2);
         assertThat(all.stream().map(Search::state))
                 .containsExactly(Search.State.RUNNING, Search.State.RUNNING, Search.State.WAITING, Search.State.WAITING);
-        assertThat(all.stream().map(searches::place)).containsExactly(0, 0, 1, 2);
+        assertThat(all.stream().map(searches::queuePosition)).containsExactly(0, 0, 1, 2);
 
         nanos.addAndGet(3_000_000_000L);
         pagePermits.release(2);
@@ -88,10 +88,10 @@ class SearchesTest {
         assertThat(searches.find("lee", search.query())).isEmpty();
 
         nanos.addAndGet(9 * 60_000_000_000L);
-        searches.forgetOld();
+        searches.removeExpired();
         assertThat(searches.find("kim", search.id())).isPresent();
         nanos.addAndGet(11 * 60_000_000_000L);
-        searches.forgetOld();
+        searches.removeExpired();
         assertThat(searches.find("kim", search.id())).isEmpty();
     }
 
@@ -106,7 +106,7 @@ class SearchesTest {
         for (int i = 5; i < Searches.MAX_UNFINISHED; i++) {
             start("user" + i, MATCHES_NOTHING);
         }
-        assertThatThrownBy(() -> start("lee", MATCHES_NOTHING)).isInstanceOf(BusyException.class)
+        assertThatThrownBy(() -> start("lee", MATCHES_NOTHING)).isInstanceOf(TooManySearchesException.class)
                 .hasMessageStartingWith("20 searches are already running");
     }
 

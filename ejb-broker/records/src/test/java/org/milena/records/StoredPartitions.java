@@ -17,7 +17,7 @@ final class StoredPartitions implements RecordOperations {
     private static final int PAGE_SIZE = 3;
 
     final Map<Integer, TreeMap<Long, StoredRecord>> records = new TreeMap<>();
-    final Map<Integer, Long> ends = new TreeMap<>();
+    final Map<Integer, Long> endOffsets = new TreeMap<>();
     int reads;
 
     /** @param offset may leave a gap after the previous record */
@@ -26,13 +26,13 @@ final class StoredPartitions implements RecordOperations {
         records.computeIfAbsent(partition, none -> new TreeMap<>())
                 .put(offset, new StoredRecord(offset, Instant.ofEpochMilli(time), null, -1, value, bytes,
                 List.of()));
-        return end(partition, offset + 1);
+        return endOffset(partition, offset + 1);
     }
 
     /** Sets the partition's end offset. The offsets between the last record and the end hold nothing visible, as with transaction markers. */
-    StoredPartitions end(int partition, long end) {
+    StoredPartitions endOffset(int partition, long end) {
         records.computeIfAbsent(partition, none -> new TreeMap<>());
-        ends.put(partition, end);
+        endOffsets.put(partition, end);
         return this;
     }
 
@@ -42,13 +42,13 @@ final class StoredPartitions implements RecordOperations {
 
     @Override
     public CompletionStage<Offsets> offsets(Caller caller, String topic, int partition) {
-        return CompletableFuture.completedStage(new Offsets(0, ends.get(partition), ends.get(partition)));
+        return CompletableFuture.completedStage(new Offsets(0, endOffsets.get(partition), endOffsets.get(partition)));
     }
 
     @Override
     public CompletionStage<RecordPage> read(Caller caller, RecordQuery query) {
         reads++;
-        long end = ends.get(query.partition());
+        long end = endOffsets.get(query.partition());
         List<StoredRecord> page = new ArrayList<>();
         long next = query.from();
         for (StoredRecord record : records.get(query.partition()).tailMap(query.from()).values()) {

@@ -75,7 +75,7 @@ class TailTest {
     }
 
     private Tail.View poll(Filter filter) throws Exception {
-        return tails.follow(CALLER, query(Start.NEWEST, 50, filter)).look();
+        return tails.follow(CALLER, query(Start.NEWEST, 50, filter)).poll();
     }
 
     private static List<String> offsets(Tail.View view) {

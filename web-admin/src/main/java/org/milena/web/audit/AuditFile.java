@@ -23,7 +23,7 @@ import org.milena.web.page.InputException;
 public class AuditFile extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
-    private static final int AT_A_TIME = 1000;
+    private static final int BATCH_SIZE = 1000;
 
     @EJB
     private transient AuditTrail audit;
@@ -48,7 +48,7 @@ public class AuditFile extends HttpServlet {
         response.setHeader("Content-Disposition", "attachment; filename=\"milena-audit.csv\"");
         response.setHeader("Cache-Control", "no-store");
         try (Writer out = new BufferedWriter(new OutputStreamWriter(response.getOutputStream(), StandardCharsets.UTF_8))) {
-            out.write(Csv.BEGIN + Csv.line("time", "user", "address", "origin", "operation", "subject", "before", "after", "result"));
+            out.write(Csv.BOM + Csv.line("time", "user", "address", "origin", "operation", "subject", "before", "after", "result"));
             long beforeId = Long.MAX_VALUE;
             for (List<Entry> page = page(search, beforeId); !page.isEmpty(); page = page(search, beforeId)) {
                 for (Entry entry : page) {
@@ -61,6 +61,6 @@ public class AuditFile extends HttpServlet {
     }
 
     private List<Entry> page(AuditSearch search, long beforeId) {
-        return audit.search(me.caller(), search.query(beforeId, AT_A_TIME));
+        return audit.search(me.caller(), search.query(beforeId, BATCH_SIZE));
     }
 }

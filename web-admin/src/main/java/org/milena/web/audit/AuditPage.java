@@ -19,7 +19,7 @@ import org.omnifaces.util.Faces;
 @RequestScoped
 public class AuditPage {
 
-    private static final int SIZE = 50;
+    private static final int PAGE_SIZE = 50;
     private static final String DONE = "done";
 
     @EJB
@@ -39,7 +39,7 @@ public class AuditPage {
         } catch (InputException e) {
             problem = e.getMessage();
         }
-        found = audit.search(me.caller(), search.query(search.before(), SIZE + 1));
+        found = audit.search(me.caller(), search.query(search.before(), PAGE_SIZE + 1));
     }
 
     /** Why the search cannot be read, or null. The page then shows the form without results. */
@@ -48,12 +48,12 @@ public class AuditPage {
     }
 
     public List<Entry> getEntries() {
-        return found.subList(0, Math.min(SIZE, found.size()));
+        return found.subList(0, Math.min(PAGE_SIZE, found.size()));
     }
 
     /** The {@code before} parameter of the next page, which has older entries; null on the last page. */
     public Long getOlder() {
-        return found.size() > SIZE ? found.get(SIZE - 1).id() : null;
+        return found.size() > PAGE_SIZE ? found.get(PAGE_SIZE - 1).id() : null;
     }
 
     public boolean isFirst() {
@@ -62,7 +62,7 @@ public class AuditPage {
 
     /** Whether the search has no filter. */
     public boolean isForAll() {
-        return search.isForAll();
+        return search.isUnfiltered();
     }
 
     /** Whether the audited operation succeeded. */

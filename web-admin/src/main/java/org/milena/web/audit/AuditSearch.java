@@ -36,7 +36,7 @@ record AuditSearch(String text, Instant from, Instant until, long before) {
         return text == null || text.isBlank() ? null : Times.parse(text);
     }
 
-    boolean isForAll() {
+    boolean isUnfiltered() {
         return text.isEmpty() && from == null && until == null;
     }
 

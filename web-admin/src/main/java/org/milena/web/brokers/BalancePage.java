@@ -15,7 +15,7 @@ import org.milena.broker.api.operation.BrokerOperations.BalancePlan;
 import org.milena.broker.api.operation.BrokerOperations.Move;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Format;
 import org.milena.web.page.InputException;
@@ -52,8 +52,8 @@ public class BalancePage {
         }
         moves = List.of();
         try {
-            moves = Answers.of(brokers.moves(me.caller()));
-            plan = Answers.of(brokers.planBalance(me.caller(), brokersToDrain()));
+            moves = Await.result(brokers.moves(me.caller()));
+            plan = Await.result(brokers.planBalance(me.caller(), brokersToDrain()));
         } catch (OperationException | InputException e) {
             problem = e.getMessage();
         }
@@ -134,16 +134,16 @@ public class BalancePage {
 
     /** Starts the reassignments. The request is rejected if the current plan differs from the one that the page showed. */
     public void start() {
-        if (!fingerprint(Answers.of(brokers.planBalance(me.caller(), brokersToDrain())).moves()).equals(Faces.getRequestParameter("plan"))) {
+        if (!fingerprint(Await.result(brokers.planBalance(me.caller(), brokersToDrain())).moves()).equals(Faces.getRequestParameter("plan"))) {
             throw new InputException(Texts.of("Brokers", "balance.changed"));
         }
-        BalancePlan started = Answers.of(brokers.balance(me.caller(), brokersToDrain()));
+        BalancePlan started = Await.result(brokers.balance(me.caller(), brokersToDrain()));
         notices.done(Texts.of("Brokers", "balance.started", Format.count(started.moves().size())),
                 getEmptied().isEmpty() ? CurrentUrl.of("balance") : CurrentUrl.of("balance", "empty", getEmptied()));
     }
 
     public void cancel() {
-        List<Move> cancelled = Answers.of(brokers.cancelMoves(me.caller()));
+        List<Move> cancelled = Await.result(brokers.cancelMoves(me.caller()));
         notices.done(Texts.of("Brokers", "moves.cancelled", Format.count(cancelled.size())), CurrentUrl.of("balance"));
     }
 }

@@ -16,7 +16,7 @@ import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.BrokerOperations.BrokerAddress;
 import org.milena.broker.api.operation.BrokerOperations.Cluster;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.ListParameters;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
@@ -47,7 +47,7 @@ public class BrokerPage {
 
     public Cluster getCluster() {
         if (cluster == null) {
-            cluster = Answers.of(brokers.cluster(me.caller()));
+            cluster = Await.result(brokers.cluster(me.caller()));
         }
         return cluster;
     }

@@ -15,7 +15,7 @@ import org.milena.broker.api.operation.BrokerOperations.BrokerAddress;
 import org.milena.broker.api.operation.Setting;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Amounts;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
@@ -51,14 +51,14 @@ public class BrokerSettings extends SettingsPage {
 
     @Override
     protected List<Setting> read() {
-        brokerIds = Answers.of(brokers.cluster(me.caller())).brokers().stream().map(BrokerAddress::id).sorted().toList();
+        brokerIds = Await.result(brokers.cluster(me.caller())).brokers().stream().map(BrokerAddress::id).sorted().toList();
         String requested = Faces.getRequestParameter("broker");
         broker = requested == null || requested.isEmpty() ? configuration.nodeId()
                 : Amounts.count("broker", requested, 0, Integer.MAX_VALUE);
-        if (!brokerIds.contains(broker) && Answers.of(brokers.replication(me.caller())).offlineBrokers().contains(broker)) {
+        if (!brokerIds.contains(broker) && Await.result(brokers.replication(me.caller())).offlineBrokers().contains(broker)) {
             throw new InputException(Texts.of("Settings", "offline", broker));
         }
-        return Answers.of(brokers.settings(me.caller(), broker));
+        return Await.result(brokers.settings(me.caller(), broker));
     }
 
     @Override
@@ -119,12 +119,12 @@ public class BrokerSettings extends SettingsPage {
 
     @Override
     protected void validate(Setting before, String after) {
-        Answers.of(brokers.validateSettings(me.caller(), target(before, after), Collections.singletonMap(before.name(), after)));
+        Await.result(brokers.validateSettings(me.caller(), target(before, after), Collections.singletonMap(before.name(), after)));
     }
 
     @Override
     protected void alter(Setting before, String after) {
-        Answers.of(brokers.alterSettings(me.caller(), target(before, after), Collections.singletonMap(before.name(), after)));
+        Await.result(brokers.alterSettings(me.caller(), target(before, after), Collections.singletonMap(before.name(), after)));
     }
 
     /** Returns the id of the broker to alter, or null for the cluster-wide default. A reset removes the override at the level where it is set. */

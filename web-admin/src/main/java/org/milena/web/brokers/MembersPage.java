@@ -10,7 +10,7 @@ import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.api.operation.BrokerOperations.Member;
 import org.milena.broker.api.operation.BrokerOperations.MemberState;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
@@ -34,7 +34,7 @@ public class MembersPage {
 
     public List<Member> getMembers() {
         if (members == null) {
-            members = Answers.of(brokers.members(me.caller()));
+            members = Await.result(brokers.members(me.caller()));
         }
         return members;
     }
@@ -64,7 +64,7 @@ public class MembersPage {
     /** Removes the broker whose id the form submitted. */
     public void remove() {
         int broker = Faces.getRequestParameter("removed", Integer::valueOf, () -> -1);
-        Answers.of(brokers.unregister(me.caller(), broker));
+        Await.result(brokers.unregister(me.caller(), broker));
         notices.done(Texts.of("Brokers", "removed", String.valueOf(broker)), CurrentUrl.of("brokers"));
     }
 }

@@ -13,7 +13,7 @@ import org.milena.broker.api.operation.GroupOperations.GroupDescription;
 import org.milena.broker.api.operation.GroupOperations.Member;
 import org.milena.broker.api.operation.GroupOperations.Progress;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
@@ -47,10 +47,10 @@ public class GroupCleanup {
     }
 
     public void load() {
-        GroupDescription group = Answers.of(groups.describe(me.caller(), name));
+        GroupDescription group = Await.result(groups.describe(me.caller(), name));
         kind = GroupKind.of(group.type());
         members = group.members();
-        topics = Answers.of(groups.progress(me.caller(), name)).stream().map(Progress::topic).distinct().toList();
+        topics = Await.result(groups.progress(me.caller(), name)).stream().map(Progress::topic).distinct().toList();
     }
 
     /**
@@ -59,14 +59,14 @@ public class GroupCleanup {
      */
     public void removeMember() {
         String member = selectedValue("member:id");
-        Answers.of(groups.removeMember(me.caller(), name, member));
+        Await.result(groups.removeMember(me.caller(), name, member));
         notices.done(Texts.of("Groups", "member.removed", member), CurrentUrl.of("group", "name", name));
     }
 
     /** Deletes the group's committed offsets for the selected topic. */
     public void forget() {
         String topic = selectedValue("topic:name");
-        Answers.of(groups.forgetOffsets(me.caller(), name, topic));
+        Await.result(groups.forgetOffsets(me.caller(), name, topic));
         notices.done(getKind().text("forgotten", name, topic), CurrentUrl.of("group-cleanup", "name", name));
     }
 
@@ -79,7 +79,7 @@ public class GroupCleanup {
             throw new InputException(Texts.of("Groups", "delete.wrong", name));
         }
         String notice = getKind().text("deleted", name);
-        Answers.of(groups.delete(me.caller(), name));
+        Await.result(groups.delete(me.caller(), name));
         notices.done(notice, CurrentUrl.of("groups"));
     }
 

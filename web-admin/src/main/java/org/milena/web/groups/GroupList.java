@@ -16,7 +16,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.ListParameters;
 import org.omnifaces.util.Faces;
 
@@ -49,9 +49,9 @@ public class GroupList {
         Order order = ORDERS.getOrDefault(parameters.getColumn(), Order.NAME);
         GroupQuery query = new GroupQuery(new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize()), getState(), order,
                 parameters.isDescending(), KINDS.getOrDefault(getType(), Kind.ALL));
-        Page<GroupOverview> found = Answers.of(groups.overview(me.caller(), query, me.limits()));
-        page = Answers.of(GroupRow.of(groups, me.caller(), found));
-        deliveries = Answers.of(ShareTotals.of(shares, me.caller(), found));
+        Page<GroupOverview> found = Await.result(groups.overview(me.caller(), query, me.limits()));
+        page = Await.result(GroupRow.of(groups, me.caller(), found));
+        deliveries = Await.result(ShareTotals.of(shares, me.caller(), found));
     }
 
     /** Returns the delivery figures of the share groups on this page, by group id. */

@@ -29,7 +29,7 @@ import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Format;
 import org.milena.web.page.InputException;
@@ -101,17 +101,17 @@ public class GroupPage {
         CompletionStage<List<Progress>> progressFuture = groups.progress(me.caller(), name);
         CompletionStage<List<LagHistory>> historyFuture = groups.lagHistories(me.caller(), List.of(name));
         CompletionStage<List<GroupListener>> listenersFuture = groups.listeners(me.caller(), name);
-        description = Answers.of(groups.describe(me.caller(), name));
-        List<Progress> progress = Answers.of(progressFuture);
-        LagHistory history = Answers.of(historyFuture).get(0);
-        listeners = Answers.of(listenersFuture).stream().map(ListenerRow::new).toList();
+        description = Await.result(groups.describe(me.caller(), name));
+        List<Progress> progress = Await.result(progressFuture);
+        LagHistory history = Await.result(historyFuture).get(0);
+        listeners = Await.result(listenersFuture).stream().map(ListenerRow::new).toList();
         allPartitions = PartitionRow.of(description, progress);
         partitionPage = page();
         lag = LagSummary.of(progress, history, Instant.now());
         chart = LineChart.of(lag.timeline().stream().mapToLong(sample -> sample.at().toEpochMilli()).toArray(),
                 value -> Format.count(Math.round(value))).line("", lag.timeline().stream().mapToDouble(Sample::lag).toArray());
         if (getKind().isShare()) {
-            share = new ShareDetails(description, Answers.of(shares.status(me.caller(), List.of(name))).get(0), deadLetterTopic());
+            share = new ShareDetails(description, Await.result(shares.status(me.caller(), List.of(name))).get(0), deadLetterTopic());
         }
         List<PendingOffset> pending = share == null ? history.pending() : share.pending();
         holds = pending.isEmpty() && allPartitions.stream().noneMatch(PartitionRow::held) ? List.of()
@@ -123,7 +123,7 @@ public class GroupPage {
     /** Returns the share group's dead-letter topic: "" if it has none, null if the user may not read the group's configs. */
     private String deadLetterTopic() {
         try {
-            return Answers.of(shares.settings(me.caller(), name)).stream()
+            return Await.result(shares.settings(me.caller(), name)).stream()
                     .filter(config -> config.name().equals(ShareGroupOperations.DEAD_LETTER_TOPIC) && config.value() != null)
                     .map(Setting::value).findFirst().orElse("");
         } catch (OperationException denied) {
@@ -141,7 +141,7 @@ public class GroupPage {
     /** Returns an empty list if the transactions cannot be listed. The page then still marks the partitions that are blocked. */
     private List<UnfinishedTransaction> unfinishedTransactions() {
         try {
-            return Answers.of(transactions.unfinished(me.caller(), OLDEST_TRANSACTIONS)).entries();
+            return Await.result(transactions.unfinished(me.caller(), OLDEST_TRANSACTIONS)).entries();
         } catch (OperationException unavailable) {
             return List.of();
         }

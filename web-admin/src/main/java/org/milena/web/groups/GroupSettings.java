@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
@@ -36,17 +36,17 @@ public class GroupSettings extends SettingsPage {
         if (getName().isEmpty()) {
             throw new InputException(Texts.of("Groups", "name.missing"));
         }
-        return Answers.of(shares.settings(me.caller(), getName()));
+        return Await.result(shares.settings(me.caller(), getName()));
     }
 
     @Override
     protected void validate(Setting before, String after) {
-        Answers.of(shares.validateSettings(me.caller(), getName(), Collections.singletonMap(before.name(), after)));
+        Await.result(shares.validateSettings(me.caller(), getName(), Collections.singletonMap(before.name(), after)));
     }
 
     @Override
     protected void alter(Setting before, String after) {
-        Answers.of(shares.alterSettings(me.caller(), getName(), Collections.singletonMap(before.name(), after)));
+        Await.result(shares.alterSettings(me.caller(), getName(), Collections.singletonMap(before.name(), after)));
     }
 
     @Override

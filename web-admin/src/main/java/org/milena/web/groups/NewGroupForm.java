@@ -14,7 +14,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
@@ -60,9 +60,9 @@ public class NewGroupForm {
         OffsetPlanner planner = new OffsetPlanner(groups, records, me.caller(), group);
         List<OffsetRow> planned = planner.plan(planner.rows(partitions), getTarget(), false);
         if (getKind().isShare()) {
-            Answers.of(shares.create(me.caller(), group, OffsetPlanner.offsets(planned)));
+            Await.result(shares.create(me.caller(), group, OffsetPlanner.offsets(planned)));
         } else {
-            Answers.of(groups.setOffsets(me.caller(), group, OffsetPlanner.offsets(planned), Members.NEW_GROUP));
+            Await.result(groups.setOffsets(me.caller(), group, OffsetPlanner.offsets(planned), Members.NEW_GROUP));
         }
         List<String> adjusted = OffsetPlanner.adjusted(planned);
         notices.done(getKind().text(adjusted.isEmpty() ? "created" : "created.adjusted", group, PartitionNames.abbreviate(adjusted)),
@@ -70,7 +70,7 @@ public class NewGroupForm {
     }
 
     private Stream<PartitionName> partitions(String topic) {
-        return Answers.of(topics.describe(me.caller(), topic)).partitions().stream().map(partition -> new PartitionName(topic, partition.index()));
+        return Await.result(topics.describe(me.caller(), topic)).partitions().stream().map(partition -> new PartitionName(topic, partition.index()));
     }
 
     /** Returns the reset strategies that need no committed offset. */

@@ -19,7 +19,7 @@ import org.milena.broker.api.operation.GroupOperations.Remark;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
@@ -80,7 +80,7 @@ public class OffsetForm {
     /** Loads the partitions. If the URL already selects partitions (parameter {@code choose}) and a target, the reset is previewed. */
     public void load() {
         rows();
-        Map<String, String> linked = OffsetRow.chosen(parameter("choose").replace(",", "=\n") + "=");
+        Map<String, String> linked = OffsetRow.parseSelection(parameter("choose").replace(",", "=\n") + "=");
         if (!linked.isEmpty()) {
             plan(linked, false);
         }
@@ -88,7 +88,7 @@ public class OffsetForm {
 
     private Map<String, OffsetRow> rows() {
         if (rows == null) {
-            group = Answers.of(groups.describe(me.caller(), name));
+            group = Await.result(groups.describe(me.caller(), name));
             List<PartitionName> partitions = partitions();
             total = partitions.size();
             List<OffsetRow> found = planner.rows(partitions.subList(0, Math.min(total, MAX_ROWS)));
@@ -100,11 +100,11 @@ public class OffsetForm {
 
     private List<PartitionName> partitions() {
         if (!isAll()) {
-            return Answers.of(topics.describe(me.caller(), topic)).partitions().stream()
+            return Await.result(topics.describe(me.caller(), topic)).partitions().stream()
                     .map(partition -> new PartitionName(topic, partition.index())).toList();
         }
         Predicate<String> visible = me.limits().topics();
-        return PartitionRow.of(group, Answers.of(groups.progress(me.caller(), name))).stream().filter(row -> visible.test(row.topic()))
+        return PartitionRow.of(group, Await.result(groups.progress(me.caller(), name))).stream().filter(row -> visible.test(row.topic()))
                 .map(row -> new PartitionName(row.topic(), row.partition())).toList();
     }
 
@@ -131,12 +131,12 @@ public class OffsetForm {
     }
 
     public void preview() {
-        plan(OffsetRow.chosen(parameter("chosen")), false);
+        plan(OffsetRow.parseSelection(parameter("chosen")), false);
     }
 
     /** Commits the new offsets. Active members are removed from the group only if the page warned about that (parameter {@code rejoin}). */
     public void reset() {
-        List<OffsetRow> planned = plan(OffsetRow.chosen(parameter("chosen")), previewed.equals(target.signature()));
+        List<OffsetRow> planned = plan(OffsetRow.parseSelection(parameter("chosen")), previewed.equals(target.signature()));
         List<NewOffset> offsets = OffsetPlanner.offsets(planned);
         // A share group's reset also discards delivery counts, so it changes a partition whose start offset stays the same.
         long changed = planned.stream().filter(row -> row.after() != row.before() || getKind().isShare()).count();
@@ -147,7 +147,7 @@ public class OffsetForm {
         if (!adjusted.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "refused.adjusted", PartitionNames.abbreviate(adjusted)));
         }
-        int removed = Answers.of(groups.setOffsets(me.caller(), name, offsets, parameter("rejoin").equals("true") ? Members.REJOIN : Members.NONE));
+        int removed = Await.result(groups.setOffsets(me.caller(), name, offsets, parameter("rejoin").equals("true") ? Members.REJOIN : Members.NONE));
         notices.done(getKind().text(removed == 0 ? "offsets.set" : "offsets.set.rejoin", name, changed, removed),
                 CurrentUrl.of("group", "name", name));
     }

@@ -14,7 +14,7 @@ import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
 
@@ -26,8 +26,8 @@ record OffsetPlanner(GroupOperations groups, RecordOperations records, Caller ca
 
     /** The partitions with their committed, log start and log end offsets. */
     List<OffsetRow> rows(List<PartitionName> partitions) {
-        List<PlannedOffset> starts = Answers.of(groups.planOffsets(caller, group, partitions, new OffsetTarget.Earliest()));
-        List<PlannedOffset> ends = Answers.of(groups.planOffsets(caller, group, partitions, new OffsetTarget.Latest()));
+        List<PlannedOffset> starts = Await.result(groups.planOffsets(caller, group, partitions, new OffsetTarget.Earliest()));
+        List<PlannedOffset> ends = Await.result(groups.planOffsets(caller, group, partitions, new OffsetTarget.Latest()));
         return IntStream.range(0, ends.size()).mapToObj(i -> new OffsetRow(ends.get(i).topic(), ends.get(i).partition(), ends.get(i).before(),
                 starts.get(i).after(), ends.get(i).after(), false, "", -1, Remark.NONE)).toList();
     }
@@ -52,7 +52,7 @@ record OffsetPlanner(GroupOperations groups, RecordOperations records, Caller ca
         }
         if (!open.isEmpty()) {
             List<PartitionName> partitions = open.stream().map(row -> new PartitionName(row.topic(), row.partition())).toList();
-            List<PlannedOffset> offsets = Answers.of(groups.planOffsets(caller, group, partitions, target.resolve()));
+            List<PlannedOffset> offsets = Await.result(groups.planOffsets(caller, group, partitions, target.resolve()));
             IntStream.range(0, open.size()).forEach(i -> planned.add(open.get(i).planned(offsets.get(i).after(), offsets.get(i).remark())));
         }
         return planned;
@@ -71,7 +71,7 @@ record OffsetPlanner(GroupOperations groups, RecordOperations records, Caller ca
     static OptionalLong nextRecord(RecordOperations records, Caller caller, String topic, int partition, long offset) {
         long from = offset;
         for (int read = 0; read < MAX_READS; read++) {
-            RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, partition, from, 1, true)));
+            RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, partition, from, 1, true)));
             if (!page.records().isEmpty()) {
                 return OptionalLong.of(page.records().get(0).offset());
             }

@@ -53,7 +53,7 @@ public record OffsetRow(String topic, int partition, long before, long start, lo
     }
 
     /** Parses the selected partitions into a map from partition name to field value. Lines that do not match {@link #LINE} are ignored. */
-    static Map<String, String> chosen(String lines) {
+    static Map<String, String> parseSelection(String lines) {
         Map<String, String> fields = new LinkedHashMap<>();
         (lines == null ? "" : lines).lines().forEach(line -> {
             Matcher matcher = LINE.matcher(line);

@@ -28,13 +28,13 @@ import org.milena.web.page.Texts;
 public class HealthPage {
 
     /** The checks whose names are translated; others are shown as they are. */
-    private static final Set<String> KNOWN = Set.of(CheckNames.METADATA, CheckNames.LOGS, CheckNames.DISK_SPACE, CheckNames.TOPICS,
+    private static final Set<String> TRANSLATED_CHECKS = Set.of(CheckNames.METADATA, CheckNames.LOGS, CheckNames.DISK_SPACE, CheckNames.TOPICS,
             CheckNames.CLUSTER, CheckNames.DEAD_LETTERS, CheckNames.THREADS);
     /** The startup phases whose names are translated; others are shown as they are. */
-    private static final Set<String> PHASES = Set.of("server", "configuration", "metadata", "logs", "partitions", "groups", "transactions",
+    private static final Set<String> TRANSLATED_PHASES = Set.of("server", "configuration", "metadata", "logs", "partitions", "groups", "transactions",
             "housekeeping", "users", "listener");
     /** The checks whose details are shown only if they fail. */
-    private static final Set<String> BRIEF = Set.of(CheckNames.LOGS, CheckNames.THREADS);
+    private static final Set<String> DETAILS_ON_FAILURE = Set.of(CheckNames.LOGS, CheckNames.THREADS);
 
     /**
      * The result of a check.
@@ -77,8 +77,8 @@ public class HealthPage {
     }
 
     private CheckRow row(String name, Check check) {
-        return new CheckRow(KNOWN.contains(name) ? Texts.of("Health", "check." + name.replace(' ', '-')) : name, check.up(),
-                isWarning(check), check.up() && BRIEF.contains(name) ? List.of() : details(name, check));
+        return new CheckRow(TRANSLATED_CHECKS.contains(name) ? Texts.of("Health", "check." + name.replace(' ', '-')) : name, check.up(),
+                isWarning(check), check.up() && DETAILS_ON_FAILURE.contains(name) ? List.of() : details(name, check));
     }
 
     static boolean isWarning(Check check) {
@@ -97,7 +97,7 @@ public class HealthPage {
         }
         List<String> diskAdvice = check.up() || !name.equals(CheckNames.DISK_SPACE) ? List.of()
                 : monitoring.totals().disks().stream().filter(Disk::full)
-                .map(disk -> DiskAdvice.full(disk, me.isLoggedIn() ? reserve.of(me.caller()) : 0)).toList();
+                .map(disk -> DiskAdvice.fullWarning(disk, me.isLoggedIn() ? reserve.bytes(me.caller()) : 0)).toList();
         return diskAdvice.isEmpty() ? check.data().entrySet().stream().map(each -> each.getKey().equals(Check.WARNING)
                 ? warning(name, each.getValue()) : detail(each.getKey(), each.getValue())).sorted().toList() : diskAdvice;
     }
@@ -153,7 +153,7 @@ public class HealthPage {
     }
 
     static String title(Phase phase) {
-        return PHASES.contains(phase.name()) ? Texts.of("Health", "phase." + phase.name()) : phase.name();
+        return TRANSLATED_PHASES.contains(phase.name()) ? Texts.of("Health", "phase." + phase.name()) : phase.name();
     }
 
     /** The time from the start of the first phase to the end of the last. */

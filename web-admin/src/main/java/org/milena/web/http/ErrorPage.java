@@ -41,15 +41,15 @@ public class ErrorPage extends HttpServlet {
         Locale locale = Display.locale(request);
         // The application server's own message for a missing file is only its path.
         String cause = request.getAttribute(CAUSE) instanceof String message && !message.isBlank() && !message.startsWith("/") ? message
-                : Texts.in(locale, TEXTS, kind + ".cause");
+                : Texts.ofLocale(locale, TEXTS, kind + ".cause");
         String back = ReturnPath.referrer(request);
         ResponseFilter.setSecurityHeaders(response); // an exception resets the response
         response.setStatus(status);
         response.setContentType("text/html;charset=UTF-8");
         response.setHeader("Cache-Control", "no-store");
         response.getWriter().write(HTML.formatted(locale.getLanguage(), escape(request.getContextPath()), Display.scheme(request),
-                Texts.in(locale, TEXTS, kind), status, escape(cause), escape(back),
-                Texts.in(locale, TEXTS, back.equals(ReturnPath.HOME) ? "home" : "back"), resourceVersion));
+                Texts.ofLocale(locale, TEXTS, kind), status, escape(cause), escape(back),
+                Texts.ofLocale(locale, TEXTS, back.equals(ReturnPath.HOME) ? "home" : "back"), resourceVersion));
     }
 
     private static String escape(String text) {

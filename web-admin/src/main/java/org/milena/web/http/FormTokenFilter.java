@@ -30,7 +30,7 @@ public class FormTokenFilter extends HttpFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain) throws IOException, ServletException {
         if (needsToken(request) && !hasToken(request)) {
-            response.sendError(HttpServletResponse.SC_FORBIDDEN, Texts.in(Display.locale(request), "Errors", "form.token"));
+            response.sendError(HttpServletResponse.SC_FORBIDDEN, Texts.ofLocale(Display.locale(request), "Errors", "form.token"));
         } else {
             chain.doFilter(request, response);
         }

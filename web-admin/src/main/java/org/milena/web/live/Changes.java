@@ -30,7 +30,7 @@ public class Changes {
     private static final String CHANNEL = "changes";
     private static final Logger LOG = System.getLogger(Changes.class.getName());
     private static final long PERIOD_SECONDS = 3;
-    private static final int MOST_QUIET_PERIODS = 20;
+    private static final int MAX_QUIET_PERIODS = 20;
 
     @Inject
     @Push(channel = CHANNEL)
@@ -41,12 +41,12 @@ public class Changes {
 
     /** For an executor of our own: a task in one of the application server's pools would outlive the application. */
     @Resource
-    private ManagedThreadFactory threads;
+    private ManagedThreadFactory threadFactory;
 
-    private int open;
-    private ScheduledExecutorService ticking;
-    private long told;
-    private int periodsSinceTold;
+    private int openPages;
+    private ScheduledExecutorService poller;
+    private long lastChangeCount;
+    private int periodsSinceNotified;
     private int periodsSinceChange;
 
     synchronized void opened(@Observes @Opened SocketEvent event) {
@@ -55,18 +55,18 @@ public class Changes {
         }
         if (periodsSinceChange <= 1) {
             // Forces a notification at the next poll: this page may have been rendered before the change that the others were just notified of.
-            periodsSinceTold = MOST_QUIET_PERIODS;
+            periodsSinceNotified = MAX_QUIET_PERIODS;
         }
-        if (++open == 1) {
-            ticking = Executors.newSingleThreadScheduledExecutor(threads);
-            ticking.scheduleWithFixedDelay(this::look, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+        if (++openPages == 1) {
+            poller = Executors.newSingleThreadScheduledExecutor(threadFactory);
+            poller.scheduleWithFixedDelay(this::poll, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
         }
     }
 
     /** Must not throw, because an exception would cancel the periodic task. */
-    private void look() {
+    private void poll() {
         try {
-            if (isNews(monitoring.changes())) {
+            if (shouldNotify(monitoring.changes())) {
                 pages.send("changed");
             }
         } catch (RuntimeException e) {
@@ -75,28 +75,28 @@ public class Changes {
     }
 
     /** Records the result of one poll, and returns whether the pages should be notified. */
-    private synchronized boolean isNews(long changeCount) {
-        periodsSinceChange = changeCount == told ? periodsSinceChange + 1 : 0;
-        periodsSinceTold = changeCount == told ? periodsSinceTold + 1 : MOST_QUIET_PERIODS + 1;
-        told = changeCount;
-        boolean refresh = periodsSinceTold > MOST_QUIET_PERIODS;
+    private synchronized boolean shouldNotify(long changeCount) {
+        periodsSinceChange = changeCount == lastChangeCount ? periodsSinceChange + 1 : 0;
+        periodsSinceNotified = changeCount == lastChangeCount ? periodsSinceNotified + 1 : MAX_QUIET_PERIODS + 1;
+        lastChangeCount = changeCount;
+        boolean refresh = periodsSinceNotified > MAX_QUIET_PERIODS;
         if (refresh) {
-            periodsSinceTold = 0;
+            periodsSinceNotified = 0;
         }
         return refresh;
     }
 
     synchronized void closed(@Observes @Closed SocketEvent event) {
-        if (event.getChannel().equals(CHANNEL) && --open == 0) {
+        if (event.getChannel().equals(CHANNEL) && --openPages == 0) {
             stop();
         }
     }
 
     @PreDestroy
     synchronized void stop() {
-        if (ticking != null) {
-            ticking.shutdown();
-            ticking = null;
+        if (poller != null) {
+            poller.shutdown();
+            poller = null;
         }
     }
 }

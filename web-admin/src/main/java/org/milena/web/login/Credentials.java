@@ -30,7 +30,7 @@ record Credentials(String scheme, String value) {
         return switch (scheme) {
             case "" -> Optional.empty();
             case "bearer" -> Optional.of(users.authenticateToken(value, address));
-            case "basic" -> Optional.of(new Login(users.login(basic()[0], basic()[1], address), null));
+            case "basic" -> Optional.of(new Login(users.login(decodeBasic()[0], decodeBasic()[1], address), null));
             default -> throw unknownScheme();
         };
     }
@@ -40,7 +40,7 @@ record Credentials(String scheme, String value) {
         return switch (scheme) {
             case "" -> Optional.empty();
             case "bearer" -> Optional.of(users.loginClient(null, value, address));
-            case "basic" -> Optional.of(users.loginClient(basic()[0], basic()[1], address));
+            case "basic" -> Optional.of(users.loginClient(decodeBasic()[0], decodeBasic()[1], address));
             default -> throw unknownScheme();
         };
     }
@@ -50,10 +50,10 @@ record Credentials(String scheme, String value) {
     }
 
     /** Returns an array of the user name and the password. */
-    private String[] basic() throws LoginRefusedException {
+    private String[] decodeBasic() throws LoginRefusedException {
         String pair;
         try {
-            pair = text(Base64.getDecoder().decode(value));
+            pair = decodeText(Base64.getDecoder().decode(value));
         } catch (IllegalArgumentException e) {
             pair = "";
         }
@@ -65,7 +65,7 @@ record Credentials(String scheme, String value) {
     }
 
     /** The challenge asks for UTF-8, but some clients send ISO-8859-1. */
-    private static String text(byte[] bytes) {
+    private static String decodeText(byte[] bytes) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {

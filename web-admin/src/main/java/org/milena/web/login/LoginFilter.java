@@ -40,7 +40,7 @@ public class LoginFilter extends HttpFilter {
 
     private static final String METRICS = "/metrics";
     private static final String METRICS_LOGIN = "milena.metrics.login";
-    private static final Set<String> OPEN =
+    private static final Set<String> PUBLIC_PATHS =
             Set.of("/", LOGIN, LogoutServlet.PATH, OidcServlet.START, OidcClient.CALLBACK, METRICS, "/health", "/openapi.json", "/favicon.ico");
 
     @EJB
@@ -59,9 +59,9 @@ public class LoginFilter extends HttpFilter {
             registryLogin().filter(request, response, chain);
             return;
         }
-        boolean api = isApi(request) || path.equals(METRICS) && !isOpen(path);
+        boolean api = isApi(request) || path.equals(METRICS) && !isPublic(path);
         if (!SameSite.accepts(request)) {
-            Refusal.OTHER_SITE.send(response, api);
+            Refusal.CROSS_SITE.send(response, api);
             return;
         }
         Optional<Login> login;
@@ -74,13 +74,13 @@ public class LoginFilter extends HttpFilter {
         if (login.isPresent()) {
             request.setAttribute(CurrentUser.LOGIN_EXPIRY, login.get().expiry());
             chain.doFilter(new UserRequest(request, login.get().user()), response);
-        } else if (isOpen(path)) {
+        } else if (isPublic(path)) {
             chain.doFilter(request, response);
         } else if (api || request.getHeader(REFRESH) != null) {
-            Refusal.UNKNOWN.send(response, api);
+            Refusal.UNAUTHENTICATED.send(response, api);
         } else {
             Servlets.facesRedirect(request, response, request.getContextPath() + "/?from="
-                    + URLEncoder.encode(wanted(request, path), StandardCharsets.UTF_8));
+                    + URLEncoder.encode(returnUrl(request, path), StandardCharsets.UTF_8));
         }
     }
 
@@ -106,12 +106,12 @@ public class LoginFilter extends HttpFilter {
         return page + (request.getPathInfo() == null ? "" : request.getPathInfo());
     }
 
-    private boolean isOpen(String path) {
+    private boolean isPublic(String path) {
         if (path.equals(METRICS)) {
             Configuration.Setting login = configuration.settings().get(METRICS_LOGIN);
             return login == null || !Boolean.parseBoolean(login.value().strip());
         }
-        return OPEN.contains(path) || path.startsWith("/health/") || path.startsWith("/jakarta.faces.resource/");
+        return PUBLIC_PATHS.contains(path) || path.startsWith("/health/") || path.startsWith("/jakarta.faces.resource/");
     }
 
     /** Authenticates by a trusted proxy's headers, then (for the API only) by the {@code Authorization} header, then by the HTTP session. */
@@ -121,16 +121,16 @@ public class LoginFilter extends HttpFilter {
             return Optional.of(new Login(proxyUser.get(), null));
         }
         Optional<Login> headerLogin = api ? Credentials.of(request).login(users, request.getRemoteAddr()) : Optional.empty();
-        return headerLogin.isPresent() ? headerLogin : bySession(request).map(user -> new Login(user, null));
+        return headerLogin.isPresent() ? headerLogin : sessionUser(request).map(user -> new Login(user, null));
     }
 
-    private Optional<User> bySession(HttpServletRequest request) {
+    private Optional<User> sessionUser(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
         LoginSession login = session == null ? null : (LoginSession) session.getAttribute(LoginSession.ATTRIBUTE);
         if (login == null) {
             return Optional.empty();
         }
-        Optional<User> user = login.isOver(users, request.getHeader(REFRESH) != null) ? Optional.empty()
+        Optional<User> user = login.checkExpired(users, request.getHeader(REFRESH) != null) ? Optional.empty()
                 : users.find(login.user()).filter(login::isValidFor);
         if (user.isEmpty()) {
             session.invalidate();
@@ -139,7 +139,7 @@ public class LoginFilter extends HttpFilter {
     }
 
     /** The URL to return to after the login. */
-    private static String wanted(HttpServletRequest request, String path) {
+    private static String returnUrl(HttpServletRequest request, String path) {
         return request.getQueryString() == null ? path : path + "?" + request.getQueryString();
     }
 }

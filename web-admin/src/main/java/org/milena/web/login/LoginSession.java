@@ -18,8 +18,8 @@ final class LoginSession implements Serializable {
     static final String ATTRIBUTE = LoginSession.class.getName();
 
     private static final long serialVersionUID = 1L;
-    private static final Duration IDLE = Duration.ofMinutes(30);
-    private static final Duration WHOLE = Duration.ofHours(12);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration MAX_LIFETIME = Duration.ofHours(12);
 
     private final String user;
     private final boolean oidc;
@@ -69,9 +69,9 @@ final class LoginSession implements Serializable {
      *
      * @param isRefresh whether the request is a page's automatic refresh, which does not count as activity
      */
-    boolean isOver(Users users, boolean isRefresh) {
+    boolean checkExpired(Users users, boolean isRefresh) {
         Instant now = Instant.now();
-        if (now.isAfter(used.plus(IDLE)) || now.isAfter(began.plus(WHOLE)) || began.isBefore(users.passwordChangedAt(user))) {
+        if (now.isAfter(used.plus(IDLE_TIMEOUT)) || now.isAfter(began.plus(MAX_LIFETIME)) || began.isBefore(users.passwordChangedAt(user))) {
             return true;
         }
         if (!isRefresh) {

@@ -10,9 +10,9 @@ import org.milena.registry.rest.Response;
 /** The response to a request that is not admitted: an error page for browsers, and an RFC 9457 problem for scripts. */
 record Refusal(int status, String title, String reason, Duration delay) {
 
-    static final Refusal UNKNOWN = new Refusal(HttpServletResponse.SC_UNAUTHORIZED, "Unauthorized",
+    static final Refusal UNAUTHENTICATED = new Refusal(HttpServletResponse.SC_UNAUTHORIZED, "Unauthorized",
             "Authentication is required. Send a user name and password (Basic) or a token (Bearer).", Duration.ZERO);
-    static final Refusal OTHER_SITE = new Refusal(HttpServletResponse.SC_FORBIDDEN, "Forbidden",
+    static final Refusal CROSS_SITE = new Refusal(HttpServletResponse.SC_FORBIDDEN, "Forbidden",
             "The request was refused because it came from a page of another site.", Duration.ZERO);
 
     private static final int TOO_MANY_REQUESTS = 429;

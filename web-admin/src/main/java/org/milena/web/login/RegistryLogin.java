@@ -38,7 +38,7 @@ final class RegistryLogin {
 
     void filter(HttpServletRequest request, HttpServletResponse response, FilterChain chain) throws IOException, ServletException {
         if (!SameSite.accepts(request)) {
-            Refusal.OTHER_SITE.sendToRegistryClient(response);
+            Refusal.CROSS_SITE.sendToRegistryClient(response);
             return;
         }
         Optional<User> user;
@@ -54,7 +54,7 @@ final class RegistryLogin {
         } else if (open && request.getRemoteUser() == null) { // a user of the application server is not one of ours
             chain.doFilter(request, response);
         } else {
-            Refusal.UNKNOWN.sendToRegistryClient(response);
+            Refusal.UNAUTHENTICATED.sendToRegistryClient(response);
         }
     }
 }

@@ -7,14 +7,14 @@ import java.util.Set;
 /** Detects cross-site requests by the headers that browsers add, and that a page of another site cannot set. */
 final class SameSite {
 
-    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     private SameSite() {
     }
 
     /** Browsers send {@code Sec-Fetch-Site} or {@code Origin} with every unsafe request. Scripts send neither, and have no user's cookies. */
     static boolean accepts(HttpServletRequest request) {
-        if (READING.contains(request.getMethod()) && request.getHeader("Upgrade") == null) {
+        if (SAFE_METHODS.contains(request.getMethod()) && request.getHeader("Upgrade") == null) {
             return true;
         }
         String site = request.getHeader("Sec-Fetch-Site");

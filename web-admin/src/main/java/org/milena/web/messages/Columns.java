@@ -6,9 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.milena.records.content.DecodedContent;
 import org.milena.records.content.JsonFields;
 import org.milena.records.content.PlainText;
-import org.milena.records.content.Shown;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
 
@@ -58,12 +58,12 @@ public final class Columns {
     }
 
     /** One text for each column; null where the value lacks the field. Of duplicate fields the last counts, as in an expression. */
-    public List<String> cells(Shown value) {
+    public List<String> cells(DecodedContent value) {
         String[] cells = new String[paths.size()];
         JsonFields.forEach(value, (path, text) -> {
             int column = paths.indexOf(path);
             if (column >= 0) {
-                cells[column] = text.isEmpty() ? "\"\"" : PlainText.visible(PlainText.abbreviate(text, CELL_LENGTH, false));
+                cells[column] = text.isEmpty() ? "\"\"" : PlainText.escapeInvisible(PlainText.abbreviate(text, CELL_LENGTH, false));
             } else if (suggestions.size() < MAX_SUGGESTIONS && isWorthSuggesting(path, text)) {
                 suggestions.add(path);
             }
@@ -73,6 +73,6 @@ public final class Columns {
 
     private static boolean isWorthSuggesting(String path, String text) {
         return !text.equals(JsonFields.OBJECT) && !text.equals(JsonFields.ARRAY) && !path.contains("[") && !path.endsWith("\\")
-                && PlainText.visible(path.strip()).equals(path);
+                && PlainText.escapeInvisible(path.strip()).equals(path);
     }
 }

@@ -69,7 +69,8 @@ public final class HeaderLines {
     private static String quote(String text) {
         return text.chars().mapToObj(c -> {
             String plain = String.valueOf((char) c);
-            return c == '"' || c == '\\' ? "\\" + plain : c < ' ' || !PlainText.visible(plain).equals(plain) ? String.format("\\u%04x", c) : plain;
+            return c == '"' || c == '\\' ? "\\" + plain : c < ' '
+                    || !PlainText.escapeInvisible(plain).equals(plain) ? String.format("\\u%04x", c) : plain;
         }).collect(Collectors.joining("", "\"", "\""));
     }
 
@@ -103,7 +104,7 @@ public final class HeaderLines {
 
     /** Uses a streaming parser, so that duplicate names and the exact digits of numbers are preserved. */
     private static List<Header> readJson(String text) {
-        String problem = JsonText.problem(text);
+        String problem = JsonText.findError(text);
         if (problem != null) {
             throw new InputException(Texts.of("Messages", "headers.invalid.json", problem));
         }

@@ -23,7 +23,7 @@ import org.milena.broker.api.security.QuotaOperations;
 import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaType;
 import org.milena.web.connect.Fields;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.Texts;
 import org.milena.web.security.AllAcls;
 
@@ -55,16 +55,16 @@ public final class AccessCopy {
         this.aclOperations = aclOperations;
         this.quotaOperations = quotaOperations;
         this.caller = caller;
-        status = Answers.of(aclOperations.status(caller));
+        status = Await.result(aclOperations.status(caller));
         Fields.strings(source, "unreadable").forEach(what -> skipped.add(text("unreadable", what)));
         selectAcls(Fields.objects(source, "acls"));
         Map<Entity, Map<QuotaType, Double>> present = new HashMap<>();
-        Answers.of(quotaOperations.list(caller)).forEach(quota -> present.put(quota.entity(), quota.limits()));
+        Await.result(quotaOperations.list(caller)).forEach(quota -> present.put(quota.entity(), quota.limits()));
         Fields.objects(source, "quotas").forEach(quota -> selectLimit(quota, present));
     }
 
     private void selectAcls(List<JsonObject> source) {
-        Set<Acl> present = Set.copyOf(Answers.of(AllAcls.matching(aclOperations, caller, "")));
+        Set<Acl> present = Set.copyOf(Await.result(AllAcls.matching(aclOperations, caller, "")));
         Set<String> closed = present.stream().map(AccessCopy::resource).collect(Collectors.toSet());
         for (Acl acl : source.stream().flatMap(json -> parse(json).stream()).filter(each -> !present.contains(each)).toList()) {
             if (isAdministrative(acl)) {
@@ -127,11 +127,11 @@ public final class AccessCopy {
     /** Creates all ACLs at once, so that no ALLOW is in effect without its DENY. A limit that Milena refuses is skipped. */
     public void apply() {
         if (!acls.isEmpty()) {
-            Answers.of(aclOperations.create(caller, List.copyOf(acls)));
+            Await.result(aclOperations.create(caller, List.copyOf(acls)));
         }
         Map.copyOf(limits).forEach((description, limit) -> {
             try {
-                Answers.of(quotaOperations.alter(caller, limit.entity(), Map.of(limit.type(), limit.value()), Set.of()));
+                Await.result(quotaOperations.alter(caller, limit.entity(), Map.of(limit.type(), limit.value()), Set.of()));
             } catch (OperationException e) {
                 if (!e.error().equals("INVALID_REQUEST")) {
                     throw e;

@@ -25,7 +25,7 @@ import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Format;
 import org.milena.web.page.Texts;
@@ -115,16 +115,16 @@ public class Attention {
         Totals totals = monitoring.totals();
         checks().forEach((name, check) -> {
             if (!check.up() && !name.equals(DISK_CHECK)) {
-                problems.add(new Point(String.join(", ", check.data().values()), CurrentUrl.under("status"), true));
+                problems.add(new Point(String.join(", ", check.data().values()), CurrentUrl.ofPath("status"), true));
             }
         });
         if (getDatabaseFailure() != null) {
-            problems.add(new Point(Texts.of("Health", "database.unavailable", getDatabaseFailure()), CurrentUrl.under("status"), true));
+            problems.add(new Point(Texts.of("Health", "database.unavailable", getDatabaseFailure()), CurrentUrl.ofPath("status"), true));
         }
-        ReplicationPoints replication = new ReplicationPoints(CurrentUrl.under("brokers"), topic -> CurrentUrl.of("topic", "name", topic));
+        ReplicationPoints replication = new ReplicationPoints(CurrentUrl.ofPath("brokers"), topic -> CurrentUrl.of("topic", "name", topic));
         runCheck(problems, () -> problems.addAll(replication.of(cluster.replication())));
         totals.disks().forEach(disk -> addDisk(problems, disk));
-        problems.addAll(CertificatePoints.of(monitoring.certificates(), Instant.now(), CurrentUrl.under("status")));
+        problems.addAll(CertificatePoints.of(monitoring.certificates(), Instant.now(), CurrentUrl.ofPath("status")));
         runCheck(problems, () -> addTransactions(problems));
         runCheck(problems, () -> addGroups(problems));
         for (Service service : Service.values()) {
@@ -133,7 +133,7 @@ public class Attention {
         }
         addUnreplicatedTopics(problems);
         monitoring.underusedBrokers().stream().limit(MAX_ENTRIES).forEach(broker ->
-                problems.add(new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.under("balance"), false)));
+                problems.add(new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.ofPath("balance"), false)));
         problems.sort(Comparator.comparing(point -> !point.severe()));
         return problems;
     }
@@ -143,7 +143,7 @@ public class Attention {
         try {
             check.run();
         } catch (OperationException e) {
-            Point failure = new Point(Texts.of("Overview", "unknown", e.getMessage()), CurrentUrl.under("status"), false);
+            Point failure = new Point(Texts.of("Overview", "unknown", e.getMessage()), CurrentUrl.ofPath("status"), false);
             if (!problems.contains(failure)) {
                 problems.add(failure);
             }
@@ -156,14 +156,14 @@ public class Attention {
             String names = String.join(", ", unreplicated.subList(0, Math.min(MAX_ENTRIES, unreplicated.size())))
                     + (unreplicated.size() > MAX_ENTRIES ? ", …" : "");
             problems.add(new Point(Texts.of("Overview", "single", unreplicated.size(), names),
-                    me.isOperator() ? CurrentUrl.under("more-copies") : CurrentUrl.of("topic", "name", unreplicated.get(0)), false));
+                    me.isOperator() ? CurrentUrl.ofPath("more-copies") : CurrentUrl.of("topic", "name", unreplicated.get(0)), false));
         }
     }
 
     private void addTransactions(List<Point> problems) {
-        long inDoubt = Answers.of(transactions.waitingBranches(me.caller())).stream()
+        long inDoubt = Await.result(transactions.waitingBranches(me.caller())).stream()
                 .filter(branch -> branch.state() == WaitingBranch.State.IN_DOUBT).count();
-        List<UnfinishedTransaction> oldest = Answers.of(transactions.unfinished(me.caller(), OLDEST_TRANSACTIONS)).entries();
+        List<UnfinishedTransaction> oldest = Await.result(transactions.unfinished(me.caller(), OLDEST_TRANSACTIONS)).entries();
         if (inDoubt > 0) {
             problems.add(new Point(Texts.of("Overview", "in.doubt", inDoubt),
                     transactionUrl(inDoubt == 1 ? oldest.stream().filter(txn -> txn.state() == State.IN_DOUBT).toList() : List.of()), true));
@@ -178,11 +178,11 @@ public class Attention {
 
     /** Returns the URL of the transaction if there is exactly one, otherwise the URL of the transaction list. */
     private String transactionUrl(List<UnfinishedTransaction> candidates) {
-        return candidates.size() == 1 ? transactionList.address(candidates.get(0)) : CurrentUrl.under("transactions");
+        return candidates.size() == 1 ? transactionList.address(candidates.get(0)) : CurrentUrl.ofPath("transactions");
     }
 
     private void addGroups(List<Point> problems) {
-        Troubles troubles = Answers.of(groups.troubles(me.caller(), me.limits()));
+        Troubles troubles = Await.result(groups.troubles(me.caller(), me.limits()));
         troubles.stuck().stream().limit(MAX_ENTRIES).forEach(group -> problems.add(new Point(Texts.of("Overview", "stuck", group.group(),
                 Format.duration(group.waited().toMillis())), CurrentUrl.of("group", "name", group.group()), false)));
         troubles.missed().stream().limit(MAX_ENTRIES).forEach(missed -> problems.add(new Point(
@@ -191,11 +191,11 @@ public class Attention {
     }
 
     private void addDisk(List<Point> problems, Disk disk) {
-        long reserveBytes = reserve.of(me.caller());
+        long reserveBytes = reserve.bytes(me.caller());
         if (disk.full()) {
-            problems.add(new Point(DiskAdvice.full(disk, reserveBytes), CurrentUrl.under("topics?sort=-size"), true));
-        } else if (DiskAdvice.isNeeded(disk, reserveBytes)) {
-            problems.add(new Point(DiskAdvice.nearlyFull(disk, reserveBytes), CurrentUrl.under("topics?sort=-size"), false));
+            problems.add(new Point(DiskAdvice.fullWarning(disk, reserveBytes), CurrentUrl.ofPath("topics?sort=-size"), true));
+        } else if (DiskAdvice.isNearlyFull(disk, reserveBytes)) {
+            problems.add(new Point(DiskAdvice.nearlyFullWarning(disk, reserveBytes), CurrentUrl.ofPath("topics?sort=-size"), false));
         }
     }
 }

@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.Page;
 import org.milena.web.groups.GroupRow;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /** The consumer groups with the largest lag, in messages and in time. */
 @Named
@@ -32,7 +32,7 @@ public class Backlog {
 
     public List<GroupRow> getEntries() {
         if (entries == null) {
-            entries = Answers.of(GroupRow.of(groups, me.caller(), page())).entries();
+            entries = Await.result(GroupRow.of(groups, me.caller(), page())).entries();
         }
         return entries;
     }
@@ -44,7 +44,7 @@ public class Backlog {
 
     private Page<GroupOverview> page() {
         if (page == null) {
-            page = Answers.of(groups.overview(me.caller(), new GroupQuery(TOP_FIVE, "", GroupQuery.Order.LAG, true), me.limits()));
+            page = Await.result(groups.overview(me.caller(), new GroupQuery(TOP_FIVE, "", GroupQuery.Order.LAG, true), me.limits()));
         }
         return page;
     }

@@ -10,7 +10,7 @@ import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.BrokerOperations.Cluster;
 import org.milena.broker.api.operation.ReplicationStatus;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /**
  * The cluster's brokers and replication status, loaded once per request. The getters return null on a failure, such as an ACL that denies describing
@@ -56,7 +56,7 @@ public class ClusterState {
 
     /** @throws org.milena.broker.api.operation.OperationException if the status is not available */
     ReplicationStatus replication() {
-        return Answers.of(loadReplication());
+        return Await.result(loadReplication());
     }
 
     private CompletionStage<ReplicationStatus> loadReplication() {
@@ -67,6 +67,6 @@ public class ClusterState {
     }
 
     private static <T> T orNull(CompletionStage<T> stage) {
-        return Answers.of(stage.exceptionally(failure -> null));
+        return Await.result(stage.exceptionally(failure -> null));
     }
 }

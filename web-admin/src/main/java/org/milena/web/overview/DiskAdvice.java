@@ -18,9 +18,9 @@ public final class DiskAdvice {
     /**
      * Whether the disk is nearly full but still accepts writes from producers.
      *
-     * @param reserve see {@link #full}
+     * @param reserve see {@link #fullWarning}
      */
-    static boolean isNeeded(Disk disk, long reserve) {
+    static boolean isNearlyFull(Disk disk, long reserve) {
         return disk.problem() == null && disk.totalBytes() > 0 && disk.usableBytes() >= 0
                 && (disk.usableBytes() < disk.totalBytes() * MIN_FREE_FRACTION || disk.usableBytes() / RESERVE_MULTIPLE < reserve);
     }
@@ -28,9 +28,9 @@ public final class DiskAdvice {
     /**
      * Returns the warning for a disk that is nearly full.
      *
-     * @param reserve see {@link #full}
+     * @param reserve see {@link #fullWarning}
      */
-    static String nearlyFull(Disk disk, long reserve) {
+    static String nearlyFullWarning(Disk disk, long reserve) {
         return Texts.of("Overview", "disk", disk.path(), Format.bytes(disk.usableBytes())) + thresholdText(reserve);
     }
 
@@ -39,7 +39,7 @@ public final class DiskAdvice {
      *
      * @param reserve the free space in bytes below which the broker rejects writes from producers; 0 if it is unknown
      */
-    public static String full(Disk disk, long reserve) {
+    public static String fullWarning(Disk disk, long reserve) {
         return Texts.of("Overview", "disk.full", disk.path(), Format.bytes(disk.usableBytes())) + thresholdText(reserve);
     }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.milena.broker.api.Configuration;
 import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /** Provides this broker's {@code milena.log.dir.min.free}, the free disk space below which the broker rejects writes from producers. */
 @ApplicationScoped
@@ -28,10 +28,10 @@ public class DiskReserve {
     private volatile CachedValue cached;
 
     /** Returns the reserve in bytes, or 0 if there is none or the broker's configs cannot be read. */
-    public long of(Caller caller) {
+    public long bytes(Caller caller) {
         CachedValue current = cached;
         if (current == null || System.nanoTime() - current.atNanos() > CACHE_TTL_NANOS) {
-            current = new CachedValue(Answers.of(brokers.settings(caller, configuration.nodeId()).thenApply(settings -> settings.stream()
+            current = new CachedValue(Await.result(brokers.settings(caller, configuration.nodeId()).thenApply(settings -> settings.stream()
                     .filter(config -> config.name().equals(MIN_FREE_CONFIG)).mapToLong(config -> Long.parseLong(config.value()))
                     .findFirst().orElse(0)).exceptionally(unavailable -> 0L)), System.nanoTime());
             cached = current;

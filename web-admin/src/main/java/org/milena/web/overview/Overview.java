@@ -15,7 +15,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /** The overview's totals, largest topics, slowest requests and recent changes. */
 @Named
@@ -60,7 +60,7 @@ public class Overview {
 
     public List<TopicOverview> getLargest() {
         if (largest == null) {
-            largest = Answers.of(topics.overview(me.caller(), new TopicQuery(TOP_FIVE, TopicQuery.Order.BYTES, true, false), me.limits()))
+            largest = Await.result(topics.overview(me.caller(), new TopicQuery(TOP_FIVE, TopicQuery.Order.BYTES, true, false), me.limits()))
                     .entries();
         }
         return largest;

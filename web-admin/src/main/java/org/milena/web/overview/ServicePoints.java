@@ -22,7 +22,7 @@ record ServicePoints(Service service, String list, UnaryOperator<String> jobPage
 
     static ServicePoints of(Service service) {
         boolean connect = service == Service.CONNECT;
-        return new ServicePoints(service, CurrentUrl.under(connect ? "connectors" : "sql-queries"),
+        return new ServicePoints(service, CurrentUrl.ofPath(connect ? "connectors" : "sql-queries"),
                 name -> CurrentUrl.of(connect ? "connector" : "sql-query", "name", name));
     }
 

@@ -8,7 +8,7 @@ import org.milena.csv.SpreadsheetCells;
 public final class Csv {
 
     /** The byte order mark, from which spreadsheets recognize a file as UTF-8. */
-    public static final String BEGIN = "\ufeff";
+    public static final String BOM = "\ufeff";
 
     private Csv() {
     }

@@ -50,7 +50,7 @@ public class CurrentUrl {
     }
 
     /** Returns the URL for a path that is relative to the application's context root. */
-    public static String under(String path) {
+    public static String ofPath(String path) {
         return Faces.getRequestContextPath() + "/" + path;
     }
 

@@ -24,7 +24,7 @@ import org.omnifaces.util.Messages;
 public class ProblemHandler extends ExceptionHandlerWrapper {
 
     /** The request attribute that is set if the subject of the page could not be loaded. The template then shows only the error message. */
-    static final String NOTHING = "nothing";
+    static final String LOAD_FAILED = "nothing";
 
     private static final Pattern NOT_FOUND_ERROR = Pattern.compile("UNKNOWN_.*|.*_NOT_FOUND");
 
@@ -56,7 +56,7 @@ public class ProblemHandler extends ExceptionHandlerWrapper {
             } else if (context.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE && isExpected(cause)) {
                 events.remove();
                 if (!context.isPostback()) {
-                    Faces.setRequestAttribute(NOTHING, true);
+                    Faces.setRequestAttribute(LOAD_FAILED, true);
                     Faces.getExternalContext().setResponseStatus(status(cause));
                 }
                 Messages.addGlobalError("{0}", cause.getMessage());

@@ -17,11 +17,11 @@ public final class Texts {
      * @param values the values for the placeholders {@code {0}}, {@code {1}} and so on
      */
     public static String of(String bundle, String key, Object... values) {
-        return in(locale(), bundle, key, values);
+        return ofLocale(locale(), bundle, key, values);
     }
 
     /** Like {@link #of}, for code that runs outside Faces. */
-    public static String in(Locale locale, String bundle, String key, Object... values) {
+    public static String ofLocale(Locale locale, String bundle, String key, Object... values) {
         return fill(ResourceBundle.getBundle("org.milena.web.text." + bundle, locale, Texts.class.getClassLoader()).getString(key), values);
     }
 

@@ -14,7 +14,7 @@ import org.milena.broker.api.security.QuotaOperations;
 import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaType;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
@@ -73,7 +73,7 @@ public class QuotaForm {
         if (set.isEmpty() && remove.isEmpty()) {
             throw new InputException(Texts.of("Quotas", "wrong.no.limit"));
         }
-        Answers.of(quotas.alter(me.caller(), entity, set, remove));
+        Await.result(quotas.alter(me.caller(), entity, set, remove));
         notices.done(Texts.of("Quotas", set.isEmpty() ? "removed" : "saved", QuotaRow.describe(entity.names())), CurrentUrl.of("quotas"));
     }
 

@@ -13,7 +13,7 @@ import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaOperations.ThrottledClient;
 import org.milena.broker.api.security.QuotaType;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Format;
 import org.milena.web.page.InputException;
@@ -42,8 +42,8 @@ public class QuotaPage {
 
     /** Runs before anything is shown, so that a user without the role sees only the refusal. */
     public void load() {
-        rows = Answers.of(quotas.list(me.caller())).stream().map(QuotaRow::new).toList();
-        throttled = Answers.of(quotas.throttled(me.caller()));
+        rows = Await.result(quotas.list(me.caller())).stream().map(QuotaRow::new).toList();
+        throttled = Await.result(quotas.throttled(me.caller()));
     }
 
     public Page<QuotaRow> getPage() {
@@ -83,12 +83,12 @@ public class QuotaPage {
     /** By the id on the button that was pressed: the list may have changed since it was shown. */
     public void remove() {
         QuotaRow row = find(Faces.getRequestParameter("remove"));
-        Answers.of(quotas.alter(me.caller(), row.quota().entity(), Map.of(), row.quota().limits().keySet()));
+        Await.result(quotas.alter(me.caller(), row.quota().entity(), Map.of(), row.quota().limits().keySet()));
         notices.done(Texts.of("Quotas", "removed", row.getEntity()), CurrentUrl.of("quotas"));
     }
 
     public QuotaRow find(String id) {
-        return Answers.of(quotas.list(me.caller())).stream().map(QuotaRow::new).filter(row -> row.getId().equals(id)).findAny()
+        return Await.result(quotas.list(me.caller())).stream().map(QuotaRow::new).filter(row -> row.getId().equals(id)).findAny()
                 .orElseThrow(() -> new InputException(Texts.of("Quotas", "gone")));
     }
 }

@@ -38,8 +38,8 @@ final class OpenApi {
     }
 
     private Operation operation(String path, JsonObject item, String method, JsonObject operation) {
-        List<JsonObject> pathParameters = resolved(item);
-        List<JsonObject> queryParameters = resolved(operation);
+        List<JsonObject> pathParameters = parametersOf(item);
+        List<JsonObject> queryParameters = parametersOf(operation);
         JsonObject body = operation.containsKey("requestBody") ? content(operation.getJsonObject("requestBody")) : null;
         JsonObject response = operation.getJsonObject("responses").values().stream().map(JsonValue::asJsonObject)
                 .filter(each -> each.containsKey("content"))
@@ -51,7 +51,7 @@ final class OpenApi {
                 fields(body), fields(response), example(path, pathParameters, queryParameters), body == null ? "" : body.get("example").toString());
     }
 
-    private List<JsonObject> resolved(JsonObject holder) {
+    private List<JsonObject> parametersOf(JsonObject holder) {
         return holder.getOrDefault("parameters", JsonValue.EMPTY_JSON_ARRAY).asJsonArray().getValuesAs(JsonObject.class).stream()
                 .map(this::resolve).toList();
     }
@@ -74,21 +74,21 @@ final class OpenApi {
     private List<Field> fields(JsonObject content) {
         List<Field> fields = new ArrayList<>();
         if (content != null) {
-            collect("", content.getJsonObject("schema"), fields);
+            collectFields("", content.getJsonObject("schema"), fields);
         }
         return fields;
     }
 
     /** Adds the properties of an object schema to {@code fields}, each followed by its nested properties. */
-    private void collect(String prefix, JsonObject schema, List<Field> fields) {
+    private void collectFields(String prefix, JsonObject schema, List<Field> fields) {
         JsonObject object = resolve(schema);
         List<String> required = object.getOrDefault("required", JsonValue.EMPTY_JSON_ARRAY).asJsonArray().getValuesAs(JsonString::getString);
         object.getOrDefault("properties", JsonValue.EMPTY_JSON_OBJECT).asJsonObject().forEach((name, value) -> {
             JsonObject property = value.asJsonObject();
             fields.add(field(prefix + name, property, property.getString("description", ""), required.contains(name)));
-            collect(prefix + name + ".", property, fields);
+            collectFields(prefix + name + ".", property, fields);
             if (property.containsKey("items")) {
-                collect(prefix + name + "[].", property.getJsonObject("items"), fields);
+                collectFields(prefix + name + "[].", property.getJsonObject("items"), fields);
             }
         });
     }

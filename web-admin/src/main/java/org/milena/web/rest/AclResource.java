@@ -44,13 +44,13 @@ public class AclResource {
 
     @GET
     public CompletionStage<Listed<AclView>> list(@QueryParam("q") String search, @BeanParam Paging paging) {
-        return replies.of(acls.list(me.caller(), paging.query(search)), paging.of(AclView::of));
+        return replies.respond(acls.list(me.caller(), paging.query(search)), paging.toResponse(AclView::of));
     }
 
     @POST
     public CompletionStage<Listed<AclView>> create(NewAclsInput wanted) {
         List<Acl> created = wanted.read();
-        return replies.of(acls.create(me.caller(), created), done -> AclView.all(created));
+        return replies.respond(acls.create(me.caller(), created), done -> AclView.all(created));
     }
 
     /** A dry run reads the status, so that it needs the same role as the change. */
@@ -58,8 +58,8 @@ public class AclResource {
     @Path("presets")
     public CompletionStage<Listed<AclView>> applyPreset(@QueryParam("dryRun") String dryRun, PresetInput wanted) {
         List<Acl> expanded = wanted.expand();
-        CompletionStage<?> result = Parameters.truth("dryRun", dryRun, false) ? acls.status(me.caller()) : acls.create(me.caller(), expanded);
-        return replies.of(result, done -> AclView.all(expanded));
+        CompletionStage<?> result = Parameters.bool("dryRun", dryRun, false) ? acls.status(me.caller()) : acls.create(me.caller(), expanded);
+        return replies.respond(result, done -> AclView.all(expanded));
     }
 
     /** Tries the exact spelling first: Kafka clients can store ACLs that {@link Typed} would correct or refuse, and those must be deletable. */
@@ -81,8 +81,8 @@ public class AclResource {
             }
             Acl corrected = Typed.acl(principal, host, permission, operation, resourceType, patternType, resourceName);
             return corrected.equals(exact) ? CompletableFuture.completedStage(0) : acls.delete(caller, List.of(corrected));
-        }, replies.threads());
-        return replies.of(deleted, count -> {
+        }, replies.executor());
+        return replies.respond(deleted, count -> {
             if (count == 0) {
                 throw new ProblemException(Problem.of(404, "The ACL does not exist: " + exact));
             }

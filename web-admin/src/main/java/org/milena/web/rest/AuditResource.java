@@ -25,8 +25,8 @@ import org.milena.web.rest.view.AuditView;
 @Produces(MediaType.APPLICATION_JSON)
 public class AuditResource {
 
-    private static final int NORMAL_SIZE = 100;
-    private static final int MOST = 1000;
+    private static final int DEFAULT_SIZE = 100;
+    private static final int MAX_SIZE = 1000;
 
     @EJB
     private AuditTrail audit;
@@ -38,10 +38,10 @@ public class AuditResource {
     @GET
     public AuditPage search(@QueryParam("q") String text, @QueryParam("from") String from, @QueryParam("until") String until,
                             @QueryParam("before") String before, @QueryParam("size") String size, @Context UriInfo uriInfo) {
-        int limit = Parameters.number("size", size, NORMAL_SIZE, 1, MOST);
+        int limit = Parameters.number("size", size, DEFAULT_SIZE, 1, MAX_SIZE);
         List<Entry> found = audit.search(me.caller(), new Query(text == null ? "" : text.strip(), Parameters.time("from", from),
                 Parameters.time("until", until), Parameters.number("before", before, Long.MAX_VALUE, 0, Long.MAX_VALUE), limit));
         return new AuditPage(found.stream().map(AuditView::of).toList(), found.size() < limit ? Optional.empty()
-                : Optional.of(Links.with(uriInfo, "before", String.valueOf(found.get(found.size() - 1).id()))));
+                : Optional.of(Links.withParameter(uriInfo, "before", String.valueOf(found.get(found.size() - 1).id()))));
     }
 }

@@ -39,7 +39,7 @@ public class BranchResource {
 
     @GET
     public CompletionStage<Listed<BranchView>> list() {
-        return replies.of(transactions.waitingBranches(me.caller()), branches -> Listed.whole(branches.stream().map(BranchView::of).toList()));
+        return replies.respond(transactions.waitingBranches(me.caller()), branches -> Listed.unpaged(branches.stream().map(BranchView::of).toList()));
     }
 
     @POST
@@ -57,19 +57,20 @@ public class BranchResource {
     private CompletionStage<BranchView> complete(String xid, String resourceManager, boolean commit) {
         Caller caller = me.caller();
         State requested = commit ? State.COMMITTED : State.ROLLED_BACK;
-        return replies.of(transactions.waitingBranches(caller).thenCompose(all -> {
+        return replies.respond(transactions.waitingBranches(caller).thenCompose(all -> {
             WaitingBranch branch = find(all, xid, resourceManager);
-            return transactions.completeBranch(caller, branch, commit).thenApply(result -> BranchView.of(branch, wanted(result, requested, xid)));
+            return transactions.completeBranch(caller, branch, commit)
+                    .thenApply(result -> BranchView.of(branch, resultingState(result, requested, xid)));
         }), branch -> branch);
     }
 
     /** Returns the branch's new state. Repeating an earlier decision succeeds; contradicting it fails with status 409. */
-    private static State wanted(BranchAnswer result, State requested, String xid) {
+    private static State resultingState(BranchAnswer result, State requested, String xid) {
         State state = switch (result) {
             case DONE -> requested;
             case COMMITTED_BEFORE -> State.COMMITTED;
             case ROLLED_BACK_BEFORE -> State.ROLLED_BACK;
-            case NOT_WAITING -> throw none(xid);
+            case NOT_WAITING -> throw notFound(xid);
         };
         if (state != requested) {
             throw new ProblemException(Problem.of(409, "XA branch " + xid + " has already been "
@@ -82,7 +83,8 @@ public class BranchResource {
     @Path("{xid}")
     public CompletionStage<Void> forget(@PathParam("xid") String xid, @QueryParam("resourceManager") String resourceManager) {
         Caller caller = me.caller();
-        return replies.of(transactions.waitingBranches(caller).thenCompose(all -> transactions.forgetBranch(caller, find(all, xid, resourceManager))),
+        return replies.respond(transactions.waitingBranches(caller)
+                .thenCompose(all -> transactions.forgetBranch(caller, find(all, xid, resourceManager))),
                 result -> null);
     }
 
@@ -91,15 +93,15 @@ public class BranchResource {
         List<WaitingBranch> found = all.stream().filter(branch -> branch.xid().equals(xid))
                 .filter(branch -> resourceManager == null || branch.resourceManager().equals(resourceManager)).toList();
         if (found.isEmpty()) {
-            throw none(xid);
+            throw notFound(xid);
         } else if (found.size() > 1) {
             throw new ProblemException(Problem.of(409, "XA branch " + xid + " exists in several resource managers. Set resourceManager to one of: "
-                    + String.join(", ", found.stream().map(WaitingBranch::resourceManager).toList())).with("resourceManager"));
+                    + String.join(", ", found.stream().map(WaitingBranch::resourceManager).toList())).withField("resourceManager"));
         }
         return found.get(0);
     }
 
-    private static ProblemException none(String xid) {
+    private static ProblemException notFound(String xid) {
         return new ProblemException(Problem.of(404, "XA branch " + xid + " does not exist, or its transaction manager has already completed it"));
     }
 }

@@ -39,41 +39,42 @@ public class BrokerResource {
 
     @GET
     public CompletionStage<Listed<BrokerView>> list() {
-        return replies.of(brokers.cluster(me.caller()), cluster -> Listed.whole(BrokerView.of(cluster)));
+        return replies.respond(brokers.cluster(me.caller()), cluster -> Listed.unpaged(BrokerView.of(cluster)));
     }
 
     @GET
     @Path("{broker}/settings")
     public CompletionStage<Listed<SettingView>> settings(@PathParam("broker") String broker) {
         Caller caller = me.caller();
-        return replies.of(known(caller, broker).thenCompose(id -> brokers.settings(caller, id)),
-                settings -> Listed.whole(settings.stream().map(SettingView::of).toList()));
+        return replies.respond(onlineBrokerId(caller, broker).thenCompose(id -> brokers.settings(caller, id)),
+                settings -> Listed.unpaged(settings.stream().map(SettingView::of).toList()));
     }
 
     @PATCH
     @Path("{broker}/settings")
     public CompletionStage<Void> alterSettings(@PathParam("broker") String broker, SettingsInput changes) {
         Caller caller = me.caller();
-        return replies.of(known(caller, broker).thenCompose(id -> brokers.alterSettings(caller, id, changes.settings())), Function.identity());
+        return replies.respond(onlineBrokerId(caller, broker).thenCompose(id -> brokers.alterSettings(caller, id, changes.settings())),
+                Function.identity());
     }
 
     /** Alters the cluster-wide defaults, which apply to every broker that does not override them. */
     @PATCH
     @Path("settings")
-    public CompletionStage<Void> alterAll(SettingsInput changes) {
-        return replies.of(brokers.alterSettings(me.caller(), null, changes.settings()), Function.identity());
+    public CompletionStage<Void> alterClusterDefaults(SettingsInput changes) {
+        return replies.respond(brokers.alterSettings(me.caller(), null, changes.settings()), Function.identity());
     }
 
     @GET
     @Path("{broker}/log-directories")
     public CompletionStage<Listed<LogDirectoryView>> logDirectories(@PathParam("broker") String broker) {
         Caller caller = me.caller();
-        return replies.of(known(caller, broker).thenCompose(id -> brokers.logDirectories(caller, id)),
-                directories -> Listed.whole(directories.stream().map(LogDirectoryView::of).toList()));
+        return replies.respond(onlineBrokerId(caller, broker).thenCompose(id -> brokers.logDirectories(caller, id)),
+                directories -> Listed.unpaged(directories.stream().map(LogDirectoryView::of).toList()));
     }
 
     /** Parses a broker id, and fails with status 404 unless that broker is online. */
-    private CompletionStage<Integer> known(Caller caller, String broker) {
+    private CompletionStage<Integer> onlineBrokerId(Caller caller, String broker) {
         int id = Parameters.number("broker", broker, 0, 0, Integer.MAX_VALUE);
         return brokers.cluster(caller).thenApply(cluster -> {
             if (cluster.brokers().stream().noneMatch(each -> each.id() == id)) {

@@ -30,7 +30,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.groups.GroupRow;
 import org.milena.web.groups.ShareTotals;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.rest.json.Words;
+import org.milena.web.rest.json.EnumNames;
 import org.milena.web.rest.view.GroupListenerView;
 import org.milena.web.rest.view.GroupSummary;
 import org.milena.web.rest.view.GroupView;
@@ -45,7 +45,7 @@ import org.milena.web.rest.view.OffsetsView;
 @Consumes(MediaType.APPLICATION_JSON)
 public class GroupResource {
 
-    private static final Map<String, Order> COLUMNS = Arrays.stream(Order.values()).collect(Collectors.toMap(Words::of, Function.identity()));
+    private static final Map<String, Order> COLUMNS = Arrays.stream(Order.values()).collect(Collectors.toMap(EnumNames::of, Function.identity()));
 
     @EJB
     private GroupOperations groups;
@@ -68,10 +68,10 @@ public class GroupResource {
                                                       @BeanParam Paging paging) {
         Parameters.Sort<Order> order = Parameters.sort(sort, COLUMNS, Order.NAME);
         GroupQuery query = new GroupQuery(paging.query(search), state == null ? "" : state, order.column(), order.descending(),
-                Parameters.word("type", type, GroupQuery.Kind.class, GroupQuery.Kind.ALL));
+                Parameters.enumValue("type", type, GroupQuery.Kind.class, GroupQuery.Kind.ALL));
         Caller caller = me.caller();
-        return replies.of(groups.overview(caller, query, me.limits()).thenCompose(page -> GroupRow.of(groups, caller, page)
-                .thenCombine(ShareTotals.of(shares, caller, page), GroupResource::summaries)), paging.of(Function.identity()));
+        return replies.respond(groups.overview(caller, query, me.limits()).thenCompose(page -> GroupRow.of(groups, caller, page)
+                .thenCombine(ShareTotals.of(shares, caller, page), GroupResource::summaries)), paging.toResponse(Function.identity()));
     }
 
     private static Page<GroupSummary> summaries(Page<GroupRow> rows, Map<String, Deliveries> deliveries) {
@@ -82,7 +82,7 @@ public class GroupResource {
     @Path("{group}")
     public CompletionStage<GroupView> get(@PathParam("group") String group) {
         Caller caller = me.caller();
-        return replies.of(groups.describe(caller, group).thenCompose(description -> groups.progress(caller, group).thenCombine(
+        return replies.respond(groups.describe(caller, group).thenCompose(description -> groups.progress(caller, group).thenCombine(
                 groups.lagHistories(caller, List.of(group)), (progress, histories) -> GroupView.of(description, progress, histories.get(0)))),
                 Function.identity());
     }
@@ -90,13 +90,14 @@ public class GroupResource {
     @GET
     @Path("{group}/listeners")
     public CompletionStage<Listed<GroupListenerView>> listeners(@PathParam("group") String group) {
-        return replies.of(groups.listeners(me.caller(), group), listeners -> Listed.whole(listeners.stream().map(GroupListenerView::of).toList()));
+        return replies.respond(groups.listeners(me.caller(), group), listeners ->
+                Listed.unpaged(listeners.stream().map(GroupListenerView::of).toList()));
     }
 
     @DELETE
     @Path("{group}")
     public CompletionStage<Void> delete(@PathParam("group") String group) {
-        return replies.of(groups.delete(me.caller(), group), Function.identity());
+        return replies.respond(groups.delete(me.caller(), group), Function.identity());
     }
 
     /** @param dryRun only previews the new offsets */
@@ -104,20 +105,20 @@ public class GroupResource {
     @Path("{group}/offsets")
     public CompletionStage<OffsetsView> setOffsets(@PathParam("group") String group, @QueryParam("dryRun") String dryRun, NewOffsetsInput input) {
         OffsetChanges changes = new OffsetChanges(groups, topics, me.caller(), group);
-        boolean isDryRun = Parameters.truth("dryRun", dryRun, false);
-        return replies.of(changes.plan(input)
-                .thenCompose(plan -> isDryRun ? OffsetChanges.nothingDone(plan) : changes.apply(plan, input.members())), Function.identity());
+        boolean isDryRun = Parameters.bool("dryRun", dryRun, false);
+        return replies.respond(changes.plan(input)
+                .thenCompose(plan -> isDryRun ? OffsetChanges.unapplied(plan) : changes.apply(plan, input.members())), Function.identity());
     }
 
     @DELETE
     @Path("{group}/offsets/{topic}")
-    public CompletionStage<Void> forgetOffsets(@PathParam("group") String group, @PathParam("topic") String topic) {
-        return replies.of(groups.forgetOffsets(me.caller(), group, topic), Function.identity());
+    public CompletionStage<Void> deleteOffsets(@PathParam("group") String group, @PathParam("topic") String topic) {
+        return replies.respond(groups.forgetOffsets(me.caller(), group, topic), Function.identity());
     }
 
     @DELETE
     @Path("{group}/members/{member}")
     public CompletionStage<Void> removeMember(@PathParam("group") String group, @PathParam("member") String member) {
-        return replies.of(groups.removeMember(me.caller(), group, member), Function.identity());
+        return replies.respond(groups.removeMember(me.caller(), group, member), Function.identity());
     }
 }

@@ -15,7 +15,7 @@ final class Links {
     }
 
     /** Returns the request's URL without the {@code omitted} parameters, and with {@code name=value} as its last parameter. */
-    static String with(UriInfo request, String name, String value, String... omitted) {
+    static String withParameter(UriInfo request, String name, String value, String... omitted) {
         String query = request.getRequestUri().getRawQuery();
         Stream<String> kept = query == null ? Stream.empty() : Arrays.stream(query.split("&")).filter(pair -> {
             String key = pair.replaceFirst("=.*", "");
@@ -26,11 +26,11 @@ final class Links {
     }
 
     /** Returns the URL of the named item in the collection at the request's URL. */
-    static String below(UriInfo request, String name) {
+    static String itemUrl(UriInfo request, String name) {
         return request.getRequestUri().getRawPath().replaceFirst("/$", "") + "/" + encode(name);
     }
 
-    static Optional<String> when(boolean condition, String link) {
+    static Optional<String> onlyIf(boolean condition, String link) {
         return condition ? Optional.of(link) : Optional.empty();
     }
 

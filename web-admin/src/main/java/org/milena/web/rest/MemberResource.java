@@ -33,12 +33,12 @@ public class MemberResource {
 
     @GET
     public CompletionStage<Listed<MemberView>> list() {
-        return replies.of(brokers.members(me.caller()), members -> Listed.whole(MemberView.of(members)));
+        return replies.respond(brokers.members(me.caller()), members -> Listed.unpaged(MemberView.of(members)));
     }
 
     @DELETE
     @Path("{broker}")
     public CompletionStage<Void> unregister(@PathParam("broker") String broker) {
-        return replies.of(brokers.unregister(me.caller(), Parameters.number("broker", broker, 0, 0, Integer.MAX_VALUE)), Function.identity());
+        return replies.respond(brokers.unregister(me.caller(), Parameters.number("broker", broker, 0, 0, Integer.MAX_VALUE)), Function.identity());
     }
 }

@@ -24,8 +24,8 @@ public class MigrationAccessResource {
 
     @POST
     public AccessCopyView copy(@PathParam("name") String name, @QueryParam("dryRun") String dryRun, @QueryParam("confirm") String confirm) {
-        boolean apply = !Parameters.truth("dryRun", dryRun, false);
-        boolean confirmed = Parameters.truth("confirm", confirm, false);
+        boolean apply = !Parameters.bool("dryRun", dryRun, false);
+        boolean confirmed = Parameters.bool("confirm", confirm, false);
         AccessCopy copy = read(name);
         if (apply && !confirmed && !copy.getEffects().isEmpty()) {
             throw new ProblemException(Problem.of(409, "The copy affects other users. " + copy.getEffects().get(0)

@@ -38,20 +38,20 @@ public class MoveResource {
 
     @GET
     public CompletionStage<Listed<MoveView>> list() {
-        return replies.of(brokers.moves(me.caller()), moves -> Listed.whole(MoveView.of(moves)));
+        return replies.respond(brokers.moves(me.caller()), moves -> Listed.unpaged(MoveView.of(moves)));
     }
 
     /** @param dryRun if true, only returns the plan */
     @POST
     public CompletionStage<BalancePlanView> balance(@QueryParam("dryRun") String dryRun, BalanceInput input) {
-        boolean isDryRun = Parameters.truth("dryRun", dryRun, false);
+        boolean isDryRun = Parameters.bool("dryRun", dryRun, false);
         Set<Integer> leaving = Set.copyOf(input.leaving());
-        return replies.of(isDryRun ? brokers.planBalance(me.caller(), leaving) : brokers.balance(me.caller(), leaving),
+        return replies.respond(isDryRun ? brokers.planBalance(me.caller(), leaving) : brokers.balance(me.caller(), leaving),
                 plan -> BalancePlanView.of(plan, !isDryRun));
     }
 
     @DELETE
     public CompletionStage<Listed<MoveView>> cancel() {
-        return replies.of(brokers.cancelMoves(me.caller()), moves -> Listed.whole(MoveView.of(moves)));
+        return replies.respond(brokers.cancelMoves(me.caller()), moves -> Listed.unpaged(MoveView.of(moves)));
     }
 }

@@ -26,7 +26,8 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
 
     CompletionStage<List<PlannedOffset>> plan(NewOffsetsInput input) {
         OffsetTarget target = input.target();
-        return target == null ? each(input) : partitions(input).thenCompose(partitions -> groups.planOffsets(caller, group, partitions, target));
+        return target == null ? planExplicitOffsets(input) : partitions(input)
+                .thenCompose(partitions -> groups.planOffsets(caller, group, partitions, target));
     }
 
     /** Returns all partitions of the listed topics and the individually listed partitions, without duplicates. */
@@ -40,7 +41,7 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
     }
 
     /** Plans a reset in which each partition has its own target offset. Partitions with the same offset are planned in one call. */
-    private CompletionStage<List<PlannedOffset>> each(NewOffsetsInput input) {
+    private CompletionStage<List<PlannedOffset>> planExplicitOffsets(NewOffsetsInput input) {
         Map<Long, List<PartitionName>> byOffset = input.partitions().stream().collect(
                 Collectors.groupingBy(NewOffsetsInput.PartitionTargetInput::offset,
                 Collectors.mapping(partition -> new PartitionName(partition.topic(), partition.partition()), Collectors.toList())));
@@ -49,7 +50,7 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
                 .thenApply(plans -> plans.stream().flatMap(List::stream).toList());
     }
 
-    static CompletionStage<OffsetsView> nothingDone(List<PlannedOffset> plan) {
+    static CompletionStage<OffsetsView> unapplied(List<PlannedOffset> plan) {
         return CompletableFuture.completedStage(new OffsetsView(false, 0, plan.stream().map(OffsetChange::of).toList()));
     }
 
@@ -67,7 +68,7 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
         List<NewOffset> offsets = plan.stream().filter(planned -> planned.after() >= 0)
                 .map(planned -> new NewOffset(planned.topic(), planned.partition(), planned.after())).toList();
         if (offsets.isEmpty()) {
-            return nothingDone(plan);
+            return unapplied(plan);
         }
         return change.apply(offsets).thenApply(removed -> new OffsetsView(true, removed, plan.stream().map(OffsetChange::of).toList()));
     }

@@ -12,8 +12,8 @@ import org.milena.web.rest.view.Listed;
 /** The query parameters {@code page} and {@code size}, which select a page of a list. */
 public class Paging {
 
-    private static final int NORMAL_SIZE = 100;
-    private static final int LAST_PAGE = 1_000_000;
+    private static final int DEFAULT_SIZE = 100;
+    private static final int MAX_PAGE = 1_000_000;
 
     @QueryParam("page")
     private String page;
@@ -22,28 +22,28 @@ public class Paging {
     private String size;
 
     @Context
-    private UriInfo address;
+    private UriInfo uriInfo;
 
     private int page() {
-        return Parameters.number("page", page, 1, 1, LAST_PAGE);
+        return Parameters.number("page", page, 1, 1, MAX_PAGE);
     }
 
     private int size() {
-        return Parameters.number("size", size, NORMAL_SIZE, 1, ListQuery.MAX_SIZE);
+        return Parameters.number("size", size, DEFAULT_SIZE, 1, ListQuery.MAX_SIZE);
     }
 
-    private int from() {
+    private int firstIndex() {
         return (page() - 1) * size();
     }
 
     /** @param search null matches everything */
     ListQuery query(String search) {
-        return new ListQuery(search == null ? "" : search.strip(), from(), size());
+        return new ListQuery(search == null ? "" : search.strip(), firstIndex(), size());
     }
 
     /** Returns the requested page of a complete list. */
-    <T> Page<T> cut(List<T> all) {
-        int from = Math.min(from(), all.size());
+    <T> Page<T> slice(List<T> all) {
+        int from = Math.min(firstIndex(), all.size());
         return new Page<>(all.subList(from, Math.min(from + size(), all.size())), all.size());
     }
 
@@ -51,9 +51,9 @@ public class Paging {
      * Returns a function that converts a page to a response with the URL of the next page. It reads the request now, so the function may run after
      * the request thread has returned.
      */
-    <T, V> Function<Page<T>, Listed<V>> of(Function<T, V> view) {
-        int pageEnd = from() + size();
-        String next = Links.with(address, "page", String.valueOf(page() + 1));
-        return found -> new Listed<>(found.entries().stream().map(view).toList(), found.total(), Links.when(pageEnd < found.total(), next));
+    <T, V> Function<Page<T>, Listed<V>> toResponse(Function<T, V> view) {
+        int pageEnd = firstIndex() + size();
+        String next = Links.withParameter(uriInfo, "page", String.valueOf(page() + 1));
+        return found -> new Listed<>(found.entries().stream().map(view).toList(), found.total(), Links.onlyIf(pageEnd < found.total(), next));
     }
 }

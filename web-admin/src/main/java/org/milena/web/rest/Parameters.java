@@ -3,9 +3,9 @@ package org.milena.web.rest;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Map;
+import org.milena.web.rest.json.EnumNames;
 import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.rest.json.JsonInput;
-import org.milena.web.rest.json.Words;
 
 /**
  * Parses query and path parameters. Resources declare them all as strings, because JAX-RS would respond to a malformed number with 404. A null text
@@ -34,16 +34,16 @@ final class Parameters {
         return (int) number(name, text, (long) defaultValue, min, max);
     }
 
-    static boolean truth(String name, String text, boolean defaultValue) {
+    static boolean bool(String name, String text, boolean defaultValue) {
         if (text == null || text.equals("true") || text.equals("false")) {
             return text == null ? defaultValue : text.equals("true");
         }
         throw new InvalidFieldException(name, "must be true or false");
     }
 
-    static <E extends Enum<E>> E word(String name, String text, Class<E> type, E defaultValue) {
+    static <E extends Enum<E>> E enumValue(String name, String text, Class<E> type, E defaultValue) {
         return text == null ? defaultValue
-                : Words.find(type, text).orElseThrow(() -> new InvalidFieldException(name, "must be one of: " + Words.all(type)));
+                : EnumNames.find(type, text).orElseThrow(() -> new InvalidFieldException(name, "must be one of: " + EnumNames.all(type)));
     }
 
     /** Returns null if the parameter is absent. A space is read as "+", because URL decoding turns an unescaped "+" in a zone offset into one. */

@@ -16,21 +16,21 @@ final class Positions {
 
     /** @param name the parameter's name, for error messages */
     static List<Position> parse(String name, String text) {
-        List<Position> positions = Arrays.stream(text.split(",")).map(pair -> one(name, pair)).toList();
+        List<Position> positions = Arrays.stream(text.split(",")).map(pair -> parsePair(name, pair)).toList();
         if (positions.stream().map(Position::partition).distinct().count() < positions.size()) {
             throw new InvalidFieldException(name, "must name each partition only once");
         }
         return positions;
     }
 
-    private static Position one(String name, String pair) {
+    private static Position parsePair(String name, String pair) {
         if (!pair.matches("\\d{1,9}:\\d{1,18}")) {
             throw new InvalidFieldException(name, "must be partition:offset pairs separated by commas");
         }
         return new Position(Integer.parseInt(pair.replaceFirst(":.*", "")), Long.parseLong(pair.replaceFirst(".*:", "")), false);
     }
 
-    static String text(List<Position> positions) {
+    static String format(List<Position> positions) {
         return positions.stream().map(position -> position.partition() + ":" + position.offset()).collect(Collectors.joining(","));
     }
 }

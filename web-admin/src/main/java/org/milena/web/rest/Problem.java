@@ -21,15 +21,15 @@ public record Problem(String title, int status, String detail, Optional<String> 
         return new Problem(Statuses.title(status), status, detail, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    Problem with(String invalidField) {
+    Problem withField(String invalidField) {
         return new Problem(title, status, detail, error, retriable, Optional.of(invalidField), sent);
     }
 
-    Problem with(String kafkaError, boolean mayRetry) {
+    Problem withKafkaError(String kafkaError, boolean mayRetry) {
         return new Problem(title, status, detail, Optional.of(kafkaError), Optional.of(mayRetry), field, sent);
     }
 
-    Problem with(List<SentRecordView> sentRecords) {
+    Problem withSent(List<SentRecordView> sentRecords) {
         return new Problem(title, status, detail, error, retriable, field, Optional.of(sentRecords));
     }
 }

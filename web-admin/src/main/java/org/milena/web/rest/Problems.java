@@ -24,7 +24,7 @@ final class Problems {
     /** Returns empty for an unexpected exception, which is a bug. Also examines the causes, because servers and futures wrap exceptions. */
     static Optional<Problem> of(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            Problem problem = known(cause);
+            Problem problem = fromException(cause);
             if (problem != null) {
                 return Optional.of(problem);
             }
@@ -35,19 +35,19 @@ final class Problems {
     /** Maps the failure to create a user, and sets {@code field} if the user's name was rejected. */
     static Problem ofNewUser(OperationException refused) {
         boolean isAboutName = refused.error().equals("DUPLICATE_RESOURCE") || refused instanceof InvalidUserNameException;
-        return isAboutName ? known(refused).with("name") : known(refused);
+        return isAboutName ? fromException(refused).withField("name") : fromException(refused);
     }
 
-    private static Problem known(Throwable cause) {
+    private static Problem fromException(Throwable cause) {
         if (cause instanceof ProblemException problemException) {
             return problemException.problem();
         } else if (cause instanceof OperationException refused) {
             int status = Statuses.of(refused);
-            return Problem.of(status, refused.getMessage()).with(refused.error(), refused.retriable() && status != NOT_FOUND);
+            return Problem.of(status, refused.getMessage()).withKafkaError(refused.error(), refused.retriable() && status != NOT_FOUND);
         } else if (cause instanceof InvalidFieldException invalid) {
-            return Problem.of(400, invalid.getMessage()).with(invalid.field());
+            return Problem.of(400, invalid.getMessage()).withField(invalid.field());
         } else if (cause instanceof FieldException invalid) {
-            return Problem.of(400, invalid.getMessage()).with(invalid.field());
+            return Problem.of(400, invalid.getMessage()).withField(invalid.field());
         } else if (cause instanceof InvalidBodyException) {
             return Problem.of(400, cause.getMessage());
         } else if (cause instanceof IOException) { // the only I/O of a resource is on the client connection

@@ -43,7 +43,7 @@ public class QuotaResource {
 
     @GET
     public CompletionStage<Listed<QuotaView>> list() {
-        return replies.of(quotas.list(me.caller()), all -> Listed.whole(all.stream().map(QuotaView::of).toList()));
+        return replies.respond(quotas.list(me.caller()), all -> Listed.unpaged(all.stream().map(QuotaView::of).toList()));
     }
 
     @PATCH
@@ -62,12 +62,12 @@ public class QuotaResource {
                         "must be a number above 0" + (type.isByteRate() ? ", a size such as \"10 MB\"" : "") + ", or null to remove the limit")));
             }
         });
-        return replies.of(quotas.alter(me.caller(), new Entity(change.entity()), set, remove), Function.identity());
+        return replies.respond(quotas.alter(me.caller(), new Entity(change.entity()), set, remove), Function.identity());
     }
 
     @GET
     @Path("throttled")
     public CompletionStage<Listed<ThrottledClientView>> throttled() {
-        return replies.of(quotas.throttled(me.caller()), all -> Listed.whole(all.stream().map(ThrottledClientView::of).toList()));
+        return replies.respond(quotas.throttled(me.caller()), all -> Listed.unpaged(all.stream().map(ThrottledClientView::of).toList()));
     }
 }

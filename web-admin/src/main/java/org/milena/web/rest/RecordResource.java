@@ -59,20 +59,21 @@ public class RecordResource {
 
     /** Fetches from an offset, a time or given positions, or fetches the newest records. The default is the log start offset. */
     @GET
-    public CompletionStage<RecordPageView> fetch(@PathParam("topic") String topic, @BeanParam Place selection, @BeanParam Formats formats,
+    public CompletionStage<RecordPageView> fetch(@PathParam("topic") String topic, @BeanParam RecordSelection selection,
+                                                 @BeanParam FormatParameters formats,
                                                  @QueryParam("committed") String committed) {
-        TopicReader reader = new TopicReader(topics, records, me.caller(), topic, Parameters.truth("committed", committed, true));
-        return replies.of(selection.read(reader, replies.threads()), formats.records(new SchemaDecoder(schemas.reader().forTopic(topic))));
+        TopicReader reader = new TopicReader(topics, records, me.caller(), topic, Parameters.bool("committed", committed, true));
+        return replies.respond(selection.read(reader, replies.executor()), formats.toPageView(new SchemaDecoder(schemas.reader().forTopic(topic))));
     }
 
     @POST
-    public CompletionStage<Listed<SentRecordView>> send(@PathParam("topic") String topic, @BeanParam Formats formats, RecordsInput input) {
+    public CompletionStage<Listed<SentRecordView>> send(@PathParam("topic") String topic, @BeanParam FormatParameters formats, RecordsInput input) {
         SchemaEncoder encoder = new SchemaEncoder(topic, schemas::forProducing);
         List<NewRecord> contents = new ArrayList<>();
         for (int i = 0; i < input.records().size(); i++) {
-            contents.add(formats.content("records[" + i + "]", input.records().get(i), encoder));
+            contents.add(formats.toNewRecord("records[" + i + "]", input.records().get(i), encoder));
         }
-        return replies.of(new RecordSending(records, me.caller(), topic, contents, replies.threads()).send(), Listed::whole);
+        return replies.respond(new SequentialSender(records, me.caller(), topic, contents, replies.executor()).send(), Listed::unpaged);
     }
 
     /**
@@ -87,7 +88,7 @@ public class RecordResource {
                                                        @QueryParam("beforeOffset") String beforeOffset, @QueryParam("beforeTime") String beforeTime,
                                                        @QueryParam("all") String all) {
         Caller caller = me.caller();
-        Integer selected = Place.partition(partition);
+        Integer selected = RecordSelection.partition(partition);
         Instant time = Parameters.time("beforeTime", beforeTime);
         Function<Integer, CompletionStage<Long>> cutoffOffset;
         if (beforeOffset != null && time == null && all == null) {
@@ -98,14 +99,15 @@ public class RecordResource {
             cutoffOffset = index -> CompletableFuture.completedStage(offset);
         } else if (time != null && beforeOffset == null && all == null) {
             cutoffOffset = index -> records.offsetAt(caller, topic, index, time);
-        } else if (beforeOffset == null && time == null && Parameters.truth("all", all, false)) {
+        } else if (beforeOffset == null && time == null && Parameters.bool("all", all, false)) {
             cutoffOffset = index -> CompletableFuture.completedStage(-1L);
         } else {
             throw new InvalidFieldException("beforeOffset", "or beforeTime or all=true is required: specify exactly one of them");
         }
         TopicReader reader = new TopicReader(topics, records, caller, topic, false);
-        return replies.of(Place.partitions(reader, selected).thenCompose(partitions -> Stages.all(partitions, index -> cutoffOffset.apply(index)
+        return replies.respond(RecordSelection.partitions(reader, selected)
+                .thenCompose(partitions -> Stages.all(partitions, index -> cutoffOffset.apply(index)
                 .thenCompose(offset -> records.deleteBefore(caller, topic, index, offset)).thenApply(first -> new RemainderView(index, first)))),
-                Listed::whole);
+                Listed::unpaged);
     }
 }

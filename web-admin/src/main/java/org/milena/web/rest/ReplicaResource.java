@@ -34,8 +34,8 @@ public class ReplicaResource {
     /** @param dryRun if true, only returns the plan */
     @POST
     public CompletionStage<ReplicaPlanView> add(@QueryParam("dryRun") String dryRun, MoreReplicasInput input) {
-        boolean isDryRun = Parameters.truth("dryRun", dryRun, false);
-        return replies.of(isDryRun ? topics.planReplicas(me.caller(), input.topics()) : topics.addReplicas(me.caller(), input.topics()),
+        boolean isDryRun = Parameters.bool("dryRun", dryRun, false);
+        return replies.respond(isDryRun ? topics.planReplicas(me.caller(), input.topics()) : topics.addReplicas(me.caller(), input.topics()),
                 plan -> ReplicaPlanView.of(plan, !isDryRun));
     }
 }

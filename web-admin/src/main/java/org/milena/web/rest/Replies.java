@@ -14,22 +14,22 @@ import java.util.function.Function;
  * block, and the application server has only a few threads of its own.
  */
 @ApplicationScoped
-@ManagedExecutorDefinition(name = Replies.THREADS, maxAsync = 32)
+@ManagedExecutorDefinition(name = Replies.EXECUTOR_NAME, maxAsync = 32)
 public class Replies {
 
-    static final String THREADS = "java:module/concurrent/MilenaRest";
+    static final String EXECUTOR_NAME = "java:module/concurrent/MilenaRest";
 
-    @Resource(lookup = THREADS)
-    private ManagedExecutorService threads;
+    @Resource(lookup = EXECUTOR_NAME)
+    private ManagedExecutorService executor;
 
     /** Converts the result of a broker operation with {@code view}. The outcome, whether success or failure, is handed over to the executor. */
-    <T, R> CompletionStage<R> of(CompletionStage<T> operation, Function<T, R> view) {
+    <T, R> CompletionStage<R> respond(CompletionStage<T> operation, Function<T, R> view) {
         return operation.handleAsync((result, failure) -> failure == null ? CompletableFuture.completedStage(view.apply(result))
-                : CompletableFuture.<R>failedStage(failure), threads).thenCompose(Function.identity());
+                : CompletableFuture.<R>failedStage(failure), executor).thenCompose(Function.identity());
     }
 
     /** The executor for intermediate steps of a request that chains several broker operations. */
-    Executor threads() {
-        return threads;
+    Executor executor() {
+        return executor;
     }
 }

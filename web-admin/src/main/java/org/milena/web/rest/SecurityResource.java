@@ -64,7 +64,7 @@ public class SecurityResource {
     @GET
     @Path("mode")
     public CompletionStage<AclStatusView> status() {
-        return replies.of(acls.status(me.caller()), AclStatusView::of);
+        return replies.respond(acls.status(me.caller()), AclStatusView::of);
     }
 
     /** The mode is set before the impact is assessed, so that a refused attempt is audited. */
@@ -73,23 +73,23 @@ public class SecurityResource {
     public CompletionStage<AclModeChangeView> setMode(@QueryParam("dryRun") String dryRun, @QueryParam("since") String since,
                                                       NewAclModeInput wanted) {
         AclMode mode = Typed.keyword("mode", wanted.mode(), AclMode.class);
-        boolean change = !Parameters.truth("dryRun", dryRun, false);
+        boolean change = !Parameters.bool("dryRun", dryRun, false);
         Instant start = Parameters.time("since", since);
         Caller caller = me.caller();
         List<ClientConnections> connected = connected();
         CompletionStage<EnforcementImpact> impact = !change ? EnforcementImpact.assess(acls, caller, connected, users, start)
                 : acls.setMode(caller, mode)
-                        .thenComposeAsync(done -> EnforcementImpact.assess(acls, caller, connected, users, start), replies.threads());
-        return replies.of(impact, found -> AclModeChangeView.of(mode, change, found));
+                        .thenComposeAsync(done -> EnforcementImpact.assess(acls, caller, connected, users, start), replies.executor());
+        return replies.respond(impact, found -> AclModeChangeView.of(mode, change, found));
     }
 
     @GET
     @Path("denials")
     public CompletionStage<DenialPageView> denials(@QueryParam("q") String search, @QueryParam("since") String since, @BeanParam Paging paging) {
         Instant start = Parameters.time("since", since);
-        Function<Page<Denial>, Listed<DenialView>> listed = paging.of(DenialView::of);
-        return replies.of(acls.denials(me.caller()).thenApply(all -> DenialSearch.since(all, start, Instant.now())),
-                recent -> DenialPageView.of(listed.apply(paging.cut(DenialSearch.filter(recent.denials(), search))), recent.missingBrokers()));
+        Function<Page<Denial>, Listed<DenialView>> listed = paging.toResponse(DenialView::of);
+        return replies.respond(acls.denials(me.caller()).thenApply(all -> DenialSearch.since(all, start, Instant.now())),
+                recent -> DenialPageView.of(listed.apply(paging.slice(DenialSearch.filter(recent.denials(), search))), recent.missingBrokers()));
     }
 
     @GET
@@ -97,21 +97,22 @@ public class SecurityResource {
     public CompletionStage<VerdictView> check(@QueryParam("principal") String principal, @QueryParam("host") String host,
                                               @QueryParam("operation") String operation, @QueryParam("resourceType") String resourceType,
                                               @QueryParam("resourceName") String resourceName) {
-        return replies.of(acls.check(me.caller(), Typed.access(principal, host, operation, resourceType, resourceName)), VerdictView::of);
+        return replies.respond(acls.check(me.caller(), Typed.access(principal, host, operation, resourceType, resourceName)), VerdictView::of);
     }
 
     @GET
     @Path("listeners")
     public Listed<ListenerView> listeners() {
-        return Listed.whole(configuration.listeners().stream().map(ListenerView::of).toList());
+        return Listed.unpaged(configuration.listeners().stream().map(ListenerView::of).toList());
     }
 
     /** Like the console's page of brokers, this shows clients to every user. */
     @GET
     @Path("connections")
     public Listed<ConnectionView> connections(@QueryParam("insecure") String insecure, @BeanParam Paging paging) {
-        boolean onlyInsecure = Parameters.truth("insecure", insecure, false);
-        return paging.of(ConnectionView::of).apply(paging.cut(connected().stream().filter(client -> !onlyInsecure || client.isInsecure()).toList()));
+        boolean onlyInsecure = Parameters.bool("insecure", insecure, false);
+        return paging.toResponse(ConnectionView::of)
+                .apply(paging.slice(connected().stream().filter(client -> !onlyInsecure || client.isInsecure()).toList()));
     }
 
     @GET

@@ -51,7 +51,7 @@ public class ShareGroupResource {
     @POST
     public CompletionStage<OffsetsView> create(NewShareGroupInput group) {
         Caller caller = me.caller();
-        return replies.of(new OffsetChanges(groups, topics, caller, group.name()).plan(group.offsets()).thenCompose(plan ->
+        return replies.respond(new OffsetChanges(groups, topics, caller, group.name()).plan(group.offsets()).thenCompose(plan ->
                 OffsetChanges.apply(plan, offsets -> shares.create(caller, group.name(), offsets).thenApply(created -> 0))),
                 ShareGroupResource::created);
     }
@@ -68,7 +68,7 @@ public class ShareGroupResource {
     @Path("{group}")
     public CompletionStage<ShareGroupView> get(@PathParam("group") String group) {
         Caller caller = me.caller();
-        return replies.of(groups.describe(caller, group).thenCompose(description -> {
+        return replies.respond(groups.describe(caller, group).thenCompose(description -> {
             if (!description.type().equals(ShareGroupOperations.TYPE)) {
                 throw new ProblemException(Problem.of(404, "Group " + group + " is a consumer group, not a share group"));
             }
@@ -80,12 +80,12 @@ public class ShareGroupResource {
     @GET
     @Path("{group}/settings")
     public CompletionStage<Listed<SettingView>> settings(@PathParam("group") String group) {
-        return replies.of(shares.settings(me.caller(), group), settings -> Listed.whole(settings.stream().map(SettingView::of).toList()));
+        return replies.respond(shares.settings(me.caller(), group), settings -> Listed.unpaged(settings.stream().map(SettingView::of).toList()));
     }
 
     @PATCH
     @Path("{group}/settings")
     public CompletionStage<Void> alterSettings(@PathParam("group") String group, SettingsInput changes) {
-        return replies.of(shares.alterSettings(me.caller(), group, changes.settings()), Function.identity());
+        return replies.respond(shares.alterSettings(me.caller(), group, changes.settings()), Function.identity());
     }
 }

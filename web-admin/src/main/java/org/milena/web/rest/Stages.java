@@ -21,7 +21,7 @@ final class Stages {
     }
 
     /** Treats a failure with the named Kafka error as success. */
-    static CompletionStage<Void> butFor(String error, CompletionStage<Void> stage) {
+    static CompletionStage<Void> ignoringError(String error, CompletionStage<Void> stage) {
         return stage.exceptionally(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause instanceof OperationException refused && refused.error().equals(error)) {

@@ -68,49 +68,49 @@ public class TopicResource {
                                                       @QueryParam("internal") String internal, @QueryParam("unhealthy") String unhealthy,
                                                       @BeanParam Paging paging) {
         Parameters.Sort<Order> order = Parameters.sort(sort, COLUMNS, Order.NAME);
-        TopicQuery query = new TopicQuery(paging.query(search), order.column(), order.descending(), Parameters.truth("internal", internal, false),
-                Parameters.truth("unhealthy", unhealthy, false));
-        return replies.of(topics.overview(me.caller(), query, me.limits()), paging.of(TopicSummary::of));
+        TopicQuery query = new TopicQuery(paging.query(search), order.column(), order.descending(), Parameters.bool("internal", internal, false),
+                Parameters.bool("unhealthy", unhealthy, false));
+        return replies.respond(topics.overview(me.caller(), query, me.limits()), paging.toResponse(TopicSummary::of));
     }
 
     @POST
     public CompletionStage<Response> create(NewTopicInput topic, @Context UriInfo uriInfo) {
         Caller caller = me.caller();
-        String location = Links.below(uriInfo, topic.name());
-        return replies.of(topics.create(caller, topic.topic()).thenCompose(done -> topics.summary(caller, topic.name())),
+        String location = Links.itemUrl(uriInfo, topic.name());
+        return replies.respond(topics.create(caller, topic.topic()).thenCompose(done -> topics.summary(caller, topic.name())),
                 created -> Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, location).entity(TopicView.of(created)).build());
     }
 
     @GET
     @Path("{topic}")
     public CompletionStage<TopicView> get(@PathParam("topic") String topic) {
-        return replies.of(topics.summary(me.caller(), topic), TopicView::of);
+        return replies.respond(topics.summary(me.caller(), topic), TopicView::of);
     }
 
     @PATCH
     @Path("{topic}")
     public CompletionStage<TopicView> addPartitions(@PathParam("topic") String topic, PartitionCountInput input) {
         Caller caller = me.caller();
-        return replies.of(topics.addPartitions(caller, topic, input.partitions()).thenCompose(done -> topics.summary(caller, topic)),
+        return replies.respond(topics.addPartitions(caller, topic, input.partitions()).thenCompose(done -> topics.summary(caller, topic)),
                 TopicView::of);
     }
 
     @DELETE
     @Path("{topic}")
     public CompletionStage<Void> delete(@PathParam("topic") String topic) {
-        return replies.of(topics.delete(me.caller(), topic), Function.identity());
+        return replies.respond(topics.delete(me.caller(), topic), Function.identity());
     }
 
     @GET
     @Path("{topic}/settings")
     public CompletionStage<Listed<SettingView>> settings(@PathParam("topic") String topic) {
-        return replies.of(topics.settings(me.caller(), topic), settings -> Listed.whole(settings.stream().map(SettingView::of).toList()));
+        return replies.respond(topics.settings(me.caller(), topic), settings -> Listed.unpaged(settings.stream().map(SettingView::of).toList()));
     }
 
     @PATCH
     @Path("{topic}/settings")
     public CompletionStage<Void> alterSettings(@PathParam("topic") String topic, SettingsInput changes) {
-        return replies.of(topics.alterSettings(me.caller(), topic, changes.settings()), Function.identity());
+        return replies.respond(topics.alterSettings(me.caller(), topic, changes.settings()), Function.identity());
     }
 
     /** Offsets are requested only for the partitions on the page. */
@@ -118,8 +118,8 @@ public class TopicResource {
     @Path("{topic}/partitions")
     public CompletionStage<Listed<PartitionView>> partitions(@PathParam("topic") String topic, @BeanParam Paging paging) {
         Caller caller = me.caller();
-        return replies.of(topics.describe(caller, topic).thenCompose(found -> withOffsets(caller, found, paging.cut(found.partitions()))),
-                paging.of(Function.identity()));
+        return replies.respond(topics.describe(caller, topic).thenCompose(found -> withOffsets(caller, found, paging.slice(found.partitions()))),
+                paging.toResponse(Function.identity()));
     }
 
     private CompletionStage<Page<PartitionView>> withOffsets(Caller caller, TopicDescription topic, Page<Partition> page) {
@@ -135,8 +135,8 @@ public class TopicResource {
     @Path("{topic}/partitions/{partition}/election")
     public CompletionStage<Void> electLeader(@PathParam("topic") String topic, @PathParam("partition") String partition,
                                              @QueryParam("unclean") String unclean) {
-        return replies.of(Stages.butFor("ELECTION_NOT_NEEDED", topics.electLeader(me.caller(), topic,
-                Parameters.number("partition", partition, 0, 0, Integer.MAX_VALUE), Parameters.truth("unclean", unclean, false))),
+        return replies.respond(Stages.ignoringError("ELECTION_NOT_NEEDED", topics.electLeader(me.caller(), topic,
+                Parameters.number("partition", partition, 0, 0, Integer.MAX_VALUE), Parameters.bool("unclean", unclean, false))),
                 Function.identity());
     }
 }

@@ -36,18 +36,18 @@ public class TransactionResource {
 
     @GET
     public CompletionStage<Listed<TransactionSummary>> list(@QueryParam("q") String search, @BeanParam Paging paging) {
-        return replies.of(transactions.list(me.caller(), paging.query(search)), paging.of(TransactionSummary::of));
+        return replies.respond(transactions.list(me.caller(), paging.query(search)), paging.toResponse(TransactionSummary::of));
     }
 
     @GET
     @Path("{id}")
     public CompletionStage<TransactionView> get(@PathParam("id") String id) {
-        return replies.of(transactions.describe(me.caller(), id), TransactionView::of);
+        return replies.respond(transactions.describe(me.caller(), id), TransactionView::of);
     }
 
     @POST
     @Path("{id}/abort")
     public CompletionStage<Void> abort(@PathParam("id") String id) {
-        return replies.of(transactions.abort(me.caller(), id), Function.identity());
+        return replies.respond(transactions.abort(me.caller(), id), Function.identity());
     }
 }

@@ -52,7 +52,7 @@ public class UserResource {
 
     @GET
     public Listed<UserView> list() {
-        return Listed.whole(users.list(me.caller()).stream().map(this::view).toList());
+        return Listed.unpaged(users.list(me.caller()).stream().map(this::view).toList());
     }
 
     private UserView view(User user) {
@@ -69,7 +69,7 @@ public class UserResource {
         } catch (OperationException e) {
             throw new ProblemException(Problems.ofNewUser(e));
         }
-        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(uriInfo, input.name()))
+        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.itemUrl(uriInfo, input.name()))
                 .entity(new GeneratedPasswordView(input.name(), password)).build();
     }
 
@@ -98,7 +98,7 @@ public class UserResource {
         try {
             return entries == null || !me.isAdministrator() ? entries : kind.read(entries, stored.orElse(List.of()));
         } catch (InputException e) {
-            throw new ProblemException(Problem.of(400, e.getMessage()).with(field));
+            throw new ProblemException(Problem.of(400, e.getMessage()).withField(field));
         }
     }
 
@@ -149,14 +149,14 @@ public class UserResource {
     @GET
     @Path("{name}/tokens")
     public Listed<TokenView> tokens(@PathParam("name") String name) {
-        return Listed.whole(users.tokens(me.caller(), name).stream().map(TokenView::of).toList());
+        return Listed.unpaged(users.tokens(me.caller(), name).stream().map(TokenView::of).toList());
     }
 
     @POST
     @Path("{name}/tokens")
     public Response createToken(@PathParam("name") String name, NewTokenInput input, @Context UriInfo uriInfo) {
         String secret = users.createToken(me.caller(), name, input.name(), input.expiresAt(), me.loginExpiry());
-        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(uriInfo, input.name()))
+        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.itemUrl(uriInfo, input.name()))
                 .entity(new CreatedTokenView(input.name(), secret, input.expiresAt())).build();
     }
 

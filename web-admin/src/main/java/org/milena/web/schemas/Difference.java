@@ -105,6 +105,6 @@ public record Difference(List<Row> rows, boolean changed, boolean shortened) {
     }
 
     private static Line line(List<String> lines, int index, int position) {
-        return new Line(position + 1, PlainText.visible(lines.get(index)));
+        return new Line(position + 1, PlainText.escapeInvisible(lines.get(index)));
     }
 }

@@ -32,12 +32,12 @@ final class SchemaTexts {
     }
 
     static String visible(Registry registry, Schema schema) {
-        return PlainText.visible(pretty(registry, schema));
+        return PlainText.escapeInvisible(pretty(registry, schema));
     }
 
     /** Empty for an object without members. */
     static String visible(ObjectNode json) {
-        return json.isEmpty() ? "" : PlainText.visible(json.toPrettyString().replace("\r\n", "\n"));
+        return json.isEmpty() ? "" : PlainText.escapeInvisible(json.toPrettyString().replace("\r\n", "\n"));
     }
 
     /** The metadata and the rule set; empty if there are none. */

@@ -34,7 +34,7 @@ public class TopicSchemas {
                 for (RecordPart part : RecordPart.values()) {
                     String subject = part.subject(topic);
                     schemas.latest(subject).ifPresent(schema -> entries.add(new Entry(part.toString(), subject, schema.description(),
-                            PlainText.visible(PlainText.abbreviate(schema.parsed().prettyText(), MAX_SHOWN_LENGTH, false)))));
+                            PlainText.escapeInvisible(PlainText.abbreviate(schema.parsed().prettyText(), MAX_SHOWN_LENGTH, false)))));
                 }
             } catch (RegistryClientException e) {
                 problem = e.getMessage();

@@ -78,7 +78,7 @@ public class ServiceClient {
     }
 
     private ServiceUnavailableException unavailable(String key, Object... values) {
-        return new ServiceUnavailableException(Texts.in(Display.locale(request), "Services", key, values));
+        return new ServiceUnavailableException(Texts.ofLocale(Display.locale(request), "Services", key, values));
     }
 
     private Optional<String> url(Service service) {

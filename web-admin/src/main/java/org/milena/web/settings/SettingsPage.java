@@ -133,11 +133,11 @@ public abstract class SettingsPage {
     }
 
     public String description(Setting config) {
-        return plain(config.documentation());
+        return stripHtml(config.documentation());
     }
 
     /** Some of Kafka's descriptions contain HTML. */
-    static String plain(String documentation) {
+    static String stripHtml(String documentation) {
         return documentation == null ? "" : MARKUP.matcher(documentation).replaceAll("");
     }
 

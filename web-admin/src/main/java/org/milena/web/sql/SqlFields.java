@@ -62,6 +62,6 @@ record SqlFields(HttpServletRequest request, String prefix) {
     }
 
     private InputException refusal(String key, Object... arguments) {
-        return new InputException(Texts.in(Display.locale(request), "Sql", key, arguments));
+        return new InputException(Texts.ofLocale(Display.locale(request), "Sql", key, arguments));
     }
 }

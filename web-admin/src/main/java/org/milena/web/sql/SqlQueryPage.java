@@ -127,6 +127,6 @@ public class SqlQueryPage {
             throw new InputException(Texts.of("Sql", "drop.mismatch", getName()));
         }
         api.send("DELETE", SqlApi.queryPath(getName()), null, SqlApi.ENGINE_TIMEOUT);
-        notices.done(Texts.of("Sql", "drop.done", getName()), CurrentUrl.under("sql-queries"));
+        notices.done(Texts.of("Sql", "drop.done", getName()), CurrentUrl.ofPath("sql-queries"));
     }
 }

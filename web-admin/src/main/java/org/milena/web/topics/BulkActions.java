@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.Format;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
@@ -44,7 +44,7 @@ final class BulkActions {
 
     private Item plan(BulkJob job, String name) {
         try {
-            TopicOverview topic = Answers.of(topics.summary(caller, name));
+            TopicOverview topic = Await.result(topics.summary(caller, name));
             if (topic.internal()) {
                 return skipped(name, Texts.of("Topics", "bulk.internal"));
             }
@@ -68,14 +68,14 @@ final class BulkActions {
 
     private Item planConfig(TopicOverview topic, BulkJob job) {
         String name = job.config();
-        Answers.of(topics.validateSettings(caller, topic.name(), change(job)));
-        List<Setting> configs = Answers.of(topics.settings(caller, topic.name()));
+        Await.result(topics.validateSettings(caller, topic.name(), change(job)));
+        List<Setting> configs = Await.result(topics.settings(caller, topic.name()));
         Optional<Setting> before = configs.stream().filter(config -> config.name().equals(name)).findFirst();
         String override = before.filter(ConfigEffects::isOverride).map(Setting::value).orElse(null);
         if (before.isEmpty() || (job.value() == null ? override == null : job.value().equals(override))) {
             return skipped(topic.name(), Texts.of("Topics", "bulk.unchanged"));
         }
-        String after = job.value() != null ? job.value() : Answers.of(topics.defaults(caller)).configs().get(name);
+        String after = job.value() != null ? job.value() : Await.result(topics.defaults(caller)).configs().get(name);
         List<String> sentences = new ArrayList<>();
         sentences.add(ConfigValues.describe(name, before.get().value()) + " → " + ConfigValues.describe(name, after) + ".");
         sentences.addAll(effects.of(topic.name(), configs, name, after));
@@ -104,9 +104,9 @@ final class BulkActions {
         try {
             deletions.requireSameTopic(item.topic(), item.id());
             switch (job.action()) {
-                case DELETE -> Answers.of(topics.delete(caller, item.topic()));
+                case DELETE -> Await.result(topics.delete(caller, item.topic()));
                 case EMPTY -> deletions.deleteMessages(item.topic(), item.cuts());
-                case CONFIG -> Answers.of(topics.alterSettings(caller, item.topic(), change(job)));
+                case CONFIG -> Await.result(topics.alterSettings(caller, item.topic(), change(job)));
             }
             return Item.unplanned(item.topic(), Status.DONE, item.detail());
         } catch (OperationException | InputException e) {

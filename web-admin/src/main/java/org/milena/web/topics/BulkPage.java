@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Amounts;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
@@ -128,7 +128,7 @@ public class BulkPage {
 
     public List<String> getConfigNames() {
         if (configNames == null) {
-            configNames = Answers.of(topics.defaults(me.caller())).configs().keySet().stream().sorted().toList();
+            configNames = Await.result(topics.defaults(me.caller())).configs().keySet().stream().sorted().toList();
         }
         return configNames;
     }

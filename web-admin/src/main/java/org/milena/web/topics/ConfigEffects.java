@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.Format;
 import org.milena.web.page.Texts;
 import org.milena.web.settings.ConfigWarnings;
@@ -44,7 +44,7 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
         boolean deletes = after.get(POLICY).contains("delete");
         boolean startsDeleting = deletes && !policyBefore.contains("delete");
 
-        TopicOverview summary = Answers.of(topics.summary(caller, topic));
+        TopicOverview summary = Await.result(topics.summary(caller, topic));
         List<String> effects = new ArrayList<>(ConfigWarnings.ofTopic(name, value, summary.replicationFactor()));
         if (policyBefore.contains("compact") != after.get(POLICY).contains("compact")) {
             effects.add(Texts.of("Topics", value.contains("compact") ? "effect.compact" : "effect.uncompact"));
@@ -59,7 +59,7 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
         long bytes = Long.parseLong(after.get(SIZE).strip());
         if (deletes && bytes >= 0 && (startsDeleting || name.equals(SIZE))) {
             // Segments from before an override of segment.bytes may still exist.
-            String defaultSegment = Answers.of(topics.defaults(caller)).configs().get(SEGMENT);
+            String defaultSegment = Await.result(topics.defaults(caller)).configs().get(SEGMENT);
             long segment = Math.max(Long.parseLong(after.get(SEGMENT).strip()), Long.parseLong(defaultSegment.strip()));
             effects.add(ofSize(summary, bytes, segment));
         }
@@ -68,11 +68,11 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
 
     private String ofTime(String topic, long millis) {
         Instant cutoff = now.minusMillis(millis);
-        List<CompletionStage<Long>> requests = IntStream.range(0, Answers.of(topics.describe(caller, topic)).partitions().size())
+        List<CompletionStage<Long>> requests = IntStream.range(0, Await.result(topics.describe(caller, topic)).partitions().size())
                 .mapToObj(partition -> records.offsets(caller, topic, partition)
                         .thenCombine(records.offsetAt(caller, topic, partition, cutoff), (offsets, at) -> Math.max(0, at - offsets.first()))
                         .exceptionally(unavailable -> null)).toList();
-        List<Long> counts = requests.stream().map(Answers::of).toList();
+        List<Long> counts = requests.stream().map(Await::result).toList();
         if (counts.contains(null)) {
             return Texts.of("Topics", "effect.unknown");
         }

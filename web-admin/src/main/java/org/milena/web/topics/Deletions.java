@@ -11,7 +11,7 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.Format;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
@@ -34,7 +34,7 @@ public record Deletions(TopicOperations topics, RecordOperations records, Caller
 
     /** Why the broker would refuse to delete the topic. */
     Optional<String> topicObstacle(TopicOverview topic) {
-        return obstacle(!mayDelete(topic) ? "denied" : Answers.of(topics.defaults(caller)).deletionEnabled() ? null : "disabled");
+        return obstacle(!mayDelete(topic) ? "denied" : Await.result(topics.defaults(caller)).deletionEnabled() ? null : "disabled");
     }
 
     /** Why the broker would refuse to delete any messages of the topic. */
@@ -51,15 +51,15 @@ public record Deletions(TopicOperations topics, RecordOperations records, Caller
 
     /** The statistics of other brokers lag by two seconds, so the configs decide if the caller may read them. */
     boolean isCompactedOnly(TopicOverview topic) {
-        if (!Answers.of(topics.authorizedOperations(caller, topic.name())).contains("DESCRIBE_CONFIGS")) {
+        if (!Await.result(topics.authorizedOperations(caller, topic.name())).contains("DESCRIBE_CONFIGS")) {
             return topic.retention() != null && topic.retention().compact() && !topic.retention().delete();
         }
-        return Answers.of(topics.settings(caller, topic.name())).stream().anyMatch(config -> config.name().equals(ConfigEffects.POLICY)
+        return Await.result(topics.settings(caller, topic.name())).stream().anyMatch(config -> config.name().equals(ConfigEffects.POLICY)
                 && config.value().contains("compact") && !config.value().contains("delete"));
     }
 
     private boolean mayDelete(TopicOverview topic) {
-        return Answers.of(topics.authorizedOperations(caller, topic.name())).contains("DELETE");
+        return Await.result(topics.authorizedOperations(caller, topic.name())).contains("DELETE");
     }
 
     private static Optional<String> obstacle(String key) {
@@ -80,7 +80,7 @@ public record Deletions(TopicOperations topics, RecordOperations records, Caller
 
     List<Cut> plan(TopicOverview topic, IntFunction<CompletionStage<Cut>> cut) {
         List<CompletionStage<Cut>> requests = IntStream.range(0, topic.partitions()).mapToObj(cut).toList();
-        return requests.stream().map(Answers::of).toList();
+        return requests.stream().map(Await::result).toList();
     }
 
     static long messages(List<Cut> cuts) {
@@ -89,7 +89,7 @@ public record Deletions(TopicOperations topics, RecordOperations records, Caller
 
     /** Refuses a topic that was deleted and created again after the preview. */
     void requireSameTopic(String topic, String previewedId) {
-        if (!Answers.of(topics.describe(caller, topic)).id().equals(previewedId)) {
+        if (!Await.result(topics.describe(caller, topic)).id().equals(previewedId)) {
             throw new InputException(Texts.of("Topics", "obstacle.recreated"));
         }
     }
@@ -103,7 +103,7 @@ public record Deletions(TopicOperations topics, RecordOperations records, Caller
         long deleted = 0;
         for (Cut cut : cuts.stream().filter(each -> each.messages() > 0).toList()) {
             try {
-                Answers.of(records.deleteBefore(caller, topic, cut.partition(), cut.before()));
+                Await.result(records.deleteBefore(caller, topic, cut.partition(), cut.before()));
             } catch (OperationException e) {
                 throw new InputException(Texts.of("Topics", "cleanup.partial", Format.count(deleted), e.getMessage()));
             }

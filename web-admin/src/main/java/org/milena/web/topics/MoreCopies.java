@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.GrowingTopic;
 import org.milena.broker.api.operation.TopicOperations.ReplicaPlan;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
@@ -43,7 +43,7 @@ public class MoreCopies {
     }
 
     public void load() {
-        plan = Answers.of(topics.planReplicas(me.caller(), List.of()));
+        plan = Await.result(topics.planReplicas(me.caller(), List.of()));
     }
 
     public ReplicaPlan getPlan() {
@@ -61,7 +61,7 @@ public class MoreCopies {
     /** Reassigns only the topics that the preview listed. */
     public void start() {
         List<String> previewed = List.of(Objects.requireNonNullElse(Faces.getRequestParameter("more:topics"), "").split(" "));
-        ReplicaPlan started = Answers.of(topics.addReplicas(me.caller(), previewed));
+        ReplicaPlan started = Await.result(topics.addReplicas(me.caller(), previewed));
         notices.done(Texts.of("Topics", "more.started", started.partitions()), CurrentUrl.of("topics"));
     }
 }

@@ -20,7 +20,7 @@ import org.milena.broker.api.operation.TopicOperations.TopicDefaults;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Amounts;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
@@ -60,11 +60,11 @@ public class NewTopicForm {
         }
         getDefaults();
         if (!getLike().isEmpty()) {
-            TopicOverview source = Answers.of(topics.summary(me.caller(), getLike()));
+            TopicOverview source = Await.result(topics.summary(me.caller(), getLike()));
             partitions = String.valueOf(source.partitions());
             replicationFactor = String.valueOf(source.replicationFactor());
             Map<String, String> overrides = new TreeMap<>();
-            Answers.of(topics.settings(me.caller(), getLike())).stream().filter(ConfigEffects::isOverride)
+            Await.result(topics.settings(me.caller(), getLike())).stream().filter(ConfigEffects::isOverride)
                     .forEach(config -> overrides.put(config.name(), config.value()));
             fill(overrides);
         }
@@ -101,7 +101,7 @@ public class NewTopicForm {
         int partitionCount = countOrDefault("partitions", partitions, Integer.MAX_VALUE);
         int replicas = countOrDefault("replication", replicationFactor, Short.MAX_VALUE);
         List<String> messages = warnings(configs, replicas, getDefaults());
-        Answers.of(topics.create(me.caller(), new NewTopic(topic, partitionCount, replicas, configs)));
+        Await.result(topics.create(me.caller(), new NewTopic(topic, partitionCount, replicas, configs)));
         messages.add(0, Texts.of("Topics", configs.isEmpty() ? "created" : "created.with", topic, describe(configs)));
         notices.done(String.join(" ", messages), CurrentUrl.of("topic", "name", topic));
     }
@@ -159,7 +159,7 @@ public class NewTopicForm {
 
     public TopicDefaults getDefaults() {
         if (defaults == null) {
-            defaults = Answers.of(topics.defaults(me.caller()));
+            defaults = Await.result(topics.defaults(me.caller()));
         }
         return defaults;
     }

@@ -17,7 +17,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Amounts;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Format;
 import org.milena.web.page.InputException;
@@ -61,7 +61,7 @@ public class TopicCleanup {
 
     /** Loads the topic and the preview. The actions also call this method, so that the page can be rendered again if a form is rejected. */
     public void load() {
-        overview = Answers.of(topics.summary(me.caller(), getTopic()));
+        overview = Await.result(topics.summary(me.caller(), getTopic()));
         topicObstacle = deletions().topicObstacle(overview).orElse(null);
         messageObstacle = deletions().messageObstacle(overview).orElse(null);
         compacted = !overview.internal() && deletions().isCompactedOnly(overview);
@@ -95,7 +95,7 @@ public class TopicCleanup {
     private Cut planByOffset() {
         int partition = Amounts.count(Texts.of("Topics", "partition"), parameter("partition"), 0, overview.partitions() - 1);
         long before = Amounts.count(parameter("offset"));
-        Offsets offsets = Answers.of(records.offsets(me.caller(), getTopic(), partition));
+        Offsets offsets = Await.result(records.offsets(me.caller(), getTopic(), partition));
         if (before > offsets.end()) {
             throw new InputException(Texts.of("Topics", "cleanup.offset.beyond", Format.count(before), partition, Format.count(offsets.end())));
         }
@@ -122,7 +122,7 @@ public class TopicCleanup {
             throw new InputException(Texts.of("Topics", "delete.wrong", getTopic()));
         }
         deletions().requireSameTopic(getTopic(), parameter("topic:id"));
-        Answers.of(topics.delete(me.caller(), getTopic()));
+        Await.result(topics.delete(me.caller(), getTopic()));
         notices.done(Texts.of("Topics", "deleted", getTopic()), CurrentUrl.of("topics"));
     }
 

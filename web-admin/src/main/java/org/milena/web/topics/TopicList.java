@@ -14,7 +14,7 @@ import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.broker.api.operation.TopicQuery.Order;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.ListParameters;
 import org.omnifaces.util.Faces;
 
@@ -45,7 +45,7 @@ public class TopicList {
     public void load() {
         ListQuery listQuery = new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize());
         Order order = ORDERS.getOrDefault(parameters.getColumn(), Order.NAME);
-        page = Answers.of(topics.overview(me.caller(), new TopicQuery(listQuery, order, parameters.isDescending(), isInternal(), isUnhealthy()),
+        page = Await.result(topics.overview(me.caller(), new TopicQuery(listQuery, order, parameters.isDescending(), isInternal(), isUnhealthy()),
                 me.limits()));
         largestLags = new GroupLags(group -> groups.progress(me.caller(), group), GroupLags.TIMEOUT).largest(page.entries());
     }

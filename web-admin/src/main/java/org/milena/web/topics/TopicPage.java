@@ -18,7 +18,7 @@ import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Amounts;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Format;
 import org.milena.web.page.InputException;
@@ -76,19 +76,19 @@ public class TopicPage {
     private String wantedPartitions = "";
 
     public void load() {
-        overview = Answers.of(topics.summary(me.caller(), getName()));
+        overview = Await.result(topics.summary(me.caller(), getName()));
         lags = new GroupLags(group -> groups.progress(me.caller(), group), GroupLags.TIMEOUT).all(overview);
-        alterable = !overview.internal() && Answers.of(topics.authorizedOperations(me.caller(), getName())).contains("ALTER");
-        List<Partition> partitions = Answers.of(topics.describe(me.caller(), getName())).partitions().stream()
+        alterable = !overview.internal() && Await.result(topics.authorizedOperations(me.caller(), getName())).contains("ALTER");
+        List<Partition> partitions = Await.result(topics.describe(me.caller(), getName())).partitions().stream()
                 .skip(parameters.getFrom()).limit(parameters.getSize()).toList();
         List<CompletionStage<Offsets>> offsets = partitions.stream().map(partition -> records.offsets(me.caller(), getName(), partition.index())
                 .exceptionally(unavailable -> new Offsets(-1, -1, -1))).toList();
-        Map<Integer, Long> sizes = Answers.of(topics.partitionSizes(me.caller(), getName()));
+        Map<Integer, Long> sizes = Await.result(topics.partitionSizes(me.caller(), getName()));
         List<Follower> laggingFollowers = partitions.stream().allMatch(partition -> partition.inSync().containsAll(partition.replicas()))
-                ? List.of() : Answers.of(topics.followersBehind(me.caller(), getName()));
+                ? List.of() : Await.result(topics.followersBehind(me.caller(), getName()));
         rows = IntStream.range(0, partitions.size()).mapToObj(i -> {
             Partition partition = partitions.get(i);
-            Offsets range = Answers.of(offsets.get(i));
+            Offsets range = Await.result(offsets.get(i));
             return new Row(partition, range.first(), range.end(), sizes.getOrDefault(partition.index(), -1L),
                     outOfSync(partition, laggingFollowers));
         }).toList();
@@ -106,7 +106,7 @@ public class TopicPage {
         if (total <= overview.partitions()) {
             throw new InputException(Texts.of("Topics", "partitions.fewer", Format.count(overview.partitions())));
         }
-        Answers.of(topics.addPartitions(me.caller(), getName(), total));
+        Await.result(topics.addPartitions(me.caller(), getName(), total));
         notices.done(Texts.of("Topics", "partitions.added", getName(), Format.count(total)), CurrentUrl.of("topic", "name", getName()));
     }
 

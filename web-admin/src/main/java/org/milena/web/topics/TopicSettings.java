@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Texts;
 import org.milena.web.settings.ConfigValues;
@@ -39,8 +39,8 @@ public class TopicSettings extends SettingsPage {
 
     @Override
     protected List<Setting> read() {
-        List<Setting> configs = Answers.of(topics.settings(me.caller(), getTopic()));
-        mayAlter = Answers.of(topics.authorizedOperations(me.caller(), getTopic())).contains("ALTER_CONFIGS");
+        List<Setting> configs = Await.result(topics.settings(me.caller(), getTopic()));
+        mayAlter = Await.result(topics.authorizedOperations(me.caller(), getTopic())).contains("ALTER_CONFIGS");
         return configs;
     }
 
@@ -51,12 +51,12 @@ public class TopicSettings extends SettingsPage {
 
     @Override
     protected void validate(Setting before, String after) {
-        Answers.of(topics.validateSettings(me.caller(), getTopic(), Collections.singletonMap(before.name(), after)));
+        Await.result(topics.validateSettings(me.caller(), getTopic(), Collections.singletonMap(before.name(), after)));
     }
 
     @Override
     protected void alter(Setting before, String after) {
-        Answers.of(topics.alterSettings(me.caller(), getTopic(), Collections.singletonMap(before.name(), after)));
+        Await.result(topics.alterSettings(me.caller(), getTopic(), Collections.singletonMap(before.name(), after)));
     }
 
     @Override
@@ -66,7 +66,7 @@ public class TopicSettings extends SettingsPage {
 
     @Override
     protected List<String> resetConsequences(Setting before) {
-        String after = Answers.of(topics.defaults(me.caller())).configs().get(before.name());
+        String after = Await.result(topics.defaults(me.caller())).configs().get(before.name());
         return Stream.concat(Stream.of(Texts.of("Settings", "reset.effect", ConfigValues.describe(before.name(), after))),
                 consequences(before, after).stream()).toList();
     }

@@ -78,13 +78,13 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         List<Header> headers = record.headers().stream().map(header -> format.owns(header) ? new Header(header.name(), new byte[0]) : header)
                 .toList();
         boolean tooLarge = Math.max(record.keyBytes(), record.valueBytes()) > RecordQuery.MAX_LARGE_FIELD_BYTES
-                || Content.hasCutHeaders(new StoredRecord(record.offset(), record.timestamp(), null, -1, null, -1, headers));
+                || Content.hasTruncatedHeaders(new StoredRecord(record.offset(), record.timestamp(), null, -1, null, -1, headers));
         return tooLarge ? Obstacle.TOO_LARGE : null;
     }
 
     /** Whether only the beginning of the key or value was read. */
     boolean truncated() {
-        return Content.ofKey(record).isCut() || Content.ofValue(record).isCut();
+        return Content.ofKey(record).isTruncated() || Content.ofValue(record).isTruncated();
     }
 
     private String connectorHeader(String name) {
@@ -97,7 +97,7 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
      *
      * @param partitions the partition count of the original topic; if the original partition no longer exists, the partitioner chooses by key
      */
-    NewRecord again(int partitions) {
+    NewRecord toReplayRecord(int partitions) {
         List<Header> headers = new ArrayList<>(record.headers());
         headers.removeIf(format::owns);
         String time = connectorHeader(TIMESTAMP);

@@ -18,7 +18,7 @@ import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.ListParameters;
@@ -56,7 +56,7 @@ public class DeadLetterPage {
     private String name;
     private boolean all;
     private String from;
-    private DeadLetterReader.Letters page;
+    private DeadLetterReader.LetterPage page;
 
     /**
      * A notice about the other consumer groups that will also receive the replayed records.
@@ -87,7 +87,7 @@ public class DeadLetterPage {
         page = reader.read(me.caller(), name, all, from, parameters.getSize());
     }
 
-    private DeadLetterReader.Letters page() {
+    private DeadLetterReader.LetterPage page() {
         if (page == null) {
             load();
         }
@@ -104,7 +104,7 @@ public class DeadLetterPage {
     }
 
     public Replay getReplay() {
-        return replays.of(name);
+        return replays.latest(name);
     }
 
     /** Returns a notice about other consumer groups for each original topic of the dead letters on this page. */
@@ -116,7 +116,7 @@ public class DeadLetterPage {
     /** Returns null if the topic no longer exists or the user may not see it. */
     private Readers readers(String topic) {
         TopicQuery query = new TopicQuery(new ListQuery(topic, 0, ListQuery.MAX_SIZE), TopicQuery.Order.NAME, false, true);
-        TopicOverview found = Answers.of(topics.overview(me.caller(), query, me.limits())).entries().stream()
+        TopicOverview found = Await.result(topics.overview(me.caller(), query, me.limits())).entries().stream()
                 .filter(candidate -> candidate.name().equals(topic)).findFirst().orElse(null);
         if (found == null) {
             return null;
@@ -134,10 +134,10 @@ public class DeadLetterPage {
     /** Replays the dead letters that the user has selected. */
     public void replayChosen() {
         String[] selected = Faces.getRequestParameterValues("letter");
-        List<Replay.Place> locations = new ArrayList<>();
+        List<Replay.Location> locations = new ArrayList<>();
         for (String location : selected == null ? new String[0] : selected) {
             if (location.matches("\\d{1,7}:\\d{1,18}")) {
-                locations.add(new Replay.Place(Integer.parseInt(location.split(":")[0]), Long.parseLong(location.split(":")[1])));
+                locations.add(new Replay.Location(Integer.parseInt(location.split(":")[0]), Long.parseLong(location.split(":")[1])));
             }
         }
         if (locations.isEmpty()) {
@@ -150,13 +150,13 @@ public class DeadLetterPage {
         replay(null);
     }
 
-    private void replay(List<Replay.Place> locations) {
+    private void replay(List<Replay.Location> locations) {
         replays.start(me.caller(), name, locations).await(REPLAY_WAIT_MS);
         Faces.redirect(CurrentUrl.of("dead-letter-topic", "name", name));
     }
 
     public void stop() {
-        Replay replay = replays.of(name);
+        Replay replay = replays.latest(name);
         if (replay != null) {
             replay.stop();
             replay.await(REPLAY_WAIT_MS);

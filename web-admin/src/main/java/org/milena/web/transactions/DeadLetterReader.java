@@ -20,7 +20,7 @@ import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /** Reads a dead-letter topic page by page. The partitions are merged by timestamp, oldest record first. Partitions without a leader are skipped. */
 final class DeadLetterReader {
@@ -42,32 +42,32 @@ final class DeadLetterReader {
     }
 
     /** @param next the cursor of the next page, to pass to {@link #read}; null on the last page */
-    record Letters(List<DeadLetter> letters, String next) {
+    record LetterPage(List<DeadLetter> letters, String next) {
     }
 
     /** The dead letters that were read from one partition, the offset of the next read, and whether the last stable offset was reached. */
-    private record Part(int partition, List<DeadLetter> letters, long next, boolean ends) {
+    private record PartitionSlice(int partition, List<DeadLetter> letters, long next, boolean reachedEnd) {
     }
 
     /**
      * @param includeReplayed whether to include dead letters that have already been replayed
-     * @param cursor          {@link Letters#next} of the previous page, or "" for the first page
+     * @param cursor          {@link LetterPage#next} of the previous page, or "" for the first page
      */
-    Letters read(Caller caller, String topic, boolean includeReplayed, String cursor, int pageSize) {
+    LetterPage read(Caller caller, String topic, boolean includeReplayed, String cursor, int pageSize) {
         ReplayMarks marks = ReplayMarks.read(groups, caller, topic);
         Map<Integer, Long> startOffsets = parseCursor(cursor);
-        List<Part> slices = Answers.of(topics.describe(caller, topic)).partitions().stream().filter(partition -> partition.leader() >= 0)
+        List<PartitionSlice> slices = Await.result(topics.describe(caller, topic)).partitions().stream().filter(partition -> partition.leader() >= 0)
                 .map(partition -> readPartition(caller, topic, partition.index(), includeReplayed, startOffsets.getOrDefault(partition.index(), 0L),
                         pageSize, marks)).toList();
         List<DeadLetter> letters = merge(slices, pageSize);
-        return new Letters(letters, nextCursor(slices, letters));
+        return new LetterPage(letters, nextCursor(slices, letters));
     }
 
     /**
      * Merges the partitions by timestamp but preserves the offset order within each partition, which paging relies on. Timestamps need not ascend
      * within a partition, because Kafka Connect copies the original timestamps.
      */
-    private static List<DeadLetter> merge(List<Part> slices, int pageSize) {
+    private static List<DeadLetter> merge(List<PartitionSlice> slices, int pageSize) {
         Queue<Deque<DeadLetter>> heads = new PriorityQueue<>(
                 Comparator.comparing((Deque<DeadLetter> remaining) -> remaining.getFirst().record().timestamp())
                         .thenComparing(remaining -> remaining.getFirst().partition()));
@@ -92,13 +92,13 @@ final class DeadLetterReader {
         return offsets;
     }
 
-    private Part readPartition(Caller caller, String topic, int partition, boolean includeReplayed, long fromOffset, int pageSize,
+    private PartitionSlice readPartition(Caller caller, String topic, int partition, boolean includeReplayed, long fromOffset, int pageSize,
             ReplayMarks marks) {
-        Offsets offsets = Answers.of(records.offsets(caller, topic, partition));
-        long next = Math.max(Math.max(fromOffset, offsets.first()), includeReplayed ? 0 : marks.first(partition));
+        Offsets offsets = Await.result(records.offsets(caller, topic, partition));
+        long next = Math.max(Math.max(fromOffset, offsets.first()), includeReplayed ? 0 : marks.firstPending(partition));
         List<DeadLetter> letters = new ArrayList<>();
         for (int read = 0; read < MAX_READS && next < offsets.stableEnd() && letters.size() < pageSize; read++) {
-            RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, partition, next, pageSize, true)));
+            RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, partition, next, pageSize, true)));
             for (StoredRecord record : page.records()) {
                 DeadLetter letter = DeadLetter.of(partition, record, marks.contains(partition, record.offset()));
                 if (includeReplayed || !letter.replayed()) {
@@ -107,15 +107,15 @@ final class DeadLetterReader {
             }
             next = page.next();
         }
-        return new Part(partition, letters, next, next >= offsets.stableEnd());
+        return new PartitionSlice(partition, letters, next, next >= offsets.stableEnd());
     }
 
-    private static String nextCursor(List<Part> slices, List<DeadLetter> shown) {
+    private static String nextCursor(List<PartitionSlice> slices, List<DeadLetter> shown) {
         boolean hasMore = false;
         Map<Integer, Long> offsets = new TreeMap<>();
-        for (Part slice : slices) {
+        for (PartitionSlice slice : slices) {
             DeadLetter firstUnshown = slice.letters().stream().filter(letter -> !shown.contains(letter)).findFirst().orElse(null);
-            hasMore |= firstUnshown != null || !slice.ends();
+            hasMore |= firstUnshown != null || !slice.reachedEnd();
             offsets.put(slice.partition(), firstUnshown == null ? slice.next() : firstUnshown.record().offset());
         }
         return hasMore ? offsets.entrySet().stream().map(entry -> entry.getKey() + ":" + entry.getValue()).collect(Collectors.joining(","))

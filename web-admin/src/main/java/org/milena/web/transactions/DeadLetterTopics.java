@@ -15,7 +15,7 @@ import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /**
  * Lists the dead-letter topics of share groups and the topics whose name suggests a dead-letter topic, largest first. Any other topic can be opened
@@ -41,9 +41,9 @@ public class DeadLetterTopics {
 
     public void load() {
         TopicQuery query = new TopicQuery(new ListQuery("", 0, ListQuery.MAX_SIZE), TopicQuery.Order.BYTES, true, false);
-        Set<String> configured = Answers.of(shares.deadLetterTopics(me.caller()));
+        Set<String> configured = Await.result(shares.deadLetterTopics(me.caller()));
         NameLimits limits = new NameLimits(topic -> configured.contains(topic) || isDeadLetterTopic(topic), group -> true).and(me.limits());
-        found = Answers.of(topics.overview(me.caller(), query, limits)).entries();
+        found = Await.result(topics.overview(me.caller(), query, limits)).entries();
     }
 
     static boolean isDeadLetterTopic(String name) {

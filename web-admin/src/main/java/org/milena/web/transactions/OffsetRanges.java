@@ -37,7 +37,7 @@ final class OffsetRanges {
     }
 
     /** Returns the lowest offset that is not in the set. */
-    long before() {
+    long watermark() {
         return watermark;
     }
 

@@ -17,7 +17,7 @@ import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.Partition;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /**
  * Produces dead letters to their original topics, one at a time, and records them in {@link ReplayMarks}. The marks are committed after the records
@@ -39,7 +39,7 @@ public final class Replay implements Runnable {
     }
 
     /** The location of a dead letter in the dead-letter topic. */
-    record Place(int partition, long offset) {
+    record Location(int partition, long offset) {
     }
 
     private final TopicOperations topics;
@@ -47,7 +47,7 @@ public final class Replay implements Runnable {
     private final GroupOperations groups;
     private final Caller caller;
     private final String topic;
-    private final List<Place> selected;
+    private final List<Location> selected;
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile State state = State.RUNNING;
@@ -61,7 +61,7 @@ public final class Replay implements Runnable {
      * @param selected the dead letters to replay, or null for all pending ones. In that case each partition is replayed up to the last stable offset
      *     that it has when the replay reaches it, so a record that fails again and returns to the same partition is not sent a second time
      */
-    Replay(TopicOperations topics, RecordOperations records, GroupOperations groups, Caller caller, String topic, List<Place> selected) {
+    Replay(TopicOperations topics, RecordOperations records, GroupOperations groups, Caller caller, String topic, List<Location> selected) {
         this.topics = topics;
         this.records = records;
         this.groups = groups;
@@ -74,10 +74,10 @@ public final class Replay implements Runnable {
     public void run() {
         try {
             ReplayMarks marks = ReplayMarks.read(groups, caller, topic);
-            List<Partition> partitions = Answers.of(topics.describe(caller, topic)).partitions();
+            List<Partition> partitions = Await.result(topics.describe(caller, topic)).partitions();
             // Commit first, so that nothing is sent unless the caller may commit the marks. The group's lag then also covers every partition.
             partitions.forEach(partition -> marks.add(partition.index(), 0, 0));
-            marks.write();
+            marks.commit();
             try {
                 if (selected == null) {
                     partitions.forEach(partition -> sendAll(partition.index(), marks));
@@ -85,7 +85,7 @@ public final class Replay implements Runnable {
                     sendSelected(marks);
                 }
             } finally {
-                marks.write();
+                marks.commit();
             }
             state = marksFull ? State.SCATTERED : stopped ? State.STOPPED : State.DONE;
         } catch (OperationException e) {
@@ -101,13 +101,13 @@ public final class Replay implements Runnable {
     }
 
     private void sendSelected(ReplayMarks marks) {
-        for (Place location : selected) {
+        for (Location location : selected) {
             if (stopped) {
                 return;
             }
-            marks.add(location.partition(), 0, Answers.of(records.offsets(caller, topic, location.partition())).first());
+            marks.add(location.partition(), 0, Await.result(records.offsets(caller, topic, location.partition())).first());
             if (!marks.contains(location.partition(), location.offset())) {
-                RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, location.partition(), location.offset(), 1, true)));
+                RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, location.partition(), location.offset(), 1, true)));
                 if (!page.records().isEmpty() && page.records().get(0).offset() == location.offset()) {
                     send(location.partition(), page.records().get(0), page.next(), marks);
                 }
@@ -116,11 +116,11 @@ public final class Replay implements Runnable {
     }
 
     private void sendAll(int partition, ReplayMarks marks) {
-        Offsets offsets = Answers.of(records.offsets(caller, topic, partition));
+        Offsets offsets = Await.result(records.offsets(caller, topic, partition));
         marks.add(partition, 0, offsets.first());
-        long position = marks.first(partition);
+        long position = marks.firstPending(partition);
         while (position < offsets.stableEnd() && !stopped) {
-            RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, partition, position, BATCH_SIZE, true)));
+            RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, partition, position, BATCH_SIZE, true)));
             List<StoredRecord> found = page.records().stream().filter(record -> record.offset() < offsets.stableEnd()).toList();
             marks.add(partition, position, found.isEmpty() ? Math.min(page.next(), offsets.stableEnd()) : found.get(0).offset());
             for (int i = 0; i < found.size() && !stopped; i++) {
@@ -129,7 +129,7 @@ public final class Replay implements Runnable {
                     send(partition, found.get(i), next, marks);
                 }
             }
-            marks.write();
+            marks.commit();
             position = page.next();
         }
     }
@@ -137,7 +137,7 @@ public final class Replay implements Runnable {
     private void send(int partition, StoredRecord record, long next, ReplayMarks marks) {
         DeadLetter letter = DeadLetter.of(partition, record, false);
         if (letter.obstacle() == null && letter.truncated()) {
-            letter = DeadLetter.of(partition, Answers.of(records.readLarge(caller, topic, partition, record.offset())).records().stream()
+            letter = DeadLetter.of(partition, Await.result(records.readLarge(caller, topic, partition, record.offset())).records().stream()
                     .filter(complete -> complete.offset() == record.offset()).findFirst().orElse(record), false);
         }
         if (letter.obstacle() != null || letter.truncated()) {
@@ -149,8 +149,8 @@ public final class Replay implements Runnable {
             stopped = true;
             return;
         }
-        produce(letter.topic(), letter.again(partitionCounts.computeIfAbsent(letter.topic(),
-                name -> Answers.of(topics.describe(caller, name)).partitions().size())));
+        produce(letter.topic(), letter.toReplayRecord(partitionCounts.computeIfAbsent(letter.topic(),
+                name -> Await.result(topics.describe(caller, name)).partitions().size())));
         marks.add(partition, record.offset(), next);
         sent = sent + 1;
     }
@@ -158,12 +158,12 @@ public final class Replay implements Runnable {
     /** Retries with compression if the record is too large, because the original record may have fitted into its topic only when compressed. */
     private void produce(String originalTopic, NewRecord record) {
         try {
-            Answers.of(records.send(caller, originalTopic, record));
+            Await.result(records.send(caller, originalTopic, record));
         } catch (OperationException e) {
             if (!"MESSAGE_TOO_LARGE".equals(e.error())) {
                 throw e;
             }
-            Answers.of(records.sendCompressed(caller, originalTopic, record));
+            Await.result(records.sendCompressed(caller, originalTopic, record));
         }
     }
 

@@ -9,7 +9,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.CommittedOffset;
 import org.milena.broker.api.operation.OperationException;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /**
  * Records which dead letters of a topic have been replayed. The marks are stored as the committed offsets of the group {@code TOPIC.replayed}, which
@@ -47,7 +47,7 @@ final class ReplayMarks {
     static ReplayMarks read(GroupOperations groups, Caller caller, String topic) {
         ReplayMarks marks = new ReplayMarks(groups, caller, topic);
         try {
-            Answers.of(groups.committedOffsets(caller, group(topic))).stream().filter(offset -> offset.topic().equals(topic))
+            Await.result(groups.committedOffsets(caller, group(topic))).stream().filter(offset -> offset.topic().equals(topic))
                     .forEach(offset -> marks.partitions.put(offset.partition(), OffsetRanges.of(offset.offset(), offset.metadata())));
         } catch (OperationException e) {
             if (!e.error().equals(GROUP_NOT_FOUND)) {
@@ -62,12 +62,12 @@ final class ReplayMarks {
     }
 
     /** Returns the lowest offset of the partition that is not marked as replayed. */
-    long first(int partition) {
-        return partitions.containsKey(partition) ? partitions.get(partition).before() : 0;
+    long firstPending(int partition) {
+        return partitions.containsKey(partition) ? partitions.get(partition).watermark() : 0;
     }
 
     /**
-     * Marks a range of offsets as replayed, in memory until {@link #write()} is called.
+     * Marks a range of offsets as replayed, in memory until {@link #commit()} is called.
      *
      * @param end the exclusive end: the offset of the next dead letter, or the end of the partition, so that offsets without a record leave no gap
      */
@@ -82,13 +82,13 @@ final class ReplayMarks {
     }
 
     /** Commits the marks of the partitions that have changed since the last call. */
-    void write() {
+    void commit() {
         if (!changed.isEmpty()) {
             List<CommittedOffset> offsets = changed.stream().map(partition -> {
                 OffsetRanges replayed = partitions.get(partition);
-                return new CommittedOffset(topic, partition, replayed.before(), replayed.toText());
+                return new CommittedOffset(topic, partition, replayed.watermark(), replayed.toText());
             }).toList();
-            Answers.of(groups.commitOffsets(caller, group(topic), offsets));
+            Await.result(groups.commitOffsets(caller, group(topic), offsets));
             changed.clear();
         }
     }

@@ -45,7 +45,7 @@ public class Replays {
      * @param selected the dead letters to replay, or null for all pending ones
      * @throws InputException if a replay of the topic is already running, because both would send the same records
      */
-    synchronized Replay start(Caller caller, String topic, List<Replay.Place> selected) {
+    synchronized Replay start(Caller caller, String topic, List<Replay.Location> selected) {
         Replay previous = latestByTopic.get(topic);
         if (previous != null && previous.getState() == Replay.State.RUNNING) {
             throw new InputException(Texts.of("Transactions", "replay.busy", topic));
@@ -59,7 +59,7 @@ public class Replays {
     }
 
     /** Returns the latest replay of a topic, or null if there has been none since the application started or it is no longer retained. */
-    synchronized Replay of(String topic) {
+    synchronized Replay latest(String topic) {
         return latestByTopic.get(topic);
     }
 

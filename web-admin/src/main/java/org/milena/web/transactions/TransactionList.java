@@ -9,7 +9,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.ListParameters;
 
@@ -30,7 +30,7 @@ public class TransactionList {
     private Page<UnfinishedTransaction> page;
 
     public void load() {
-        page = Answers.of(transactions.unfinished(me.caller(),
+        page = Await.result(transactions.unfinished(me.caller(),
                 new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize())));
     }
 

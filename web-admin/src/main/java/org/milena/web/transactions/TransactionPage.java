@@ -17,7 +17,7 @@ import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
@@ -61,7 +61,7 @@ public class TransactionPage {
      * broker still keeps the heuristic decision on an earlier branch.
      */
     public void load() {
-        transaction = Answers.of(transactions.unfinished(me.caller(), new ListQuery(id == null ? "" : id, 0, ListQuery.MAX_SIZE)))
+        transaction = Await.result(transactions.unfinished(me.caller(), new ListQuery(id == null ? "" : id, 0, ListQuery.MAX_SIZE)))
                 .entries().stream()
                 .filter(txn -> txn.transactionalId().equals(id) && Objects.equals(txn.branch() == null ? null : txn.branch().xid(), xid))
                 .findFirst().orElse(null);
@@ -83,7 +83,7 @@ public class TransactionPage {
     public List<PendingAcknowledgement> getAcknowledgements() {
         if (acknowledgements == null) {
             acknowledgements = getTransaction() == null || transaction.state() == State.DECIDED ? List.of()
-                    : Answers.of(shares.pendingAcknowledgements(me.caller(), transaction.producerId()));
+                    : Await.result(shares.pendingAcknowledgements(me.caller(), transaction.producerId()));
         }
         return acknowledgements;
     }
@@ -106,7 +106,7 @@ public class TransactionPage {
                 || !String.valueOf(transaction.since().toEpochMilli()).equals(Faces.getRequestParameter("end:started"))) {
             throw new InputException(Texts.of(TEXTS, "refused.over"));
         }
-        Answers.of(transactions.abort(me.caller(), id));
+        Await.result(transactions.abort(me.caller(), id));
         reportSuccess("aborted", id);
     }
 
@@ -119,7 +119,7 @@ public class TransactionPage {
     }
 
     private void complete(boolean commit) {
-        BranchAnswer result = Answers.of(transactions.completeBranch(me.caller(), requireBranch(), commit));
+        BranchAnswer result = Await.result(transactions.completeBranch(me.caller(), requireBranch(), commit));
         reportSuccess(switch (result) {
             case DONE -> commit ? "committed" : "rolledback";
             case COMMITTED_BEFORE -> throw new InputException(Texts.of(TEXTS, "committed.before", xid));
@@ -130,7 +130,7 @@ public class TransactionPage {
 
     /** Deletes the broker's record of the heuristic decision on the XA branch. */
     public void forget() {
-        if (Answers.of(transactions.forgetBranch(me.caller(), requireBranch())) != BranchAnswer.DONE) {
+        if (Await.result(transactions.forgetBranch(me.caller(), requireBranch())) != BranchAnswer.DONE) {
             throw new InputException(Texts.of(TEXTS, "refused.over"));
         }
         reportSuccess("forgotten", xid);

@@ -44,13 +44,13 @@ public class UserForm {
 
     /** Fills the form with the stored user. */
     public void load() {
-        User user = stored();
+        User user = storedUser();
         role = user.role();
         topics = String.join("\n", user.topics());
         groups = String.join("\n", user.groups());
     }
 
-    private User stored() {
+    private User storedUser() {
         return users.list(me.caller()).stream().filter(each -> each.name().equals(name)).findFirst()
                 .orElseThrow(() -> new OperationException(RESOURCE_NOT_FOUND, "RESOURCE_NOT_FOUND", false,
                         Texts.of(TEXTS, "unknown", name == null ? "" : name)));
@@ -78,24 +78,24 @@ public class UserForm {
         if (users.find(name).isPresent()) {
             throw new InputException(Texts.of(TEXTS, "exists", name));
         }
-        User user = wanted(new User(name, role, List.of(), List.of(), false));
+        User user = userFromForm(new User(name, role, List.of(), List.of(), false));
         users.update(me.caller(), new Users.Update(name, role, user.topics(), user.groups(),
                 password == null || password.isEmpty() ? null : password), me.loginExpiry());
-        saved("created", user);
+        notifySaved("created", user);
     }
 
     public void save() {
-        User stored = stored();
+        User stored = storedUser();
         if (stored.company()) {
             role = stored.role(); // the field is disabled
         }
-        User user = wanted(stored);
+        User user = userFromForm(stored);
         users.save(me.caller(), user);
-        saved("saved", user);
+        notifySaved("saved", user);
     }
 
     /** Builds a user from the form. The form hides the prefixes for roles on which they have no effect, so such a user keeps the stored prefixes. */
-    private User wanted(User stored) {
+    private User userFromForm(User stored) {
         if (!stored.company() && (role == Role.NONE || role == Role.ADMINISTRATOR)) {
             return new User(name, role, stored.topics(), stored.groups(), false);
         }
@@ -104,7 +104,7 @@ public class UserForm {
     }
 
     /** Redirects to the user's page, with a notice that states how the prefixes were parsed. */
-    private void saved(String textKey, User user) {
+    private void notifySaved(String textKey, User user) {
         String limits = user.role() != Role.NONE && user.isLimited() ? describe("topics", user.topics()) + describe("groups", user.groups()) : "";
         notices.done(Texts.of(TEXTS, textKey, name) + limits, CurrentUrl.of("user", "name", name));
     }

@@ -24,16 +24,16 @@ public class UserList {
     private CurrentUser me;
 
     @Inject
-    private ListParameters asked;
+    private ListParameters parameters;
 
     private Page<User> page;
 
     /** Runs before rendering, so that a user who is not an administrator sees only the refusal. */
     public void load() {
-        String search = asked.getSearch().toLowerCase(Locale.ROOT);
+        String search = parameters.getSearch().toLowerCase(Locale.ROOT);
         List<User> found = users.list(me.caller()).stream().filter(user -> user.name().toLowerCase(Locale.ROOT).contains(search)).toList();
-        int from = Math.min(asked.getFrom(), found.size());
-        page = new Page<>(found.subList(from, Math.min(from + asked.getSize(), found.size())), found.size());
+        int from = Math.min(parameters.getFrom(), found.size());
+        page = new Page<>(found.subList(from, Math.min(from + parameters.getSize(), found.size())), found.size());
     }
 
     public Page<User> getPage() {

@@ -21,7 +21,7 @@ import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.Wait;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 
 /** A group at offset 1 of a partition with records at 0 and 4, an aborted one at 2, and markers at 1, 3 and 5. */
 class OffsetPlannerTest {
@@ -35,7 +35,7 @@ class OffsetPlannerTest {
     static void start(@TempDir Path directory) throws Exception {
         broker = EmbeddedBroker.start(directory);
         Operations operations = broker.broker().operations();
-        Answers.of(operations.topics().create(ANNA, new NewTopic("orders", 1, 1, Map.of())));
+        Await.result(operations.topics().create(ANNA, new NewTopic("orders", 1, 1, Map.of())));
         try (KafkaProducer<String, String> producer =
                      new KafkaProducer<>(broker.properties("transactional.id", "shop"), new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
@@ -46,8 +46,8 @@ class OffsetPlannerTest {
                 end.run();
             }
         }
-        Wait.until("the last marker", () -> Answers.of(operations.records().offsets(ANNA, "orders", 0)).stableEnd() == 6);
-        Answers.of(operations.groups().setOffsets(ANNA, "billing", List.of(new NewOffset("orders", 0, 1)), Members.NEW_GROUP));
+        Wait.until("the last marker", () -> Await.result(operations.records().offsets(ANNA, "orders", 0)).stableEnd() == 6);
+        Await.result(operations.groups().setOffsets(ANNA, "billing", List.of(new NewOffset("orders", 0, 1)), Members.NEW_GROUP));
         planner = new OffsetPlanner(operations.groups(), operations.records(), ANNA, "billing");
     }
 

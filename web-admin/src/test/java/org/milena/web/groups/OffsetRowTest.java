@@ -10,12 +10,12 @@ class OffsetRowTest {
 
     @Test
     void parsesOnePartitionPerLine() {
-        assertThat(OffsetRow.chosen("a-b-1=7\na-b-01= 8 \r\nc-0=")).containsExactly(Map.entry("a-b-1", "8"), Map.entry("c-0", ""));
+        assertThat(OffsetRow.parseSelection("a-b-1=7\na-b-01= 8 \r\nc-0=")).containsExactly(Map.entry("a-b-1", "8"), Map.entry("c-0", ""));
     }
 
     @Test
     void ignoresMalformedLines() {
-        assertThat(OffsetRow.chosen(null)).isEmpty();
-        assertThat(OffsetRow.chosen("\n=\n-=3\na=3\na-x=3\na-12345678901=3")).isEmpty();
+        assertThat(OffsetRow.parseSelection(null)).isEmpty();
+        assertThat(OffsetRow.parseSelection("\n=\n-=3\na=3\na-x=3\na-12345678901=3")).isEmpty();
     }
 }

@@ -7,8 +7,8 @@ import static org.milena.web.messages.HeaderLinesTest.bytes;
 import org.junit.jupiter.api.Test;
 import org.milena.records.content.Content;
 import org.milena.records.content.ContentReader;
+import org.milena.records.content.DecodedContent;
 import org.milena.records.content.Format;
-import org.milena.records.content.Shown;
 
 /** JSON fields as columns of the message list. */
 class ColumnsTest {
@@ -35,7 +35,7 @@ class ColumnsTest {
         assertThatThrownBy(() -> new Columns("a,b,c,d,e,f,g,h,i")).hasMessageContaining("At most 8");
     }
 
-    private static Shown decode(String value) {
+    private static DecodedContent decode(String value) {
         return new ContentReader(null).decode(Content.of(bytes(value)), Format.AUTO);
     }
 }

@@ -25,6 +25,6 @@ class KafkaSerializersTest {
 
     private static void assertSame(Format format, String typed, byte[] serialized) {
         assertThat(ContentWriter.write(typed, format)).isEqualTo(serialized);
-        assertThat(new ContentReader(null).show(Content.of(serialized), Format.AUTO).text()).isEqualToIgnoringCase(typed);
+        assertThat(new ContentReader(null).decodeForDisplay(Content.of(serialized), Format.AUTO).text()).isEqualToIgnoringCase(typed);
     }
 }

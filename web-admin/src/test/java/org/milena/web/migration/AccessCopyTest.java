@@ -19,7 +19,7 @@ import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.web.connect.ConfigText;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.security.AllAcls;
 
 /** Copying a source's ACLs and quotas into an embedded broker. */
@@ -42,7 +42,7 @@ class AccessCopyTest {
             var quotas = milena.broker().operations().quotas();
             Caller anna = new Caller("anna", Caller.Origin.CONSOLE, null);
             QuotaType rate = QuotaType.forKey("producer_byte_rate").orElseThrow();
-            Answers.of(quotas.alter(anna, new QuotaOperations.Entity(Map.of("user", "billing")), Map.of(rate, 7000.0), Set.of()));
+            Await.result(quotas.alter(anna, new QuotaOperations.Entity(Map.of("user", "billing")), Map.of(rate, 7000.0), Set.of()));
             milena.broker().access().users().save(anna, new User("olga", Role.OPERATOR, List.of(), List.of(), false));
             assertThatThrownBy(() -> new AccessCopy(SOURCE, acls, quotas, new Caller("olga", Caller.Origin.CONSOLE, null)))
                     .hasMessageContaining("administrator");
@@ -50,11 +50,11 @@ class AccessCopyTest {
             AccessCopy copy = new AccessCopy(SOURCE, acls, quotas, anna);
             assertThat(copy.getEffects()).hasSize(2).asString().contains("TOPIC:PREFIXED:orders gets its first ACL", "user=<default>");
             assertThat(copy.getSkipped()).hasSize(3).asString().contains("User:kafka", "another limit", "vendor_rate");
-            assertThat(Answers.of(AllAcls.matching(acls, anna, ""))).isEmpty();
+            assertThat(Await.result(AllAcls.matching(acls, anna, ""))).isEmpty();
             copy.apply();
 
-            assertThat(Answers.of(AllAcls.matching(acls, anna, ""))).hasToString("[ALLOW User:billing from * to READ TOPIC:PREFIXED:orders]");
-            assertThat(Answers.of(quotas.list(anna))).extracting(quota -> quota.limits().get(rate)).containsExactlyInAnyOrder(1e7, 7000.0);
+            assertThat(Await.result(AllAcls.matching(acls, anna, ""))).hasToString("[ALLOW User:billing from * to READ TOPIC:PREFIXED:orders]");
+            assertThat(Await.result(quotas.list(anna))).extracting(quota -> quota.limits().get(rate)).containsExactlyInAnyOrder(1e7, 7000.0);
             AccessCopy again = new AccessCopy(SOURCE, acls, quotas, anna);
             assertThat(List.of(again.getAcls(), again.getQuotas(), again.getEffects())).allMatch(List::isEmpty);
             assertThat(again.getFingerprint()).isNotEqualTo(copy.getFingerprint());

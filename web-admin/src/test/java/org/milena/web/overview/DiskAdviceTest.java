@@ -11,20 +11,20 @@ class DiskAdviceTest {
 
     @Test
     void theFullDiskWarningStatesTheThresholds() {
-        assertThat(DiskAdvice.full(disk(500 * MB, 41 * MB, true), 40 * MB))
+        assertThat(DiskAdvice.fullWarning(disk(500 * MB, 41 * MB, true), 40 * MB))
                 .startsWith("Producers cannot write: log directory /data has only 41 MB free.")
                 .endsWith("Writes stop below 40 MB (milena.log.dir.min.free) and resume at 45 MB.");
-        assertThat(DiskAdvice.full(disk(500 * MB, 41 * MB, true), 0)).doesNotContain("milena.log.dir.min.free");
+        assertThat(DiskAdvice.fullWarning(disk(500 * MB, 41 * MB, true), 0)).doesNotContain("milena.log.dir.min.free");
     }
 
     @Test
     void aWarningComesBeforeWritingStops() {
-        assertThat(DiskAdvice.isNeeded(disk(420 * MB, 126 * MB, false), 42 * MB)).isFalse();
-        assertThat(DiskAdvice.isNeeded(disk(420 * MB, 125 * MB, false), 42 * MB)).as("less than three times the reserve").isTrue();
-        assertThat(DiskAdvice.isNeeded(disk(100_000 * MB, 10_000 * MB, false), 1000 * MB)).isFalse();
-        assertThat(DiskAdvice.isNeeded(disk(100_000 * MB, 9_999 * MB, false), 1000 * MB)).as("less than a tenth").isTrue();
-        assertThat(DiskAdvice.isNeeded(disk(-1, -1, false), 1000 * MB)).as("not known yet").isFalse();
-        assertThat(DiskAdvice.nearlyFull(disk(420 * MB, 125 * MB, false), 42 * MB)).startsWith("Log directory /data has only 125 MB free.")
+        assertThat(DiskAdvice.isNearlyFull(disk(420 * MB, 126 * MB, false), 42 * MB)).isFalse();
+        assertThat(DiskAdvice.isNearlyFull(disk(420 * MB, 125 * MB, false), 42 * MB)).as("less than three times the reserve").isTrue();
+        assertThat(DiskAdvice.isNearlyFull(disk(100_000 * MB, 10_000 * MB, false), 1000 * MB)).isFalse();
+        assertThat(DiskAdvice.isNearlyFull(disk(100_000 * MB, 9_999 * MB, false), 1000 * MB)).as("less than a tenth").isTrue();
+        assertThat(DiskAdvice.isNearlyFull(disk(-1, -1, false), 1000 * MB)).as("not known yet").isFalse();
+        assertThat(DiskAdvice.nearlyFullWarning(disk(420 * MB, 125 * MB, false), 42 * MB)).startsWith("Log directory /data has only 125 MB free.")
                 .contains("Writes stop below 42 MB");
     }
 

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.access.Role;
+import org.milena.web.rest.json.EnumNames;
 import org.milena.web.rest.json.JsonInput;
-import org.milena.web.rest.json.Words;
 import org.milena.web.rest.view.Listed;
 
 /** Checks that {@code openapi.json} matches the JAX-RS resources and the records of their request and response bodies. */
@@ -57,13 +57,13 @@ class OpenApiTest {
             TreeSet<String> names = new TreeSet<>();
             operation.getOrDefault("parameters", JsonValue.EMPTY_JSON_ARRAY).asJsonArray()
                     .forEach(parameter -> names.add(resolveRef(parameter).getString("name")));
-            assertThat(names).isEqualTo(KnownParameters.of(method));
+            assertThat(names).isEqualTo(QueryParameterFilter.declaredParameters(method));
         });
     }
 
     @Test
     void documentsTheRequiredRole() {
-        forEachOperation((operation, method) -> assertThat(Words.find(Role.class, operation.getString("x-role"))).isPresent());
+        forEachOperation((operation, method) -> assertThat(EnumNames.find(Role.class, operation.getString("x-role"))).isPresent());
     }
 
     @Test

@@ -36,9 +36,9 @@ class RecordSendingTest {
     @Test
     void sendsInOrderAndTellsWhatWasSentWhenOneFails() {
         List<NewRecord> records = IntStream.of(1, 1, 2, 1).mapToObj(bytes -> new NewRecord(-1, null, null, new byte[bytes], List.of())).toList();
-        assertThat(new RecordSending(broker, CALLER, "topic", records.subList(0, 2), Runnable::run).send().toCompletableFuture().join())
+        assertThat(new SequentialSender(broker, CALLER, "topic", records.subList(0, 2), Runnable::run).send().toCompletableFuture().join())
                 .containsExactly(new SentRecordView(0, 0), new SentRecordView(0, 1));
-        assertThatThrownBy(() -> new RecordSending(broker, CALLER, "topic", records, Runnable::run).send().toCompletableFuture().join())
+        assertThatThrownBy(() -> new SequentialSender(broker, CALLER, "topic", records, Runnable::run).send().toCompletableFuture().join())
                 .isInstanceOfSatisfying(CompletionException.class, failed -> {
                     Problem problem = Problems.of(failed).orElseThrow();
                     assertThat(problem.status()).isEqualTo(413);

@@ -24,14 +24,15 @@ class RequestTest {
             assertRefused(() -> Parameters.number("size", wrong, 100, 1, 1000), "size must be an integer from 1 to 1000");
         }
         assertRefused(() -> Parameters.number("offset", "-1", 0, 0, Long.MAX_VALUE), "offset must be an integer of at least 0");
-        assertRefused(() -> Parameters.truth("all", "yes", false), "all must be true or false");
-        assertRefused(() -> Parameters.word("format", "avro", ContentFormat.class, ContentFormat.TEXT), "format must be one of: text, json, base64");
+        assertRefused(() -> Parameters.bool("all", "yes", false), "all must be true or false");
+        assertRefused(() -> Parameters.enumValue("format", "avro", ContentFormat.class, ContentFormat.TEXT),
+                "format must be one of: text, json, base64");
         assertThat(Parameters.time("time", "2026-12-24T18:00:00 09:00")).as("an unencoded + in a URL").isEqualTo("2026-12-24T09:00:00Z");
         assertThat(Parameters.sort("-lag", Map.of("lag", 1), 0)).isEqualTo(new Parameters.Sort<>(1, true));
         assertRefused(() -> Parameters.sort("age", Map.of("lag", 1, "name", 0), 0), "sort must be one of lag, name. A leading minus sign");
         assertRefused(() -> Positions.parse("positions", "0:1,x"), "positions must be partition:offset");
         assertThat(Positions.parse("positions", "0:5,1:7")).containsExactly(new Position(0, 5, false), new Position(1, 7, false));
-        assertThat(Positions.text(List.of(new Position(0, 5, true), new Position(1, 7, false)))).isEqualTo("0:5,1:7");
+        assertThat(Positions.format(List.of(new Position(0, 5, true), new Position(1, 7, false)))).isEqualTo("0:5,1:7");
     }
 
     private static void assertRefused(ThrowingCallable request, String message) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.milena.web.rest.json.Words;
+import org.milena.web.rest.json.EnumNames;
 import org.milena.web.rest.view.Listed;
 
 /** Asserts that the schemas in {@code openapi.json} match the Java records that they describe. */
@@ -77,7 +77,8 @@ final class Schemas {
             assertThat(schema.getString("$ref")).as(path).isEqualTo("#/components/schemas/" + name(rawType));
         } else if (rawType.isEnum()) {
             assertThat(schema.getJsonArray("enum").getValuesAs(JsonString::getString)).as(path)
-                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(rawType.getEnumConstants()).map(value -> Words.of((Enum<?>) value)).toList());
+                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(rawType.getEnumConstants()).map(value -> EnumNames.of((Enum<?>) value))
+                            .toList());
         } else if (rawType != JsonValue.class) {
             List<String> types = schema.get("type") instanceof JsonArray array ? array.getValuesAs(JsonString::getString)
                     : List.of(schema.getString("type"));

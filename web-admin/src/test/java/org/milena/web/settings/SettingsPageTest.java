@@ -30,7 +30,7 @@ class SettingsPageTest {
 
     @Test
     void descriptionsAreShownWithoutTheirMarkup() {
-        assertThat(SettingsPage.plain("See <a href=\"https://x\">log compacted</a> topics, <code>a</code> and <listener>."))
+        assertThat(SettingsPage.stripHtml("See <a href=\"https://x\">log compacted</a> topics, <code>a</code> and <listener>."))
                 .isEqualTo("See log compacted topics, a and <listener>.");
     }
 

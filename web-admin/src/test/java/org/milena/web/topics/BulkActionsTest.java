@@ -24,7 +24,7 @@ import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.topics.BulkJob.Action;
 import org.milena.web.topics.BulkJob.Item;
 
@@ -62,13 +62,13 @@ class BulkActionsTest {
 
     /** With one message in each of two partitions. */
     private static void create(String topic, Map<String, String> configs) {
-        Answers.of(topics.create(ADMIN, new NewTopic(topic, 2, 1, configs)));
+        Await.result(topics.create(ADMIN, new NewTopic(topic, 2, 1, configs)));
         send(topic, 0);
         send(topic, 1);
     }
 
     private static void send(String topic, int partition) {
-        Answers.of(records.send(ADMIN, topic, new NewRecord(partition, WRITTEN, new byte[1], new byte[1], List.of())));
+        Await.result(records.send(ADMIN, topic, new NewRecord(partition, WRITTEN, new byte[1], new byte[1], List.of())));
     }
 
     private static BulkJob job(Action action, String... names) {
@@ -76,7 +76,7 @@ class BulkActionsTest {
     }
 
     private static List<String> overrides(String topic) {
-        return Answers.of(topics.settings(ADMIN, topic)).stream().filter(ConfigEffects::isOverride).map(Setting::value).toList();
+        return Await.result(topics.settings(ADMIN, topic)).stream().filter(ConfigEffects::isOverride).map(Setting::value).toList();
     }
 
     @Test
@@ -85,7 +85,7 @@ class BulkActionsTest {
         create("shop.recreated", Map.of());
         BulkJob plan = actions.plan(job(Action.DELETE, "billing", "shop.missing", "shop.recreated", "shop.old"));
         assertThat(plan.items()).extracting(Item::status).containsExactly(SKIPPED, SKIPPED, READY, READY);
-        Answers.of(topics.delete(ADMIN, "shop.recreated"));
+        Await.result(topics.delete(ADMIN, "shop.recreated"));
         create("shop.recreated", Map.of());
 
         BulkJob result = actions.run(plan);
@@ -113,7 +113,7 @@ class BulkActionsTest {
         send("shop.events", 0);
 
         assertThat(actions.run(plan).items()).extracting(Item::status).containsExactly(DONE, SKIPPED);
-        assertThat(Answers.of(topics.summary(ADMIN, "shop.events")).messages()).isOne();
+        assertThat(Await.result(topics.summary(ADMIN, "shop.events")).messages()).isOne();
     }
 
     @Test

@@ -60,8 +60,8 @@ class DeadLetterTest {
         assertThat(letter).extracting("topic", "origin", "originOffset", "consumer", "cause", "message")
                 .containsExactly("orders", 49, 1L << 40, "shop", "IllegalStateException", "no stock");
         assertThat(letter.obstacle()).isNull();
-        assertThat(letter.again(50).partition()).isEqualTo(49);
-        assertThat(letter.again(50).headers()).extracting(Header::name).containsExactly("__TypeId__");
+        assertThat(letter.toReplayRecord(50).partition()).isEqualTo(49);
+        assertThat(letter.toReplayRecord(50).headers()).extracting(Header::name).containsExactly("__TypeId__");
     }
 
     @Test
@@ -70,7 +70,7 @@ class DeadLetterTest {
         headers.addAll(List.of(header("kafka_exception-fqcn", "Failure"), new Header("retry_topic-attempts", new byte[] {4})));
         DeadLetter letter = letter(1, headers.toArray(Header[]::new));
         assertThat(letter).extracting("topic", "origin", "cause").containsExactly("orders", 2, "Failure");
-        assertThat(letter.again(3).headers()).isEmpty();
+        assertThat(letter.toReplayRecord(3).headers()).isEmpty();
     }
 
     @Test
@@ -93,13 +93,13 @@ class DeadLetterTest {
     @Test
     void aReplayRestoresTheOriginalRecord() {
         NewRecord replayed = letter(1, header("trace", "x"), header(DeadLetter.TOPIC, "orders"), header(DeadLetter.PARTITION, "2"),
-                header(DeadLetter.TIMESTAMP, "1000"), header(DeadLetter.CAUSE, "c")).again(3);
+                header(DeadLetter.TIMESTAMP, "1000"), header(DeadLetter.CAUSE, "c")).toReplayRecord(3);
         assertThat(replayed.partition()).isEqualTo(2);
         assertThat(replayed.timestamp()).as("gets the time of the replay").isNull();
         assertThat(replayed.key()).containsExactly(1);
         assertThat(replayed.value()).containsExactly(2);
         assertThat(replayed.headers()).extracting(Header::name).containsExactly("trace", DeadLetter.TIMESTAMP);
-        assertThat(letter(1, header(DeadLetter.PARTITION, "2")).again(2).partition()).as("the topic was recreated with fewer partitions")
+        assertThat(letter(1, header(DeadLetter.PARTITION, "2")).toReplayRecord(2).partition()).as("the topic was recreated with fewer partitions")
                 .isEqualTo(-1);
     }
 

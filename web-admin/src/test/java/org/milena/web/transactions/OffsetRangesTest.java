@@ -17,7 +17,7 @@ class OffsetRangesTest {
         ranges.add(7, 12);
         assertThat(ranges.toText()).isEqualTo("5+9");
         ranges.add(0, 5);
-        assertThat(ranges.before()).isEqualTo(14);
+        assertThat(ranges.watermark()).isEqualTo(14);
         assertThat(ranges.toText()).isEmpty();
     }
 
@@ -39,12 +39,12 @@ class OffsetRangesTest {
                     expected.add(offset);
                 }
             }
-            OffsetRanges parsed = OffsetRanges.of(ranges.before(), ranges.toText());
+            OffsetRanges parsed = OffsetRanges.of(ranges.watermark(), ranges.toText());
             for (long offset = 0; offset < 210; offset++) {
                 assertThat(parsed.contains(offset)).as("seed %s, offset %s of %s", seed, offset, ranges.toText())
                         .isEqualTo(expected.contains(offset));
             }
-            assertThat(expected).as("the watermark is not in the set, seed %s", seed).doesNotContain(ranges.before());
+            assertThat(expected).as("the watermark is not in the set, seed %s", seed).doesNotContain(ranges.watermark());
         }
     }
 

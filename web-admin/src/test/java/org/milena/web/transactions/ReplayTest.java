@@ -25,9 +25,9 @@ import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.web.page.Answers;
-import org.milena.web.transactions.DeadLetterReader.Letters;
-import org.milena.web.transactions.Replay.Place;
+import org.milena.web.page.Await;
+import org.milena.web.transactions.DeadLetterReader.LetterPage;
+import org.milena.web.transactions.Replay.Location;
 
 /**
  * Tests the replay of dead letters against an embedded broker. Like the connector, the tests write each dead letter in its own transaction, so a
@@ -77,23 +77,23 @@ class ReplayTest {
         broker.awaitMarkers();
     }
 
-    private Replay replay(List<Place> selected) {
+    private Replay replay(List<Location> selected) {
         Replay replay = new Replay(operations().topics(), operations().records(), operations().groups(), ANNA, DLQ_TOPIC, selected);
         replay.run();
         return replay;
     }
 
-    private Letters read(boolean includeReplayed, String cursor, int pageSize) {
+    private LetterPage read(boolean includeReplayed, String cursor, int pageSize) {
         return new DeadLetterReader(operations().topics(), operations().records(), operations().groups())
                 .read(ANNA, DLQ_TOPIC, includeReplayed, cursor, pageSize);
     }
 
-    private static List<String> values(Letters letters) {
+    private static List<String> values(LetterPage letters) {
         return letters.letters().stream().map(letter -> new String(letter.record().value(), StandardCharsets.UTF_8)).toList();
     }
 
     private List<String> readOrders() {
-        return Answers.of(operations().records().read(ANNA, new RecordQuery("orders", 1, 0, 100, true))).records().stream()
+        return Await.result(operations().records().read(ANNA, new RecordQuery("orders", 1, 0, 100, true))).records().stream()
                 .map(record -> new String(record.value(), StandardCharsets.UTF_8)).toList();
     }
 
@@ -109,7 +109,8 @@ class ReplayTest {
             sendDeadLetter(0, value, "orders");
         }
         assertThat(values(read(false, "", 10))).containsExactly("a", "b", "c", "d");
-        assertThat(replay(List.of(new Place(0, 4), new Place(0, 4), new Place(0, 5), new Place(0, 7))).getSent()).as("the others are markers")
+        assertThat(replay(List.of(new Location(0, 4), new Location(0, 4), new Location(0, 5), new Location(0, 7))).getSent())
+                .as("the others are markers")
                 .isOne();
         assertThat(readOrders()).containsExactly("c");
         assertThat(values(read(false, "", 10))).containsExactly("a", "b", "d");
@@ -117,7 +118,7 @@ class ReplayTest {
         assertThat(replayedOffset(0)).as("the first pending dead letter").isZero();
         assertThat(replay(null).getSent()).isEqualTo(3);
         assertThat(readOrders()).containsExactly("c", "a", "b", "d");
-        assertThat(read(false, "", 10)).isEqualTo(new Letters(List.of(), null));
+        assertThat(read(false, "", 10)).isEqualTo(new LetterPage(List.of(), null));
         assertThat(replayedOffset(0)).as("after the last marker, so the group has no lag").isEqualTo(8);
         assertThat(replay(null).getSent()).isZero();
         sendDeadLetter(0, "e", "orders");
@@ -148,10 +149,10 @@ class ReplayTest {
         List<byte[]> values = List.of("order ".repeat(400_000).getBytes(StandardCharsets.UTF_8), largest);
         List<Header> headers = List.of(new Header(DeadLetter.TOPIC, "orders".getBytes(StandardCharsets.UTF_8)),
                 new Header(DeadLetter.PARTITION, new byte[] {'1'}), new Header(DeadLetter.TIMESTAMP, new byte[] {'7'}));
-        values.forEach(value -> Answers.of(operations().records().sendCompressed(ANNA, DLQ_TOPIC, new NewRecord(0, null, null, value, headers))));
+        values.forEach(value -> Await.result(operations().records().sendCompressed(ANNA, DLQ_TOPIC, new NewRecord(0, null, null, value, headers))));
         assertThat(replay(null).getSent()).isEqualTo(2);
         for (int offset = 0; offset < 2; offset++) {
-            assertThat(Answers.of(operations().records().readLarge(ANNA, "orders", 1, offset)).records().get(0).value())
+            assertThat(Await.result(operations().records().readLarge(ANNA, "orders", 1, offset)).records().get(0).value())
                     .isEqualTo(values.get(offset));
         }
     }
@@ -161,9 +162,9 @@ class ReplayTest {
         for (int i = 0; i < 7; i++) {
             sendDeadLetter(i % 2, "v" + i, "orders");
         }
-        Letters first = read(false, "", 3);
-        Letters second = read(false, first.next(), 3);
-        Letters third = read(false, second.next(), 3);
+        LetterPage first = read(false, "", 3);
+        LetterPage second = read(false, first.next(), 3);
+        LetterPage third = read(false, second.next(), 3);
         assertThat(values(first)).containsExactly("v0", "v1", "v2");
         assertThat(values(second)).containsExactly("v3", "v4", "v5");
         assertThat(values(third)).containsExactly("v6");
@@ -179,7 +180,7 @@ class ReplayTest {
         connector.flush();
         connector.commitTransaction();
         broker.awaitMarkers();
-        Letters first = read(false, "", 2);
+        LetterPage first = read(false, "", 2);
         assertThat(values(first)).containsExactly("v0", "v1");
         assertThat(values(read(false, first.next(), 2))).containsExactly("v2");
     }
@@ -211,8 +212,8 @@ class ReplayTest {
     void theReplayedOffsetSkipsDeletedLetters() throws Exception {
         sendDeadLetter(0, "old", "orders");
         sendDeadLetter(0, "a", "orders");
-        Answers.of(operations().records().deleteBefore(ANNA, DLQ_TOPIC, 0, 2));
-        assertThat(replay(List.of(new Place(0, 2))).getSent()).isOne();
+        Await.result(operations().records().deleteBefore(ANNA, DLQ_TOPIC, 0, 2));
+        assertThat(replay(List.of(new Location(0, 2))).getSent()).isOne();
         assertThat(replayedOffset(0)).isEqualTo(4);
     }
 }

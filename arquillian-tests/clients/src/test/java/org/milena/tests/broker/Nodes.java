@@ -99,7 +99,7 @@ public final class Nodes implements AutoCloseable {
      */
     public long elections() throws IOException {
         Map<String, Long> epochs = new HashMap<>();
-        for (Path logs : logs().values()) {
+        for (Path logs : logDirs().values()) {
             try (Stream<Path> partitions = Files.list(logs)) {
                 for (Path file : partitions.map(partition -> partition.resolve("leader-epoch-checkpoint")).filter(Files::exists).toList()) {
                     long lines = Files.readAllLines(file).size();
@@ -112,7 +112,7 @@ public final class Nodes implements AutoCloseable {
     }
 
     /** Returns the number of lines that match the regular expression in the server logs of all nodes. */
-    public long logged(String pattern) throws IOException {
+    public long countLogLines(String pattern) throws IOException {
         long matches = 0;
         for (int node = 1; node <= count; node++) {
             try (Stream<String> lines = Files.lines(dir.resolve("node-" + node + ".log"))) {
@@ -123,7 +123,7 @@ public final class Nodes implements AutoCloseable {
     }
 
     /** Returns the log directory ({@code log.dirs}) of each node. */
-    public Map<Integer, Path> logs() {
+    public Map<Integer, Path> logDirs() {
         return IntStream.rangeClosed(1, count).boxed().collect(Collectors.toMap(node -> node, node -> dir.resolve("disk-" + node + "/logs")));
     }
 
@@ -175,12 +175,12 @@ public final class Nodes implements AutoCloseable {
         run("resume", String.valueOf(node));
     }
 
-    public void database(boolean up) throws IOException, InterruptedException {
+    public void setDatabaseRunning(boolean up) throws IOException, InterruptedException {
         run("database", up ? "start" : "stop");
     }
 
     /** Drops all packets in one direction until {@link #heal} is called. Each argument is a node number or "database". */
-    public void cut(String from, String to) throws IOException, InterruptedException {
+    public void dropPackets(String from, String to) throws IOException, InterruptedException {
         run("cut", from, to);
     }
 

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.faults.Replicas;
+import org.milena.broker.faults.ReplicaVerifier;
 import org.milena.testing.LongRun;
 import org.milena.testing.NeedsMachine;
 import org.milena.testing.Seeds;
@@ -22,7 +22,7 @@ import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
 /**
- * Injects faults into a cluster of three WildFly servers, in an order that the seed determines, while all {@link Loads} run. Verifies that no
+ * Injects faults into a cluster of three WildFly servers, in an order that the seed determines, while all {@link Workloads} run. Verifies that no
  * acknowledged write is lost, duplicated or partially applied, and that all replicas are identical. {@code -Dseed=} repeats a run, and
  * {@code -Dmilena.cluster.minutes=60} keeps it going for an hour. See also {@link SegmentCaches}.
  */
@@ -41,9 +41,11 @@ class ClusterFaultsTest {
         Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "the test only kills servers that it has started");
         Path dir = Path.of(System.getProperty("milena.test.target", "target"), "cluster-" + System.currentTimeMillis()); // unique to this run
         try (Nodes nodes = new Nodes(dir, NODES); Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
-            Cluster.get(admin.createTopics(Loads.TOPICS.stream().map(name -> new NewTopic(name, Loads.PARTITIONS, (short) NODES)).toList()).all());
-            try (Loads loads = new Loads(nodes, random.nextLong()); SegmentCaches caches = new SegmentCaches(admin, NODES, random.nextLong())) {
-                Faults injector = new Faults(nodes, NODES, admin, random, loads);
+            Cluster.get(admin.createTopics(Workloads.TOPICS.stream().map(name -> new NewTopic(name, Workloads.PARTITIONS, (short) NODES)).toList())
+                    .all());
+            try (Workloads loads = new Workloads(nodes, random.nextLong()); SegmentCaches caches =
+                    new SegmentCaches(admin, NODES, random.nextLong())) {
+                FaultInjector injector = new FaultInjector(nodes, NODES, admin, random, loads);
                 List<Fault> order = new ArrayList<>(faults);
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
                 for (int round = 0; round < order.size() || System.nanoTime() < end; round++) {
@@ -51,19 +53,19 @@ class ClusterFaultsTest {
                         Collections.shuffle(order, random);
                     }
                     loads.awaitProgress();
-                    injector.strike(order.get(round % order.size()));
+                    injector.inject(order.get(round % order.size()));
                 }
                 loads.awaitProgress();
                 loads.finish();
                 loads.verify();
-                long batches = new Replicas(nodes.bootstrap(), nodes.logs())
-                        .verify(Stream.concat(Loads.TOPICS.stream(), Stream.of("__consumer_offsets", "__transaction_state")).toList());
-                System.out.println("ClusterFaultsTest: " + injector.struck() + "; " + loads.summary() + "; " + batches
+                long batches = new ReplicaVerifier(nodes.bootstrap(), nodes.logDirs())
+                        .verify(Stream.concat(Workloads.TOPICS.stream(), Stream.of("__consumer_offsets", "__transaction_state")).toList());
+                System.out.println("ClusterFaultsTest: " + injector.injected() + "; " + loads.summary() + "; " + batches
                         + " batches identical in all replicas; " + nodes.elections()
-                        + " elections, " + nodes.logged("Truncating partition .* to match leader") + " truncations; " + caches);
-                assertThat(caches.hasStruck()).as("a cache was wiped").isTrue();
-                assertThat(nodes.logged("The segment cache failed")).isZero();
-                assertThat(injector.struck()).containsOnlyKeys(faults);
+                        + " elections, " + nodes.countLogLines("Truncating partition .* to match leader") + " truncations; " + caches);
+                assertThat(caches.modeTookEffect()).as("a cache was wiped").isTrue();
+                assertThat(nodes.countLogLines("The segment cache failed")).isZero();
+                assertThat(injector.injected()).containsOnlyKeys(faults);
             }
         }
     }

@@ -124,13 +124,13 @@ class ClusterRestartsTest {
         String levelRaised = "The cluster now uses feature level " + NextRelease.LEVEL;
         try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
             restartWith(1, next, admin, clients);
-            assertThat(nodes.logged("schema of the metadata database is now at version 999")).isOne();
+            assertThat(nodes.countLogLines("schema of the metadata database is now at version 999")).isOne();
             restartWith(1, current, admin, clients);
             for (int node = 1; node <= NODES; node++) {
-                assertThat(nodes.logged(levelRaised)).isZero();
+                assertThat(nodes.countLogLines(levelRaised)).isZero();
                 restartWith(node, next, admin, clients);
             }
-            await("the new level is in use", () -> nodes.logged(levelRaised) > 0);
+            await("the new level is in use", () -> nodes.countLogLines(levelRaised) > 0);
 
             assertThatThrownBy(() -> restartWith(1, current, admin, clients)).hasMessageContaining("This release is too old to join the cluster");
             restartWith(1, next, admin, clients);

@@ -1,6 +1,6 @@
 package org.milena.tests.faults;
 
-/** The faults that {@link Faults} injects into a cluster. A split is a network partition. */
+/** The faults that {@link FaultInjector} injects into a cluster. A split is a network partition. */
 enum Fault {
     KILL_LEADER, KILL_FOLLOWER, KILL_CONTROLLER, KILL_ALL,
     /** A random node is shut down gracefully and started again. */

@@ -49,9 +49,9 @@ class PayaraClusterTest {
                 load.verify();
             }
             assertThat(Cluster.get(admin.describeCluster().nodes())).hasSize(NODES);
-            assertThat(nodes.logged("Received new.* cluster view.*\\([23]\\) \\["))
+            assertThat(nodes.countLogLines("Received new.* cluster view.*\\([23]\\) \\["))
                     .as("the segment caches have found each other").isPositive();
-            assertThat(nodes.logged("The segment cache (cannot|failed)")).isZero();
+            assertThat(nodes.countLogLines("The segment cache (cannot|failed)")).isZero();
         }
     }
 

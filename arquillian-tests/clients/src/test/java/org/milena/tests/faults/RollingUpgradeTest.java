@@ -52,8 +52,8 @@ class RollingUpgradeTest {
                 clients.awaitProgress();
                 clients.reset();
                 for (Step step : steps) {
-                    Wait.until("full ISRs", ServiceLoad.TIMEOUT, () -> Faults.isInSync(admin));
-                    assertThat(nodes.logged(raised)).isZero();
+                    Wait.until("full ISRs", ServiceLoad.TIMEOUT, () -> FaultInjector.allIsrsAreFull(admin));
+                    assertThat(nodes.countLogLines(raised)).isZero();
                     nodes.stop(step.node());
                     for (String archive : ARCHIVES) {
                         nodes.install(step.node(), step.build().resolve(archive));
@@ -63,12 +63,12 @@ class RollingUpgradeTest {
                     clients.awaitProgress();
                     System.out.println("RollingUpgradeTest: " + step + ", longest waits in ms " + clients.longestWaits());
                 }
-                Wait.until("this build's feature level", ServiceLoad.TIMEOUT, () -> nodes.logged(raised) > 0);
+                Wait.until("this build's feature level", ServiceLoad.TIMEOUT, () -> nodes.countLogLines(raised) > 0);
                 services.awaitProgress(1);
                 clients.awaitProgress();
                 assertThat(clients.rebalances()).as("rebalances").isZero();
             }
-            assertThat(nodes.logged("not served|The segment cache (can't|cannot|(has )?failed)")).isZero();
+            assertThat(nodes.countLogLines("not served|The segment cache (can't|cannot|(has )?failed)")).isZero();
         }
     }
 }

@@ -72,7 +72,7 @@ final class SegmentCaches implements AutoCloseable {
     }
 
     /** Returns false only if the mode is WIPED and no cache has been wiped yet. */
-    boolean hasStruck() {
+    boolean modeTookEffect() {
         return mode != Mode.WIPED || wipes.get() > 0;
     }
 

@@ -41,18 +41,18 @@ public final class ReleaseWriter {
 
     public static void main(String[] arguments) throws Exception {
         ReleaseWriter writer = new ReleaseWriter(arguments[0]);
-        writer.settings();
-        writer.records();
-        writer.topicsThatWereDeleted();
-        writer.groups();
-        writer.transactions();
-        writer.branchInDoubt();
+        writer.createTopicsAndConfigs();
+        writer.writeRecords();
+        writer.deleteAndRecreateTopics();
+        writer.commitGroupOffsets();
+        writer.writeTransactions();
+        writer.leaveBranchInDoubt();
         writer.awaitCompaction();
         System.out.println("Written. Kill the broker now.");
-        writer.busy();
+        writer.produceUntilKilled();
     }
 
-    private void settings() throws Exception {
+    private void createTopicsAndConfigs() throws Exception {
         alter(ConfigResource.Type.BROKER, "", "log.retention.ms", "-1");
         create("codecs", 2, Map.of("message.timestamp.type", "CreateTime"));
         create("segmented", 1, Map.of("segment.bytes", "1048576", "compression.type", "uncompressed"));
@@ -73,7 +73,7 @@ public final class ReleaseWriter {
                 List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all().get();
     }
 
-    private void records() {
+    private void writeRecords() {
         for (String codec : Released.CODECS) {
             try (KafkaProducer<String, String> producer = Released.producer(bootstrap, Map.of("compression.type", codec, "linger.ms", 50))) {
                 for (int i = 0; i < Released.RECORDS_PER_CODEC; i++) {
@@ -90,7 +90,7 @@ public final class ReleaseWriter {
         }
     }
 
-    private void topicsThatWereDeleted() throws Exception {
+    private void deleteAndRecreateTopics() throws Exception {
         create("deleted", 1, Map.of());
         create("again", 3, Map.of());
         send("deleted", "gone");
@@ -106,7 +106,7 @@ public final class ReleaseWriter {
         }
     }
 
-    private void groups() throws Exception {
+    private void commitGroupOffsets() throws Exception {
         commit("classic", Map.of("group.instance.id", "first"), 7);
         commit("modern", Map.of("group.protocol", "consumer"), 8);
         admin.alterConsumerGroupOffsets("bare", Map.of(new TopicPartition("codecs", 1), new OffsetAndMetadata(9, "by hand"))).all().get();
@@ -126,7 +126,7 @@ public final class ReleaseWriter {
     }
 
     @SuppressWarnings("removal") // There is no consumer that could supply the group's metadata.
-    private void transactions() throws Exception {
+    private void writeTransactions() throws Exception {
         try (KafkaProducer<String, String> producer = Released.producer(bootstrap, Map.of("transactional.id", "teller"))) {
             producer.initTransactions();
             producer.beginTransaction();
@@ -145,10 +145,10 @@ public final class ReleaseWriter {
         open.send(new ProducerRecord<>("accounts", 0, null, null, "open")).get(); // The transaction is left open for the broker to abort.
     }
 
-    private void branchInDoubt() throws Exception {
+    private void leaveBranchInDoubt() throws Exception {
         Cluster connector = Released.connector(bootstrap);
         ResourceManager manager = Released.resourceManager("first");
-        Xid xid = new WrittenXid();
+        Xid xid = new FixedXid();
         manager.begin(connector, xid, 60_000).send(List.of(OutboundRecord.to("doubted").partition(0).value("in doubt")));
         if (manager.prepare(connector, xid) != XAResource.XA_OK) {
             throw new IllegalStateException("Not prepared");
@@ -170,7 +170,7 @@ public final class ReleaseWriter {
         }
     }
 
-    private void busy() {
+    private void produceUntilKilled() {
         try (KafkaProducer<String, String> producer = Released.producer(bootstrap, Map.of("linger.ms", 5))) {
             for (int i = 0; ; i++) {
                 producer.send(new ProducerRecord<>("busy", 0, null, null, Integer.toString(i)));
@@ -181,7 +181,7 @@ public final class ReleaseWriter {
         }
     }
 
-    private record WrittenXid() implements Xid {
+    private record FixedXid() implements Xid {
 
         @Override
         public int getFormatId() {

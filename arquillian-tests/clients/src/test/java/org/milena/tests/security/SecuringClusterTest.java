@@ -83,7 +83,7 @@ class SecuringClusterTest {
                 nodes.stop(id);
                 secrets.assertAbsentFromFiles(dir.resolve("node-" + id + ".log"));
                 secrets.assertAbsentFromFiles(dir.resolve("node-" + id + "/log"));
-                secrets.assertAbsentFromFiles(nodes.logs().get(id));
+                secrets.assertAbsentFromFiles(nodes.logDirs().get(id));
             }
         }
     }

@@ -34,7 +34,7 @@ class SpotBugsIT {
     @Test
     void findsOnlyThePlantedBug() throws Exception {
         AddedSources sources = new AddedSources(CHECKOUT);
-        assumeTrue(sources.canBeToldSince(RELEASE), "SpotBugs is skipped: it needs git's history back to release 0.3 to find the new files");
+        assumeTrue(sources.hasHistorySince(RELEASE), "SpotBugs is skipped: it needs git's history back to release 0.3 to find the new files");
         List<String> classes = new ArrayList<>();
         Set<String> classPath = new LinkedHashSet<>();
         for (Path source : sources.since(RELEASE)) {

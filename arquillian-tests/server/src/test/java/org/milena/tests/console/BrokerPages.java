@@ -45,7 +45,7 @@ final class BrokerPages {
         assertThat(page.locator("[role=status]")).containsText("log.retention.ms is now 86400000 (1 d).");
         assertThat(page.locator("#settings tbody tr", new Page.LocatorOptions().setHasText("Dynamic, cluster-wide"))).containsText("1 d");
         Assertions.assertThat(logRetentionMs(console)).isEqualTo("86400000");
-        console.looksRight(page);
+        console.assertAccessible(page);
 
         page.click("#settings a[href*='setting=log.retention.ms']");
         page.click("[id$=reset]");
@@ -58,7 +58,7 @@ final class BrokerPages {
     }
 
     private static String logRetentionMs(Console console) throws Exception {
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             int id = admin.describeCluster().controller().get(30, TimeUnit.SECONDS).id();
             ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(id));
             return admin.describeConfigs(Set.of(broker)).all().get(30, TimeUnit.SECONDS).get(broker).get("log.retention.ms").value();
@@ -78,7 +78,7 @@ final class BrokerPages {
             sendApiVersionsV0(socket, "from-before-2020 <b>x</b>");
             assertThat(page.locator("#clients tbody tr")).containsText("from-before-2020 <b>x</b>");
             assertThat(page.locator("#clients tbody .badge")).hasText("Outdated");
-            console.looksRight(page);
+            console.assertAccessible(page);
         }
         page.context().close();
     }
@@ -107,7 +107,7 @@ final class BrokerPages {
         page.navigate(console.url() + "/balance");
         assertThat(page.locator("#plan")).containsText("No reassignment is needed.");
         assertThat(page.locator("#moves")).containsText("No reassignment is in progress.");
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.fill("#empty", page.locator("#loads tbody th").innerText());
         page.press("#empty", "Enter");
         assertThat(page.locator("#plan")).containsText("only 0 broker(s) would remain");
@@ -125,7 +125,7 @@ final class BrokerPages {
         Page page = console.admin();
         page.navigate(console.url() + "/status");
         assertThat(page.locator("#checks")).containsText("All health checks pass");
-        try (Admin admin = console.kafka(); KafkaProducer<String, String> producer = new KafkaProducer<>(
+        try (Admin admin = console.createAdminClient(); KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", console.bootstrap()), new StringSerializer(), new StringSerializer())) {
             String topic = "health-" + Uuid.randomUuid();
             producer.send(new ProducerRecord<>(topic, "a record"));
@@ -135,7 +135,7 @@ final class BrokerPages {
         }
         assertThat(page.locator("#start")).containsText("Listeners");
         assertThat(page.locator("body")).containsText(Pattern.compile("\\d\\S* \\(commit \\S+\\)"));
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.context().close();
     }
 }

@@ -51,12 +51,12 @@ public final class ConnectPages {
         awaitText(page, "#failures", "NoSuchFileException: " + file);
         assertThat(page.locator("#config")).containsText("archive.password");
         assertThat(page.content()).doesNotContain(SECRET);
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.navigate(console.url() + "/overview");
         assertThat(page.locator("main")).containsText("Task 0 of connector " + name + " has failed");
         page.navigate(console.url() + "/connectors");
         assertThat(page.locator("#list tbody tr", new Page.LocatorOptions().setHasText(name))).containsText("NoSuchFileException");
-        console.looksRight(page);
+        console.assertAccessible(page);
         aViewerGetsNoControls(console, name);
         assertThat(page.request().get(console.url() + "/metrics").text()).contains(metricsOfTheAlertRules());
 
@@ -103,7 +103,7 @@ public final class ConnectPages {
         assertThat(page.locator("p.warning")).containsText("broken.jar");
         page.click("#plugins a:text-is('FileStreamSinkConnector')");
         assertThat(field(page, "tasks.max")).hasAttribute("placeholder", "1");
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.fill("#connector-name", name);
         field(page, "topics").fill(topic);
         field(page, "file").fill(file.toString());
@@ -139,7 +139,7 @@ public final class ConnectPages {
     private static void rewind(Console console, Page page, String connector, String topic) {
         page.click("#offsets-tab");
         press(page, "stop");
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             String group = "connect-" + connector;
             Wait.until("the end of the task", () -> admin.describeConsumerGroups(List.of(group)).all().get().get(group).members().isEmpty());
         }
@@ -173,7 +173,7 @@ public final class ConnectPages {
     }
 
     private static void produce(Console console, String topic, String... values) throws Exception {
-        try (Admin admin = console.kafka(); KafkaProducer<String, String> producer = new KafkaProducer<>(
+        try (Admin admin = console.createAdminClient(); KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", console.bootstrap(), "compression.type", "gzip", "max.request.size", 3_000_000),
                 new StringSerializer(), new StringSerializer())) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();

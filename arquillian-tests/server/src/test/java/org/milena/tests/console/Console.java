@@ -76,7 +76,7 @@ public final class Console implements AutoCloseable {
     }
 
     /** Creates an admin client, which the caller must close. */
-    public Admin kafka() {
+    public Admin createAdminClient() {
         return Admin.create(Map.of("bootstrap.servers", bootstrap));
     }
 
@@ -88,7 +88,7 @@ public final class Console implements AutoCloseable {
      * Opens a page that is not logged in, in a new browser context with its own cookies. The caller may close the context; {@link #close} does
      * otherwise.
      */
-    public Page stranger() {
+    public Page anonymousPage() {
         BrowserContext context = browser.newContext(new Browser.NewContextOptions().setLocale("en").setBypassCSP(false));
         context.setDefaultTimeout(TIMEOUT_MS);
         return context.newPage();
@@ -100,7 +100,7 @@ public final class Console implements AutoCloseable {
     }
 
     public Page login(String user, String userPassword) {
-        Page page = stranger();
+        Page page = anonymousPage();
         page.navigate(url + "/");
         page.fill("#name", user);
         page.fill("#password", userPassword);
@@ -113,7 +113,7 @@ public final class Console implements AutoCloseable {
      * Reloads the page and fails if axe reports a serious or critical violation in the light or dark theme, or if the page scrolls horizontally at
      * the width of a phone.
      */
-    public void looksRight(Page page) {
+    public void assertAccessible(Page page) {
         SoftAssertions softly = new SoftAssertions();
         page.reload();
         softly.assertThat(Accessibility.violations(page)).as(page.url()).isEmpty();

@@ -40,7 +40,7 @@ final class GroupPages {
 
     /** Creates a topic with one partition and three records, of which the second is {@link #POISON}. */
     private static void produce(Console console, String topic) throws Exception {
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
         }
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", console.bootstrap()), new StringSerializer(),
@@ -83,7 +83,7 @@ final class GroupPages {
 
     /** Waits until the group's committed offset is that of the poison record. */
     private static void awaitStuck(Console console, String topic) throws Exception {
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             Wait.forValue("the committed offset 1 of " + topic,
                     () -> admin.listConsumerGroupOffsets(topic + GROUP_SUFFIX).partitionsToOffsetAndMetadata().get()
                             .get(new TopicPartition(topic, 0)),
@@ -103,10 +103,10 @@ final class GroupPages {
             page.navigate(console.url() + "/group?name=" + URLEncoder.encode(name + GROUP_SUFFIX, StandardCharsets.UTF_8));
             assertThat(page.locator("#figures")).containsText("1 h");
             assertThat(page.locator("#figures .warning")).hasCount(0);
-            console.looksRight(page);
+            console.assertAccessible(page);
             page.navigate(page.url().replace("/group?", "/group-offsets?") + "&choose=" + name + "-0&to=skip"); // the hint's link
             assertThat(page.locator("#rows [data-preview=change]")).hasText("+1");
-            console.looksRight(page);
+            console.assertAccessible(page);
             page.click("[id$=set]");
             assertThat(page.locator(".notice")).containsText("rejoin automatically");
             assertThat(page.locator("#partitions tbody tr td").nth(3)).hasText("0", new HasTextOptions().setTimeout(REJOIN_TIMEOUT_MS));
@@ -154,7 +154,7 @@ final class GroupPages {
         page.click("[id$=set]");
         assertThat(page.locator("#partitions tbody tr td").nth(3)).hasText("1");
         page.click(".tabs a:has-text('Delete')");
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.fill("[id$=confirmation]", name + GROUP_SUFFIX);
         page.click("[id$=delete]");
         assertThat(page).hasURL(Pattern.compile(".*/groups"));

@@ -38,7 +38,7 @@ final class ListenerPages {
 
     static void reportsAppearOnBothGroupPagesAndInRest(Console console) throws Exception {
         String topic = "listened-" + Uuid.randomUuid();
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             TopicPartition partition = new TopicPartition(topic, 0);
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
             admin.alterConsumerGroupOffsets(topic + "-consumer", Map.of(partition, new OffsetAndMetadata(0))).all().get();
@@ -59,7 +59,7 @@ final class ListenerPages {
                     checkRest(console, group);
                 });
             }
-            console.looksRight(page);
+            console.assertAccessible(page);
         } finally {
             thread.shutdown();
             page.context().close();

@@ -17,11 +17,11 @@ final class LoginPages {
     }
 
     static void anAnonymousUserLogsInAndOut(Console console) {
-        Page page = console.stranger();
+        Page page = console.anonymousPage();
         page.navigate(console.url() + "/");
         assertThat(page.locator("main")).containsText("Ready.");
         assertThat(page.locator("main")).containsText(console.bootstrap());
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.fill("#name", "admin");
         page.fill("#password", "ungültig");
         page.click("#enter");
@@ -34,7 +34,7 @@ final class LoginPages {
     }
 
     static void loginReturnsToTheRequestedPage(Console console) {
-        Page page = console.stranger();
+        Page page = console.anonymousPage();
         page.navigate(console.url() + "/topics?q=K%C3%B6ln");
         page.fill("#name", "admin");
         page.fill("#password", console.password());

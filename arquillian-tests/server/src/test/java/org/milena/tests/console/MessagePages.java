@@ -61,7 +61,7 @@ final class MessagePages {
         rows.first().locator("a").click();
         assertThat(page.locator("#value")).hasText("{\n  \"id\": 7,\n  \"note\": \"하늘\"\n}");
         assertThat(page.locator(".headers")).containsText(MARKUP + "7");
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.click("#value .json-fold");
         assertThat(page.locator("#value .json-number")).isHidden();
 

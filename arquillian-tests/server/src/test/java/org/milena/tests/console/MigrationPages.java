@@ -66,13 +66,13 @@ public final class MigrationPages {
         press(page, "preview");
         assertThat(page.locator("#access")).containsText("There is nothing to copy");
         assertThat(copyAccess(console, id)).isEqualTo(200);
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.check("#stopped");
         press(page, "cutover");
         assertThat(page.locator("#completed")).isVisible();
         assertThat(page.locator("#left-behind")).containsText(skipped);
         assertThat(copyAccess(console, id)).isEqualTo(409);
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             assertThat(admin.listTopics().names().get()).doesNotContain(skipped);
             assertThat(admin.listOffsets(Map.of(orders, OffsetSpec.latest())).partitionResult(orders).get().offset()).isGreaterThanOrEqualTo(RECORDS);
             assertThat(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get()).containsKey(orders);

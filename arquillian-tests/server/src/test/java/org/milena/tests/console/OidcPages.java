@@ -70,7 +70,7 @@ public final class OidcPages {
     public static void bindsUsersToSubjects(Console console) throws Exception {
         String claims = "{\"sub\":\"%s\",\"preferred_username\":\"%s\",\"realm_access\":{\"roles\":[\"%s\"]}}";
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
-        Page person = console.stranger();
+        Page person = console.anonymousPage();
         logIn(person, console, claims.formatted("first", "sso-sam", "kafka-operators"));
         assertThat(person.locator("header")).containsText("sso-sam");
         JsonObject first = admin.call("GET", "/users/sso-sam", null, 200).getAsJsonObject("identity");
@@ -122,7 +122,7 @@ public final class OidcPages {
     }
 
     private static Page start(Console console) {
-        Page page = console.stranger();
+        Page page = console.anonymousPage();
         page.navigate(console.url() + "/broker-settings?q=oidc");
         page.click("#oidc");
         return page;

@@ -24,12 +24,12 @@ final class OverviewPages {
         String name = TopicPages.topicWithRecords(console, 10);
         TopicPartition partition = new TopicPartition(name, 0);
         commitOffsetOne(console, name, partition);
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(8))).all().get();
         }
         Page page = console.admin();
         page.click("#attention p:has-text('" + name + " deleted up to 7 messages') a");
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.click("main table a:text-is('retention.ms')");
         page.fill("[id$=value]", "2592000000");
         page.click("[id$=preview]");

@@ -53,7 +53,7 @@ final class RestApi {
         job.call("GET", "/groups/" + group, null, 404);
         job.call("PATCH", "/groups/" + group + "/offsets", target, 200);
         assertThat(job.call("GET", "/groups/" + group, null, 200).get("lag").getAsInt()).isEqualTo(3);
-        try (Admin kafka = console.kafka()) {
+        try (Admin kafka = console.createAdminClient()) {
             assertThat(kafka.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get()).as("Kafka sees the same group id").hasSize(2);
         }
         job.call("DELETE", "/groups/" + group, null, 204);
@@ -95,8 +95,8 @@ final class RestApi {
 
     /** Some application servers generate an OpenAPI document from the deployed resources and serve it at {@code /openapi} without a login. */
     static void theServerPublishesNoApiPaths(Console console) throws Exception {
-        assertThat(RestClient.stranger(console).send("GET", "/openapi", null).body()).doesNotContain("/api/v1");
-        assertThat(RestClient.stranger(console).send("GET", "/milena/openapi.json", null).body()).contains("\"openapi\": \"3.1.0\"");
+        assertThat(RestClient.anonymous(console).send("GET", "/openapi", null).body()).doesNotContain("/api/v1");
+        assertThat(RestClient.anonymous(console).send("GET", "/milena/openapi.json", null).body()).contains("\"openapi\": \"3.1.0\"");
     }
 
     static void invalidRequestsAreRejected(Console console) throws Exception {
@@ -114,7 +114,7 @@ final class RestApi {
         admin.call("POST", "/topics", "name=a", 415, "Content-Type", "application/x-www-form-urlencoded");
         admin.call("POST", "/topics", "{\"name\": \"" + "a".repeat(5 << 20) + "\"}", 413);
         admin.call("POST", "/topics", "{\"name\": \"a\"}", 403, "Origin", "http://other.example");
-        RestClient.stranger(console).call("GET", "/topics", null, 401);
+        RestClient.anonymous(console).call("GET", "/topics", null, 401);
     }
 
     /** A user of each role sends four requests, each of which requires a different minimum role. */
@@ -149,7 +149,7 @@ final class RestApi {
         page.navigate(console.url() + "/api");
         page.click("text=Create a topic");
         assertThat(page.locator("#call-createTopic, [id$=call-createTopic]")).containsText(console.url() + "/api/v1/topics");
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.context().close();
     }
 }

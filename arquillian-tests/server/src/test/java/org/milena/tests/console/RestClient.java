@@ -42,7 +42,7 @@ final class RestClient {
         return new RestClient(console, "Bearer " + token);
     }
 
-    static RestClient stranger(Console console) {
+    static RestClient anonymous(Console console) {
         return new RestClient(console, null);
     }
 

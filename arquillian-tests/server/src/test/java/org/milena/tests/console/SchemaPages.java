@@ -45,7 +45,7 @@ final class SchemaPages {
         assertThat(page.locator(".notice")).containsText("Version 2 is registered");
         page.click("#changes");
         assertThat(page.locator("#difference .added", new Page.LocatorOptions().setHasText("부산"))).hasCount(1);
-        console.looksRight(page);
+        console.assertAccessible(page);
 
         open(console, page, "schema-config", order);
         page.selectOption("[id='mode:value']", "READONLY");

@@ -33,7 +33,7 @@ final class SecurityPages {
             page.click("[id='new:add']");
             assertThat(page.locator("#list tbody th")).hasText("User:" + name);
             assertThat(page.locator("#list")).containsText("* is not a wildcard");
-            console.looksRight(page);
+            console.assertAccessible(page);
             Assertions.assertThat(Files.readString(page.waitForDownload(() -> page.click("#csv")).path()))
                     .contains("\"User:" + name.replace("\"", "\"\"") + "\",\"*\",\"ALLOW\",\"READ\",\"TOPIC\",\"LITERAL\",\"orders*\"");
             page.click("#list button");
@@ -48,7 +48,7 @@ final class SecurityPages {
             page.click("#verdict button");
             assertThat(page.locator("#verdict")).containsText("ALLOW User:" + name + " from * to READ TOPIC:LITERAL:orders");
             assertThat(page.locator("#verdict .badge")).hasText("Allowed");
-            console.looksRight(page);
+            console.assertAccessible(page);
         } finally {
             SecurityRestApi.deleteAcls(console, name);
             page.context().close();
@@ -71,13 +71,13 @@ final class SecurityPages {
             page.click("#to-ENFORCE");
             assertThat(page.locator("#without-rights")).containsText("User:ANONYMOUS");
             assertThat(page.locator("#shadow-denials")).containsText("User:ANONYMOUS");
-            console.looksRight(page);
+            console.assertAccessible(page);
 
             page.navigate(console.url() + "/denials?q=" + topic);
             Locator denial = page.locator("#list tbody tr");
             assertThat(denial).containsText("DESCRIBE TOPIC " + topic);
             assertThat(denial).containsText("No ACL or role allows it");
-            console.looksRight(page);
+            console.assertAccessible(page);
             assertThat(denial.locator("button")).hasCount(0);
 
             String planted = "&grant=User:" + topic + ",*,ALLOW,ALL,TOPIC,LITERAL,*"; // The button's ACL must be granted, not the link's.
@@ -108,7 +108,7 @@ final class SecurityPages {
             page.click("#preview");
             assertThat(page.locator("#list tbody tr")).hasCount(3);
             assertThat(page.locator("#list")).containsText("Matches no existing topic");
-            console.looksRight(page);
+            console.assertAccessible(page);
             page.click("#create");
             assertThat(page.locator("[role=status]")).containsText("Created 3 ACLs for User:" + user);
             assertThat(page.locator("#list button")).hasCount(3);
@@ -124,7 +124,7 @@ final class SecurityPages {
         try {
             page.click("#menu a:text-is('Client config')");
             assertThat(page.locator("#kcat")).containsText("kcat -L -b " + console.bootstrap());
-            console.looksRight(page);
+            console.assertAccessible(page);
             for (String path : List.of("/security", "/acls", "/acl-presets", "/denials", "/access-check", "/acls.csv")) {
                 Assertions.assertThat(page.request().get(console.url() + path).status()).as(path).isEqualTo(403);
             }

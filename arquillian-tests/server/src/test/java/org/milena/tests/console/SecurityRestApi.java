@@ -46,7 +46,7 @@ final class SecurityRestApi {
         assertThat(admin.call("GET", "/security/listeners", null, 200).toString()).contains("PLAINTEXT", console.bootstrap());
         assertThat(admin.call("GET", "/security/client-config", null, 200).get("java").getAsString()).contains(console.bootstrap());
         assertThat(admin.call("GET", "/security/client-config?listener=x", null, 400).get("field").getAsString()).isEqualTo("listener");
-        try (var kafka = console.kafka()) {
+        try (var kafka = console.createAdminClient()) {
             kafka.describeCluster().nodes().get();
             assertThat(admin.call("GET", "/security/connections?insecure=true", null, 200).toString()).contains("User:ANONYMOUS");
         }

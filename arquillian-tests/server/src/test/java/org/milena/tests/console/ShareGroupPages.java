@@ -36,7 +36,7 @@ final class ShareGroupPages {
 
     private static String createTopics(Console console, String... values) throws Exception {
         String topic = "jobs-" + Uuid.randomUuid();
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1), new NewTopic(topic + FAILED, 1, (short) 1))).all().get();
         }
         Map<String, Object> config = Map.of("bootstrap.servers", console.bootstrap(), "compression.type", "gzip", "max.request.size", 2_000_000);
@@ -67,7 +67,7 @@ final class ShareGroupPages {
             page.click("[id='change:preview']");
             page.click("[id='change:save']");
             assertThat(page.locator("#settings")).containsText("Group override");
-            console.looksRight(page);
+            console.assertAccessible(page);
 
             consume(console, page, topic);
             replay(console, page, topic);
@@ -97,11 +97,11 @@ final class ShareGroupPages {
                 Assertions.assertThat(page.locator("#list tbody td").allInnerTexts()).startsWith("Stable", "1", "1", "1");
             });
             assertThat(page.locator("#list thead")).containsText("Redeliveries");
-            console.looksRight(page);
+            console.assertAccessible(page);
             page.click("#list tbody a");
             assertThat(page.locator("#deliveries")).containsText("Rejected: 1");
             assertThat(page.locator("#members")).containsText("worker");
-            console.looksRight(page);
+            console.assertAccessible(page);
         }
     }
 
@@ -147,7 +147,7 @@ final class ShareGroupPages {
             assertThat(page.locator("#deliveries")).containsText("In transactions: 1");
             page.click("#figures .warning:has-text('has acknowledged records of " + topic + "-0') a");
             assertThat(page.locator("#acknowledged")).containsText(topic + GROUP);
-            console.looksRight(page);
+            console.assertAccessible(page);
             page.check("main [type=checkbox]");
             page.click("[id$=commit]");
             assertThat(page.locator(".notice")).containsText("was committed");

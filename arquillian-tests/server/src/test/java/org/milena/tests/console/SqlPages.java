@@ -85,7 +85,7 @@ public final class SqlPages {
             assertThat(page.locator("#result-state")).hasText("Stopped");
             Assertions.assertThat(Files.readAllLines(page.waitForDownload(() -> page.click("#csv")).path()))
                     .containsExactlyInAnyOrder("\ufeff\"customer\",\"total\"", "\"Ada\",\"37\"", "\"'" + HOSTILE + "\",\"9007199254740993\"");
-            console.looksRight(page);
+            console.assertAccessible(page);
             Assertions.assertThat(page.request().post(console.url() + "/sql-editor/statement",
                     RequestOptions.create().setForm(FormData.create().set("sql", "SELECT 1"))).status()).as("without the token").isEqualTo(403);
 
@@ -119,7 +119,7 @@ public final class SqlPages {
                   {"field": "price", "type": "bytes", "name": "org.apache.kafka.connect.data.Decimal", "parameters": {"scale": "2"}}]},
                  "payload": {"price": "B88="}}""");
         page.navigate(console.url() + "/sql-table?name=" + topic);
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.click(".suggestion[data-code=CONNECT_JSON] button");
         assertThat(page.locator("#columns")).containsText("DECIMAL(");
         page.fill("[name='correct:watermarkDelayMs']", "0");
@@ -143,7 +143,7 @@ public final class SqlPages {
         page.click("[id='correct:save']");
         assertThat(page.locator("#columns")).containsText("DECIMAL(20, 2)");
         assertThat(page.locator("[name='correct:watermarkDelayMs']")).hasValue("60000");
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.click("[id='correct:reset']");
         assertThat(page.locator("#columns")).containsText("inferred from recent records");
     }
@@ -161,7 +161,7 @@ public final class SqlPages {
             page.click("#outcome a");
             Locator state = page.locator("#query .badge");
             eventually(state, "Running");
-            console.looksRight(page);
+            console.assertAccessible(page);
 
             page.click("#look-up");
             page.locator("#key input:not([type=hidden])").fill("Ada");
@@ -169,7 +169,7 @@ public final class SqlPages {
             page.waitForURL(url -> url.endsWith("=Ada"));
             Locator total = page.locator("#row td:text-is('30')");
             Wait.until("the first checkpoint", () -> total.count() == 1 || page.reload() != null && total.count() == 1);
-            console.looksRight(page);
+            console.assertAccessible(page);
 
             page.navigate(console.url() + "/sql-query?name=" + totals);
             page.click("[id='change:pause']");
@@ -186,7 +186,7 @@ public final class SqlPages {
             page.navigate(console.url() + "/sql-queries");
             assertThat(page.locator("#queries tr:has([title='" + totals + "']) .cause")).containsText(topic);
             assertThat(page.locator("#failover")).containsText("shared storage");
-            console.looksRight(page);
+            console.assertAccessible(page);
             Assertions.assertThat(page.request().get(console.url() + "/metrics").text()).contains("\nmilena_sql_up ");
             Locator alert = page.locator(".alerts p").filter(new Locator.FilterOptions().setHasText("SQL query " + totals + " has failed"));
             Wait.until("the failure on the overview", () -> page.navigate(console.url() + "/overview") != null && alert.count() == 1);
@@ -208,7 +208,7 @@ public final class SqlPages {
         Page page = console.admin();
         try {
             page.navigate(console.url() + "/sql-query?name=" + query);
-            console.looksRight(page);
+            console.assertAccessible(page);
             page.click("[id='duplicates:resume']");
             assertThat(page.locator("[role=alert]")).isVisible();
             assertThat(page.locator("#query .badge")).hasText("Failed");
@@ -226,7 +226,7 @@ public final class SqlPages {
 
     private static String createTopic(Console console) throws Exception {
         String topic = "orders_" + UUID.randomUUID().toString().substring(0, 8);
-        try (Admin kafka = console.kafka()) {
+        try (Admin kafka = console.createAdminClient()) {
             kafka.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
         }
         return topic;

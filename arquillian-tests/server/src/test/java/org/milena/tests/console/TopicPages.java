@@ -44,7 +44,7 @@ final class TopicPages {
                 .isEqualTo(Map.of("cleanup.policy", "compact,delete", "max.message.bytes", "2000000", "retention.ms", "129600000"));
         page.navigate(console.url() + "/topics?q=" + name);
         assertThat(page.locator("#list")).containsText(name);
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.context().close();
     }
 
@@ -66,7 +66,7 @@ final class TopicPages {
         page.click("#settings a:text-is('retention.ms')");
         page.click("[id='change:reset']");
         assertThat(page.locator("#reset-effect")).containsText("604800000 (7 d)");
-        console.looksRight(page);
+        console.assertAccessible(page);
         page.click("[id='change:reset-confirm']");
         assertThat(page.locator(".notice")).containsText("retention.ms was reset");
         Assertions.assertThat(overrides(console, name)).isEmpty();
@@ -95,7 +95,7 @@ final class TopicPages {
     static void aSelectionSurvivesARefreshAndIsEmptiedWhereAllowed(Console console) throws Exception {
         String name = topicWithRecords(console, 10);
         Page page = console.admin();
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             admin.createTopics(List.of(new NewTopic(name + "-state", 1, (short) 1).configs(Map.of("cleanup.policy", "compact")))).all().get();
             page.navigate(console.url() + "/topics?q=" + name);
             page.check("#select-all");
@@ -120,7 +120,7 @@ final class TopicPages {
 
     private static Map<String, String> overrides(Console console, String topic) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             return admin.describeConfigs(List.of(resource)).all().get().get(resource).entries().stream()
                     .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
                     .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
@@ -130,7 +130,7 @@ final class TopicPages {
     /** Creates a topic with one partition and the given number of records, and returns its name. */
     static String topicWithRecords(Console console, int records) throws Exception {
         String name = "filled-" + Uuid.randomUuid();
-        try (Admin admin = console.kafka()) {
+        try (Admin admin = console.createAdminClient()) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
         }
         Map<String, Object> config = Map.of("bootstrap.servers", console.bootstrap());

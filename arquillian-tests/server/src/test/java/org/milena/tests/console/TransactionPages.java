@@ -36,7 +36,7 @@ final class TransactionPages {
         String name = "held-" + Uuid.randomUuid();
         Page page = console.admin();
         Map<String, Object> transactional = Map.of("transactional.id", name + "-거래", "transaction.timeout.ms", 600_000);
-        try (Admin admin = console.kafka(); KafkaProducer<String, String> producer = producer(console, transactional)) {
+        try (Admin admin = console.createAdminClient(); KafkaProducer<String, String> producer = producer(console, transactional)) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
             producer.initTransactions();
             producer.beginTransaction();
@@ -51,7 +51,7 @@ final class TransactionPages {
             assertThat(rows.nth(0)).containsText("Ongoing");
             assertThat(rows.nth(0)).containsText(name + "-0 3");
             assertThat(rows.nth(1)).containsText("In doubt");
-            console.looksRight(page);
+            console.assertAccessible(page);
 
             page.navigate(console.url() + "/group?name=" + name);
             page.click("#partitions a:has-text('Held by transaction')");
@@ -68,7 +68,7 @@ final class TransactionPages {
             page.navigate(console.url() + "/group?name=" + name);
             page.click("#figures .warning:has-text('has been in doubt') a");
             assertThat(page.locator(".warning")).containsText("cannot be undone");
-            console.looksRight(page);
+            console.assertAccessible(page);
             page.check("main [type=checkbox]");
             page.click("[id$=commit]");
             assertThat(page.locator(".notice")).containsText("was committed");
@@ -89,7 +89,7 @@ final class TransactionPages {
         String topic = "letters-" + Uuid.randomUuid();
         String dlqTopic = topic + ".DLT";
         Page page = console.admin();
-        try (Admin admin = console.kafka(); KafkaProducer<String, String> producer = producer(console, Map.of())) {
+        try (Admin admin = console.createAdminClient(); KafkaProducer<String, String> producer = producer(console, Map.of())) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1), new NewTopic(dlqTopic, 1, (short) 1))).all().get();
             admin.alterConsumerGroupOffsets(topic + "-Prüfung", Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))).all().get();
             for (int i = 0; i < 2; i++) {
@@ -114,7 +114,7 @@ final class TransactionPages {
             }
             assertThat(page.locator(".warning")).containsText(topic + "-Prüfung");
             assertThat(page.locator(".warning")).not().containsText(topic + "-가게");
-            console.looksRight(page);
+            console.assertAccessible(page);
 
             page.click("[id$=chosen]");
             assertThat(page.locator("[role=alert]")).containsText("Select the dead letters");

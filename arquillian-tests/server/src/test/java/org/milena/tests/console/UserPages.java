@@ -31,7 +31,7 @@ final class UserPages {
         assertThat(kim.locator("[role=alert]")).containsText("This operation requires the role administrator, but " + name + " has the role viewer");
         changePassword(console, kim);
         createAndRevokeToken(console, kim);
-        console.looksRight(kim);
+        console.assertAccessible(kim);
 
         admin.navigate(console.url() + "/user?name=" + name);
         admin.click("[id='gone:delete']");
@@ -52,7 +52,7 @@ final class UserPages {
     private static void createUser(Console console, Page admin, String name) {
         admin.navigate(console.url() + "/users");
         assertThat(admin.locator("main")).containsText("They apply to Kafka clients only while ACLs are enforced");
-        console.looksRight(admin);
+        console.assertAccessible(admin);
         admin.click("text=Create user");
         admin.fill("[id='user:name']", name);
         admin.fill("[id='user:password']", "Jürgens erstes 암호");
@@ -65,7 +65,7 @@ final class UserPages {
         assertThat(admin.locator("[role=status]")).containsText("topics that start with \"orders.\", \"bills.\"");
         assertThat(admin.locator("[role=status]")).containsText("User " + name + " was created.");
         assertThat(admin.locator("[id='rights:topics']")).hasValue("orders.\nbills.");
-        console.looksRight(admin);
+        console.assertAccessible(admin);
     }
 
     private static void manageApplicationUser(Console console, Page admin, String name) {
@@ -85,7 +85,7 @@ final class UserPages {
         assertThat(admin.locator("#generated-password")).isVisible();
         assertThat(admin.locator("[id='rights:role']")).hasValue("NONE");
         assertThat(admin.locator("[id='rights:topics']")).isHidden();
-        console.looksRight(admin);
+        console.assertAccessible(admin);
     }
 
     private static void changePassword(Console console, Page page) {
@@ -125,7 +125,7 @@ final class UserPages {
                 .containsText(new String[] {"DeleteUser", "RevokeToken", "CreateToken", "SetPassword", "SetPassword",
                 "CreateUser"});
         assertThat(page.locator("#list tbody tr").last()).containsText("role=viewer, topics=[orders., bills.]");
-        console.looksRight(page);
+        console.assertAccessible(page);
         Download file = page.waitForDownload(() -> page.click("text=Download CSV"));
         assertThat(Files.readString(file.path())).startsWith("\ufeff\"time\",\"user\"").contains("\"'=1+1 of " + name + "\"").doesNotContain("\"=");
     }

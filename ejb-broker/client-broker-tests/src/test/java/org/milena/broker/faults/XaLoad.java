@@ -83,7 +83,7 @@ public final class XaLoad implements AutoCloseable {
     /** The transaction manager's log of commit decisions. Any transaction that is not listed here must be rolled back. */
     private final Set<Integer> decided = new ConcurrentSkipListSet<>();
     private final AtomicLong committed = new AtomicLong();
-    private final AtomicLong lives = new AtomicLong();
+    private final AtomicLong incarnations = new AtomicLong();
     private int number;
     private volatile boolean stopping;
 
@@ -104,9 +104,9 @@ public final class XaLoad implements AutoCloseable {
     private void runIncarnations() {
         try {
             execute("create table " + topic + " (number integer)");
-            for (boolean isLast = false; !isLast && error.get() == null; lives.incrementAndGet()) {
+            for (boolean isLast = false; !isLast && error.get() == null; incarnations.incrementAndGet()) {
                 isLast = stopping; // the last incarnation only recovers
-                try (Incarnation incarnation = new Incarnation(new ServerProcess(topic, String.valueOf(lives)))) {
+                try (Incarnation incarnation = new Incarnation(new ServerProcess(topic, String.valueOf(incarnations)))) {
                     // Most crashes are scheduled after recovery, or on a slow machine no incarnation would get past it.
                     boolean recoversFirst = random.nextInt(4) > 0;
                     if (!isLast && !recoversFirst) {
@@ -310,8 +310,8 @@ public final class XaLoad implements AutoCloseable {
     }
 
     /** Returns how many runs of the application have ended. Each run begins with recovery. */
-    public long lives() {
-        return lives.get();
+    public long incarnations() {
+        return incarnations.get();
     }
 
     /** Waits until five more transactions have been committed. */

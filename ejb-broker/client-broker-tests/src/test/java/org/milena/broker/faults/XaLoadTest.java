@@ -34,10 +34,10 @@ class XaLoadTest {
                 load.awaitProgress();
                 server.restart();
                 load.awaitProgress();
-                Wait.until("the application has crashed", () -> load.lives() > 1);
+                Wait.until("the application has crashed", () -> load.incarnations() > 1);
                 load.finish();
                 load.verify();
-                System.out.println("XaLoadTest: " + load.committed() + " transactions, begun " + load.lives() + " times");
+                System.out.println("XaLoadTest: " + load.committed() + " transactions, begun " + load.incarnations() + " times");
             }
         }
     }

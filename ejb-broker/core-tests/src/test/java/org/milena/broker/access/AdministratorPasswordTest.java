@@ -33,9 +33,9 @@ class AdministratorPasswordTest {
     }
 
     private UserDirectory users(AdministratorPassword administrator) {
-        return new UserDirectory(store, new Ticking(), new AuditLog(), CompanyLogin.of(BrokerConfig.of(Map.of())), new Passwords(2),
+        return new UserDirectory(store, new ManualClock(), new AuditLog(), CompanyLogin.of(BrokerConfig.of(Map.of())), new Passwords(2),
                 new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run,
-                administrator::changed);
+                administrator::onPasswordChanged);
     }
 
     /** Returns the password in the most recent log message. */
@@ -51,14 +51,14 @@ class AdministratorPasswordTest {
     void theFirstStartLogsARandomPasswordOnce() throws Exception {
         AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/", false);
         UserDirectory users = users(administrator);
-        administrator.makeFirst(users);
+        administrator.createIfNoUsers(users);
         String password = loggedPassword();
         assertThat(users.login("admin", password, ADDRESS).name()).isEqualTo("admin");
         Path file = dir.resolve("admin-password");
         assertThat(Files.readString(file).strip()).isEqualTo(password);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
 
-        administrator.makeFirst(users(administrator));
+        administrator.createIfNoUsers(users(administrator));
         assertThat(log.messages()).as("the second start logs nothing").hasSize(1);
         users.setPassword(new Caller("admin", Caller.Origin.CONSOLE, ADDRESS), "admin", "a new password");
         assertThat(file).as("the file with the outdated password").doesNotExist();
@@ -67,7 +67,7 @@ class AdministratorPasswordTest {
     @Test
     void aSecuredBrokerLogsOnlyTheFileName() throws Exception {
         AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/", true);
-        administrator.makeFirst(users(administrator));
+        administrator.createIfNoUsers(users(administrator));
         Path file = dir.resolve("admin-password");
         assertThat(log.messages()).singleElement().asString().contains(file.toString()).doesNotContain(Files.readString(file).strip());
     }
@@ -76,15 +76,15 @@ class AdministratorPasswordTest {
     void aResetFileInTheDataDirectoryResetsThePassword() throws Exception {
         AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/", false);
         UserDirectory users = users(administrator);
-        administrator.makeFirst(users);
+        administrator.createIfNoUsers(users);
         String first = loggedPassword();
-        administrator.resetIfAsked(users);
+        administrator.resetIfRequested(users);
         assertThat(loggedPassword()).isEqualTo(first);
         Files.createFile(dir.resolve("reset-admin-password"));
-        administrator.resetIfAsked(users);
+        administrator.resetIfRequested(users);
         assertThat(loggedPassword()).isNotEqualTo(first);
         assertThat(users.login("admin", loggedPassword(), ADDRESS).name()).isEqualTo("admin");
-        administrator.resetIfAsked(users);
+        administrator.resetIfRequested(users);
         assertThat(log.messages()).as("the reset file was deleted, so there is no second reset").hasSize(2);
     }
 
@@ -92,7 +92,7 @@ class AdministratorPasswordTest {
     void aConfiguredPasswordIsNeitherLoggedNorWrittenToAFile() throws Exception {
         AdministratorPassword administrator = new AdministratorPassword(dir, "of the company", "/milena/", false);
         UserDirectory users = users(administrator);
-        administrator.makeFirst(users);
+        administrator.createIfNoUsers(users);
         assertThat(users.login("admin", "of the company", ADDRESS).name()).isEqualTo("admin");
         assertThat(log.messages()).containsExactly("Milena's console is at /milena/ on this server's web port. "
                 + "Log in as admin with the password of milena.admin.password");

@@ -19,7 +19,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.AuditedChange;
-import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.handler.audit.PreviousState;
 
 /** What an expiring token may create, partial updates of users, and names and passwords that earlier releases stored garbled. */
 class CredentialsTest {
@@ -33,7 +33,7 @@ class CredentialsTest {
     private static final CompanyLogin COMPANY = CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.user.header", "X-User",
             "milena.login.proxies", HERE, "milena.login.roles", "*:operator")));
 
-    private final Ticking clock = new Ticking();
+    private final ManualClock clock = new ManualClock();
     private final InMemoryAccessStore store = new InMemoryAccessStore();
     private final List<AuditedChange> audit = new ArrayList<>();
     private final UserDirectory users = open();
@@ -43,7 +43,7 @@ class CredentialsTest {
     }
 
     private UserDirectory open() {
-        return new UserDirectory(store, clock, new AuditLog(FormerState.UNKNOWN, audit::addAll), COMPANY, new Passwords(2),
+        return new UserDirectory(store, clock, new AuditLog(PreviousState.UNKNOWN, audit::addAll), COMPANY, new Passwords(2),
                 new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run, name -> { });
     }
 
@@ -90,7 +90,7 @@ class CredentialsTest {
     void garbledNamesAndPasswordsWorkAsTheyWereTyped() throws Exception {
         create("anna", GARBLED_PASSWORD);
         create(GARBLED_NAME, GARBLED_PASSWORD);
-        for (int i = 0; i <= LoginThrottle.FREE_BY_ADDRESS; i++) {
+        for (int i = 0; i <= LoginThrottle.ADDRESS_THRESHOLD; i++) {
             assertThat(users.login("anna", PASSWORD, HERE).name()).isEqualTo("anna");
             assertThat(users.login(NAME, PASSWORD, HERE).name()).isEqualTo(GARBLED_NAME);
         }
@@ -101,7 +101,7 @@ class CredentialsTest {
     @Test
     void aSecondSpellingGivesNoFurtherGuesses() throws Exception {
         create(GARBLED_NAME, GARBLED_PASSWORD);
-        for (int i = 0; i < LoginThrottle.FREE; i++) {
+        for (int i = 0; i < LoginThrottle.NAME_THRESHOLD; i++) {
             String name = i % 2 == 0 ? NAME : GARBLED_NAME;
             assertThatThrownBy(() -> users.login(name, "ungültig", HERE)).hasMessage("The user name or the password is wrong");
         }
@@ -115,7 +115,7 @@ class CredentialsTest {
         create(GARBLED_NAME, GARBLED_PASSWORD);
         create(NAME, "eigenes 암호 lang");
         assertThat(users.login(NAME, PASSWORD, HERE).name()).isEqualTo(GARBLED_NAME);
-        for (int i = 0; i < LoginThrottle.FREE; i++) {
+        for (int i = 0; i < LoginThrottle.NAME_THRESHOLD; i++) {
             assertThat(users.login(NAME, "eigenes 암호 lang", HERE).name()).isEqualTo(NAME);
             assertThatThrownBy(() -> users.login(NAME, "ungültig", HERE)).hasMessage("The user name or the password is wrong");
         }

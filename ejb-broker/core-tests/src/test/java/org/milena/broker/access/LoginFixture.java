@@ -31,7 +31,7 @@ final class LoginFixture implements SecurityLevel {
     static final String THERE = "192.0.2.2";
     static final String NONCE = "client-nonce";
 
-    final Ticking clock = new Ticking();
+    final ManualClock clock = new ManualClock();
     final InMemoryAccessStore store;
     final UserDirectory users;
     final ScramCredentials credentials;
@@ -115,7 +115,7 @@ final class LoginFixture implements SecurityLevel {
     List<String> accepting(String name, String password) throws Exception {
         List<String> accepting = new ArrayList<>();
         for (String mechanism : List.of("SCRAM-SHA-256", "SCRAM-SHA-512", "PLAIN")) {
-            clock.pass(Duration.ofMillis(LoginThrottle.LONGEST_MS));
+            clock.advance(Duration.ofMillis(LoginThrottle.MAX_BACKOFF_MS));
             if (login(mechanism, name, password) instanceof Step.Success) {
                 accepting.add(mechanism);
             }

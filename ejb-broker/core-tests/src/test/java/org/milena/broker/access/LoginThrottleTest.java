@@ -10,30 +10,30 @@ class LoginThrottleTest {
 
     private static final String ADDRESS = "192.0.2.1";
 
-    private final Ticking clock = new Ticking();
+    private final ManualClock clock = new ManualClock();
     private final LoginThrottle throttle = new LoginThrottle(clock);
 
     private void failLogins(int times, String name, String address) {
         for (int i = 0; i < times; i++) {
-            throttle.failed(name, address);
+            throttle.recordFailure(name, address);
         }
     }
 
     @Test
     void theBackoffGrowsToAMinuteAndExpires() {
-        failLogins(LoginThrottle.FREE - 1, "admin", ADDRESS);
+        failLogins(LoginThrottle.NAME_THRESHOLD - 1, "admin", ADDRESS);
         assertThat(throttle.waitMs("admin", ADDRESS)).isZero();
         failLogins(1, "admin", ADDRESS);
         assertThat(throttle.waitMs("admin", ADDRESS)).isEqualTo(1_000);
         failLogins(1, "admin", ADDRESS);
         assertThat(throttle.waitMs("admin", ADDRESS)).isEqualTo(2_000);
         failLogins(100, "admin", ADDRESS);
-        assertThat(throttle.waitMs("admin", ADDRESS)).isEqualTo(LoginThrottle.LONGEST_MS);
-        clock.pass(Duration.ofSeconds(59));
+        assertThat(throttle.waitMs("admin", ADDRESS)).isEqualTo(LoginThrottle.MAX_BACKOFF_MS);
+        clock.advance(Duration.ofSeconds(59));
         assertThat(throttle.waitMs("admin", ADDRESS)).isEqualTo(1_000);
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         assertThat(throttle.waitMs("admin", ADDRESS)).isZero();
-        clock.pass(Duration.ofHours(1));
+        clock.advance(Duration.ofHours(1));
         failLogins(1, "admin", ADDRESS);
         assertThat(throttle.waitMs("admin", ADDRESS)).as("failures expire after an hour").isZero();
     }
@@ -48,17 +48,17 @@ class LoginThrottleTest {
         }
         assertThat(throttle.waitMs("admin", ADDRESS)).isZero();
         failLogins(1, "admin", ADDRESS);
-        assertThat(throttle.waitMs("admin", ADDRESS)).isEqualTo(LoginThrottle.LONGEST_MS);
-        clock.pass(Duration.ofSeconds(30));
+        assertThat(throttle.waitMs("admin", ADDRESS)).isEqualTo(LoginThrottle.MAX_BACKOFF_MS);
+        clock.advance(Duration.ofSeconds(30));
         failLogins(10, "admin", "198.51.100.7");
-        clock.pass(Duration.ofSeconds(30));
+        clock.advance(Duration.ofSeconds(30));
         failLogins(10, "admin", "198.51.100.7");
         assertThat(throttle.waitMs("admin", ADDRESS)).isZero();
     }
 
     @Test
     void aNetworkThatTriesManyNamesIsThrottledForAllNames() {
-        for (int i = 0; i <= LoginThrottle.FREE_BY_ADDRESS; i++) {
+        for (int i = 0; i <= LoginThrottle.ADDRESS_THRESHOLD; i++) {
             failLogins(1, "user" + i, "2001:db8::" + i);
         }
         assertThat(throttle.waitMs("another", "2001:db8::ffff")).as("the same /64 network").isEqualTo(2_000);
@@ -67,16 +67,16 @@ class LoginThrottleTest {
 
     @Test
     void aSuccessfulLoginResetsTheBackoff() {
-        failLogins(LoginThrottle.FREE, "admin", ADDRESS);
-        throttle.succeeded("admin", ADDRESS);
+        failLogins(LoginThrottle.NAME_THRESHOLD, "admin", ADDRESS);
+        throttle.recordSuccess("admin", ADDRESS);
         assertThat(throttle.waitMs("admin", ADDRESS)).isZero();
     }
 
     @Test
     void spellingsOfAnAddressShareOneBackoff() {
-        LoginThrottle freshThrottle = new LoginThrottle(new Ticking());
-        for (int i = 0; i < LoginThrottle.FREE; i++) {
-            freshThrottle.failed("Jürgen", i % 2 == 0 ? "192.0.2.1:5000" + i : "[::ffff:192.0.2.1]:5000" + i);
+        LoginThrottle freshThrottle = new LoginThrottle(new ManualClock());
+        for (int i = 0; i < LoginThrottle.NAME_THRESHOLD; i++) {
+            freshThrottle.recordFailure("Jürgen", i % 2 == 0 ? "192.0.2.1:5000" + i : "[::ffff:192.0.2.1]:5000" + i);
         }
         assertThat(freshThrottle.waitMs("Jürgen", "192.0.2.1")).isPositive();
         assertThat(freshThrottle.waitMs("Jürgen", "192.0.2.2:50000")).isZero();

@@ -175,7 +175,7 @@ final class MatrixRequests {
         delete.topics().add(new OffsetDeleteRequestData.OffsetDeleteRequestTopic().setName(topic));
         add(variant, delete);
         shareOffsets(variant, group, topic);
-        add(variant, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, OffsetResetMessages.request(group, OffsetReset.Members.NONE,
+        add(variant, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, OffsetResetMessages.request(group, OffsetReset.MemberHandling.NONE,
                 List.of(new OffsetResetMessages.Entry(new TopicPartition(topic, 0), 0)))));
     }
 

@@ -104,7 +104,7 @@ class PasswordMechanismsTest {
         Login permanent = loginOf(broker.login("PLAIN", "app", broker.users.createToken(ADMIN, "app", "permanent", null)));
         assertThat(expiring.expiresAtMs()).isEqualTo(expiry.toEpochMilli());
         assertThat(expiring.revoked().getAsBoolean()).isFalse();
-        broker.clock.pass(Duration.ofSeconds(60));
+        broker.clock.advance(Duration.ofSeconds(60));
         assertThat(expiring.revoked().getAsBoolean()).isTrue();
         assertThat(permanent.revoked().getAsBoolean()).isFalse();
         broker.users.revokeToken(ADMIN, "app", "permanent");
@@ -127,7 +127,7 @@ class PasswordMechanismsTest {
     void aNewPasswordEndsTheLoginsOfAUserWithARoleOnly(Role role) throws Exception {
         broker.create("anna", role, PASSWORD);
         Login login = loginOf(broker.login("PLAIN", "anna", PASSWORD));
-        broker.clock.pass(Duration.ofSeconds(1));
+        broker.clock.advance(Duration.ofSeconds(1));
         broker.users.generatePassword(ADMIN, "anna", null);
         assertThat(login.revoked().getAsBoolean()).isEqualTo(role != Role.NONE);
         assertThat(broker.accepting("anna", PASSWORD)).isEmpty();
@@ -139,7 +139,7 @@ class PasswordMechanismsTest {
         broker.create("anna", Role.VIEWER, PASSWORD);
         String generated = broker.users.createApplicationUser(ADMIN, "app", null);
         for (String name : List.of("anna", "app", "eve")) {
-            for (int i = 0; i < LoginThrottle.FREE; i++) {
+            for (int i = 0; i < LoginThrottle.NAME_THRESHOLD; i++) {
                 assertThat(refusalOf(broker.login(mechanism, name, "guess " + i))).contains("Invalid username or password");
             }
             assertThat(refusalOf(broker.login(mechanism, name, "one more"))).endsWith("Too many failed logins. Try again in 1 s");
@@ -155,10 +155,10 @@ class PasswordMechanismsTest {
     @Test
     void guessingAtManyNamesDoesNotPauseAUserWhoHasLoggedInFromThatAddress() {
         LoginThrottle throttle = new LoginThrottle(broker.clock);
-        throttle.succeeded("anna", HERE);
-        IntStream.range(0, 2 * LoginThrottle.FREE_BY_ADDRESS).forEach(i -> throttle.kafkaFailed("misconfigured", HERE));
+        throttle.recordSuccess("anna", HERE);
+        IntStream.range(0, 2 * LoginThrottle.ADDRESS_THRESHOLD).forEach(i -> throttle.recordKafkaFailure("misconfigured", HERE));
         assertThat(throttle.kafkaWaitMs("ben", HERE)).isZero();
-        IntStream.range(0, LoginThrottle.FREE_BY_ADDRESS).forEach(i -> throttle.kafkaFailed("name " + i, HERE));
+        IntStream.range(0, LoginThrottle.ADDRESS_THRESHOLD).forEach(i -> throttle.recordKafkaFailure("name " + i, HERE));
         assertThat(throttle.kafkaWaitMs("ben", HERE)).isPositive();
         assertThat(throttle.kafkaWaitMs("anna", HERE)).isZero();
     }

@@ -42,7 +42,7 @@ class PasswordUpgradeTest {
 
     private void setAtOldBroker(String password) throws Exception {
         String hash = oldHash(password, "c2l4dGVlbiBieXRlcyEhIQ==", 4096);
-        broker.clock.pass(Duration.ofSeconds(1));
+        broker.clock.advance(Duration.ofSeconds(1));
         broker.store.update("anna", stored -> stored.withPassword(hash, stored.scram(), broker.clock.instant()));
     }
 
@@ -90,7 +90,7 @@ class PasswordUpgradeTest {
         Login login = loginOf(broker.login("SCRAM-SHA-512", "anna", PASSWORD));
         Instant changedAt = broker.users.passwordChangedAt("anna");
         String[] old = stored().password().split(":");
-        broker.clock.pass(Duration.ofSeconds(1));
+        broker.clock.advance(Duration.ofSeconds(1));
         broker.olderBrokers = List.of();
 
         broker.users.passwordChanges().convertLegacyHashes();

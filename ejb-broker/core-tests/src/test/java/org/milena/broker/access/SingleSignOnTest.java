@@ -21,7 +21,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.AuditedChange;
-import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.handler.audit.PreviousState;
 
 /** Which user a person gets by single sign-on, and what happens to that user's tokens and sessions. */
 class SingleSignOnTest {
@@ -30,7 +30,7 @@ class SingleSignOnTest {
     private static final OidcIdentity TWO = new OidcIdentity("idp", "two");
 
     private final InMemoryAccessStore store = InMemoryAccessStore.withAdministrator("admin");
-    private final Ticking clock = new Ticking();
+    private final ManualClock clock = new ManualClock();
     private final List<AuditedChange> audit = new ArrayList<>();
     private final LoginFixture securityLevel = new LoginFixture();
     private final LoginFixture bindingLevel = new LoginFixture();
@@ -38,12 +38,12 @@ class SingleSignOnTest {
 
     private UserDirectory broker() {
         CompanyLogin company = CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.roles", "viewers:viewer,readers:reader,admins:administrator")));
-        return new UserDirectory(store, clock, new AuditLog(FormerState.UNKNOWN, audit::addAll), company, new Passwords(2), securityLevel,
+        return new UserDirectory(store, clock, new AuditLog(PreviousState.UNKNOWN, audit::addAll), company, new Passwords(2), securityLevel,
                 bindingLevel, Runnable::run, name -> { });
     }
 
     private User login(OidcIdentity identity, String name, String... groups) throws LoginRefusedException {
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         return users.loginByOidc(identity, name, Set.of(groups), HERE);
     }
 
@@ -166,7 +166,7 @@ class SingleSignOnTest {
         login(ONE, "sam", "readers");
         String token = token("ci");
         Instant sessionsFrom = users.passwordChangedAt("sam");
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         users.setOidcIdentity(ADMIN, "sam", TWO, null);
         assertThat(audited()).endsWith("AlterUser by admin: issuer=idp, subject=one -> issuer=idp, subject=two done");
         assertThat(users.passwordChangedAt("sam")).isAfter(sessionsFrom);

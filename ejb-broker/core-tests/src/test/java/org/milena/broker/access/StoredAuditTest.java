@@ -71,13 +71,13 @@ class StoredAuditTest {
         audit.add(List.of(change("CreateTopics", "second", "second", null)));
         store.down = false;
         scheduledWrites.remove(0).run();
-        assertThat(subjects(store.audit(ALL))).containsExactly("second", "first");
+        assertThat(subjects(store.searchAudit(ALL))).containsExactly("second", "first");
     }
 
     @Test
     void aQueueOverflowIsLogged() {
         try (Logged log = new Logged(StoredAudit.class.getName())) {
-            audit.add(Collections.nCopies(StoredAudit.MOST_WAITING + 3, change("CreateTopics", "t", "t", null)));
+            audit.add(Collections.nCopies(StoredAudit.MAX_QUEUED + 3, change("CreateTopics", "t", "t", null)));
             audit.write();
             assertThat(log.messages()).containsExactly(
                     "3 audit entries were not stored in the metadata database, because the queue was full. The server log has them");

@@ -32,7 +32,7 @@ class UserDirectoryTest {
     private static final CompanyLogin SINGLE_SIGN_ON = CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.user.header", "X-User",
             "milena.login.proxies", ADDRESS, "milena.login.roles", "ops:operator,*:viewer")));
 
-    private final Ticking clock = new Ticking();
+    private final ManualClock clock = new ManualClock();
     private final InMemoryAccessStore store = new InMemoryAccessStore();
     private final List<AuditedChange> audit = new ArrayList<>();
     private UserDirectory users = open();
@@ -45,7 +45,7 @@ class UserDirectoryTest {
     }
 
     private UserDirectory open() {
-        return new UserDirectory(store, clock, new AuditLog(org.milena.broker.handler.audit.FormerState.UNKNOWN, audit::addAll), SINGLE_SIGN_ON,
+        return new UserDirectory(store, clock, new AuditLog(org.milena.broker.handler.audit.PreviousState.UNKNOWN, audit::addAll), SINGLE_SIGN_ON,
                 new Passwords(2), new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run, name -> { });
     }
 
@@ -92,12 +92,12 @@ class UserDirectoryTest {
 
     @Test
     void theRightPasswordIsRefusedDuringTheBackoff() {
-        for (int i = 0; i < LoginThrottle.FREE; i++) {
+        for (int i = 0; i < LoginThrottle.NAME_THRESHOLD; i++) {
             assertThatThrownBy(() -> users.login("anna", "a guess", ADDRESS)).hasMessage("The user name or the password is wrong");
         }
         assertThatThrownBy(() -> users.login("anna", "anna's password", ADDRESS)).hasMessage("Too many failed logins. Try again in 1 s")
                 .satisfies(thrown -> assertThat(((LoginRefusedException) thrown).getWait()).isEqualTo(Duration.ofSeconds(1)));
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         assertThat(users.find("anna")).isPresent();
     }
 
@@ -110,7 +110,7 @@ class UserDirectoryTest {
         users = open();
         assertThat(users.tokens(ANNA, "anna")).extracting(token -> token.usedAt() == null).containsExactly(false, true);
         assertThat(users.loginByToken(day, ADDRESS).name()).isEqualTo("anna");
-        clock.pass(Duration.ofDays(1));
+        clock.advance(Duration.ofDays(1));
         assertThatThrownBy(() -> users.loginByToken(day, ADDRESS)).isInstanceOf(LoginRefusedException.class);
         users.revokeToken(ANNA, "anna", "ci");
         assertThatThrownBy(() -> users.loginByToken(forever, ADDRESS)).hasMessage("There is no such token, or it has expired");
@@ -125,14 +125,14 @@ class UserDirectoryTest {
     @Test
     void changingAPasswordOrRecreatingAUserEndsSessions() {
         Instant before = users.passwordChangedAt("anna");
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         users.setPassword(ANNA, "anna", "another password");
         assertThat(users.passwordChangedAt("anna")).isAfter(before);
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         Instant deleted = clock.instant();
         users.delete(ADMIN, "anna");
         assertThat(users.passwordChangedAt("anna")).isEqualTo(Instant.MAX);
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         users.save(ADMIN, user("anna", Role.VIEWER));
         assertThat(users.passwordChangedAt("anna")).isAfter(deleted);
         assertThatThrownBy(() -> users.login("anna", "another password", ADDRESS)).as("the password of the deleted user")

@@ -39,7 +39,7 @@ class AddedSourcesTest {
         write("b/Uncommitted.java", "package b;\nenum Uncommitted { }\n");
 
         AddedSources sources = new AddedSources(root);
-        assertThat(sources.canBeToldSince("release")).isTrue();
+        assertThat(sources.hasHistorySince("release")).isTrue();
         assertThat(sources.since("release")).containsExactly(root.resolve("b/New.java"), root.resolve("b/Uncommitted.java"));
     }
 
@@ -49,7 +49,7 @@ class AddedSourcesTest {
         write("a/Old.java", OLD);
         commit("all that a clone without history has");
 
-        assertThat(new AddedSources(root).canBeToldSince("5d2ac41")).isFalse();
+        assertThat(new AddedSources(root).hasHistorySince("5d2ac41")).isFalse();
     }
 
     private void write(String name, String text) throws IOException {

@@ -28,7 +28,7 @@ class CheckstyleTest {
     @Test
     void newSourcesFollowTheRules() throws Exception {
         AddedSources sources = new AddedSources(SourceTree.root());
-        assumeTrue(sources.canBeToldSince(FIRST_RELEASE),
+        assumeTrue(sources.hasHistorySince(FIRST_RELEASE),
                 "Checkstyle is skipped: new files cannot be determined, because the git history has no commit " + FIRST_RELEASE);
         List<File> added = sources.since(FIRST_RELEASE).stream().map(Path::toFile).toList();
 

@@ -45,7 +45,7 @@ final class ClusterHistory {
      * Records what a broker has committed at the moment when it responds. By the end of the step it may have lost its leadership, and no replica
      * would show that high watermark any more.
      */
-    void answers(SimNode node) {
+    void onResponse(SimNode node) {
         try {
             node.replicas.partitions().stream().filter(this::covers).forEach(this::compare);
         } catch (AssertionError violation) {
@@ -71,9 +71,9 @@ final class ClusterHistory {
     private void check(SimNode node, Partition leader) {
         PartitionHistory history = of(leader.topicPartition());
         compare(leader);
-        history.leads(node.topics.incarnation(), leader.leaderEpoch(), leader.log().logEndOffset());
+        history.onLeader(node.topics.incarnation(), leader.leaderEpoch(), leader.log().logEndOffset());
         if (leader.knowsCommitted()) {
-            history.tells(leader.leaderEpoch(), leader.highWatermark(), leader.lastStableOffset());
+            history.onLeaderOffsets(leader.leaderEpoch(), leader.highWatermark(), leader.lastStableOffset());
         }
     }
 
@@ -83,11 +83,11 @@ final class ClusterHistory {
 
     private void compare(PartitionLog log, int epoch, long highWatermark) {
         PartitionHistory history = of(log.topicPartition());
-        history.reached(epoch);
+        history.onLeaderEpoch(epoch);
         long from = compared.getOrDefault(log, 0L);
-        history.ends(from, log.logEndOffset());
+        history.onLogEndOffset(from, log.logEndOffset());
         if (highWatermark > from) {
-            LogEntry.read(log, from, highWatermark).forEach(history::committed);
+            LogEntry.read(log, from, highWatermark).forEach(history::onCommitted);
             compared.put(log, highWatermark);
         }
     }

@@ -26,17 +26,17 @@ class ControlledShutdownTest {
 
     @Test
     void leadershipMovesWithoutWaitingForTheNextHeartbeat() {
-        stopping.leave();
-        cluster.world.advance(Membership.INTERVAL_MS / 5);
+        stopping.beginShutdown();
+        cluster.world.advance(Membership.HEARTBEAT_INTERVAL_MS / 5);
         assertHandedOver();
     }
 
     @Test
     void theRegistrationIsRetriedWhenTheFirstConnectionsAreDead() {
-        stopping.cutFromStore(true);
-        stopping.leave();
+        stopping.setStoreUnreachable(true);
+        stopping.beginShutdown();
         cluster.world.advance(250);
-        stopping.cutFromStore(false);
+        stopping.setStoreUnreachable(false);
         cluster.world.advance(200);
         assertThat(stopping.registration().state()).isEqualTo(Member.State.STOPPED);
         assertHandedOver();
@@ -44,10 +44,10 @@ class ControlledShutdownTest {
 
     @Test
     void itGivesUpDuringAnOutageOfTheDatabase() {
-        stopping.cutFromStore(true);
-        stopping.leave();
+        stopping.setStoreUnreachable(true);
+        stopping.beginShutdown();
         cluster.world.advance(1_000);
-        stopping.cutFromStore(false);
+        stopping.setStoreUnreachable(false);
         cluster.world.advance(1_000);
         assertThat(stopping.registration().state()).isEqualTo(Member.State.ACTIVE);
     }
@@ -58,9 +58,9 @@ class ControlledShutdownTest {
         cluster.node(1).hang();
         cluster.node(3).hang();
         SimNode leader = cluster.node(2);
-        leader.leave();
+        leader.beginShutdown();
         cluster.world.advance(9_000);
         assertThat(leader.heartbeatsDuring(1_000)).as("one for each poll").isGreaterThan(40);
-        assertThat(leader.heartbeatsDuring(1_000)).isEqualTo(1_000 / Membership.INTERVAL_MS);
+        assertThat(leader.heartbeatsDuring(1_000)).isEqualTo(1_000 / Membership.HEARTBEAT_INTERVAL_MS);
     }
 }

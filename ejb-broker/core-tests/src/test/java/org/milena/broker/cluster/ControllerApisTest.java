@@ -38,8 +38,8 @@ class ControllerApisTest {
 
     @Test
     void otherBrokersReturnNotController() {
-        assertThat(sendAlterIsr(node(false), 7).join()).isEqualTo(ControllerMessages.answer(List.of(Errors.NOT_CONTROLLER)));
-        assertThat(sendAlterIsr(node(true), 7).join()).isEqualTo(ControllerMessages.answer(List.of()));
+        assertThat(sendAlterIsr(node(false), 7).join()).isEqualTo(ControllerMessages.response(List.of(Errors.NOT_CONTROLLER)));
+        assertThat(sendAlterIsr(node(true), 7).join()).isEqualTo(ControllerMessages.response(List.of()));
     }
 
     @Test

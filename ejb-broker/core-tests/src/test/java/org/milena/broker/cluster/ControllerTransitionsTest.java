@@ -56,7 +56,7 @@ class ControllerTransitionsTest {
     void oneFollowerReplacesAFailedController() {
         controller.kill();
         cluster.world.advance(10_000);
-        assertThat(cluster.nodes).filteredOn(SimNode::answers).extracting(this::statesOf)
+        assertThat(cluster.nodes).filteredOn(SimNode::isResponsive).extracting(this::statesOf)
                 .containsExactlyInAnyOrder(List.of("Active"), List.of("Follower"));
     }
 

@@ -17,7 +17,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 /** Tests network partitions between brokers that can all still reach the metadata store. Broker 1 is the controller. */
 class CutOffBrokerTest {
 
-    private static final long DETECTION_MS = Reachability.SILENCE_MS + 3_000;
+    private static final long DETECTION_MS = Reachability.CUT_OFF_TIMEOUT_MS + 3_000;
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("min.insync.replicas", "2", "replica.lag.time.max.ms", "30000"));
     private final SimTopics topics = new SimTopics(cluster);
@@ -54,7 +54,7 @@ class CutOffBrokerTest {
     }
 
     private Errors apiVersions(int broker, int expectedBroker) {
-        CompletableFuture<ApiMessage> response = cluster.node(broker).ask(new ApiVersionsRequestData().setClientSoftwareName("test")
+        CompletableFuture<ApiMessage> response = cluster.node(broker).sendRequest(new ApiVersionsRequestData().setClientSoftwareName("test")
                 .setClientSoftwareVersion("1").setClusterId(cluster.node(broker).image().clusterId()).setNodeId(expectedBroker));
         cluster.world.advance(100);
         return Errors.forCode(((ApiVersionsResponseData) response.getNow(null)).errorCode());

@@ -47,7 +47,7 @@ class DeletedRecordsTest {
     }
 
     private CompletableFuture<ApiMessage> delete(long offset, int timeoutMs) {
-        return leader.ask(new DeleteRecordsRequestData().setTimeoutMs(timeoutMs).setTopics(List.of(new DeleteRecordsTopic().setName("orders")
+        return leader.sendRequest(new DeleteRecordsRequestData().setTimeoutMs(timeoutMs).setTopics(List.of(new DeleteRecordsTopic().setName("orders")
                 .setPartitions(List.of(new DeleteRecordsPartition().setPartitionIndex(0).setOffset(offset))))));
     }
 

@@ -40,7 +40,7 @@ class DurableReplicasTest {
     }
 
     private PartitionImage state() {
-        return cluster.nodes.stream().filter(SimNode::answers).findAny().orElseThrow().image().topic("orders").partitions().get(0);
+        return cluster.nodes.stream().filter(SimNode::isResponsive).findAny().orElseThrow().image().topic("orders").partitions().get(0);
     }
 
     private Partition leader() {
@@ -102,7 +102,7 @@ class DurableReplicasTest {
             cluster.cut(oldLeader.id, node.id);
             cluster.cut(node.id, oldLeader.id);
         });
-        oldLeader.cutFromStore(true);
+        oldLeader.setStoreUnreachable(true);
         cluster.world.advance(10_000);
         assertThat(stale.online()).as("the old leader does not know that it was replaced").isTrue();
         CompletableFuture<Void> flushed = stale.flush();

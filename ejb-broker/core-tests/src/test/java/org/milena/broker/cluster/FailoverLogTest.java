@@ -49,7 +49,7 @@ class FailoverLogTest {
     void theLossOfTheController() {
         topics.create("orders", 1, 2, 3);
         assertThat(topics.controller().id).isEqualTo(1);
-        cluster.node(1).leave();
+        cluster.node(1).beginShutdown();
         cluster.world.advance(1_000);
         assertThat(brokers.messages()).endsWith("Broker 1 is offline: it is shutting down");
         assertThat(changes.messages().get(0)).startsWith("Changing leader of orders-0 from 1 to ").endsWith("broker 1 is offline");

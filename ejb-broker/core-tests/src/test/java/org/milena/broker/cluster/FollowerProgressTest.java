@@ -74,12 +74,12 @@ class FollowerProgressTest {
         topics.create(TOPIC, 3, 1, 2);
         topics.write(TOPIC, "neu");
 
-        follower.goOn();
+        follower.resume();
         cluster.world.advance(5_000);
 
         assertThat(topics.state(TOPIC).isr()).containsExactlyInAnyOrder(1, 2, 3);
         assertThat(LogEntry.values(follower.log(PARTITION), 1).values()).containsExactly("neu");
-        assertThat(follower.deleted()).isEmpty();
+        assertThat(follower.deletedTopicIds()).isEmpty();
     }
 
     @Test
@@ -96,7 +96,7 @@ class FollowerProgressTest {
                 assertThat(stalled.reason()).contains("its log cannot be opened", "is full"));
 
         follower.disk().fault((operation, file) -> { });
-        follower.space(SimNode.Space.AMPLE);
+        follower.setSpace(SimNode.Space.AMPLE);
         cluster.world.advance(5_000);
 
         assertThat(topics.state(TOPIC).isr()).containsExactlyInAnyOrder(1, 2, 3);

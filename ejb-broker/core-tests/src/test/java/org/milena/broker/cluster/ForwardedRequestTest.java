@@ -33,11 +33,11 @@ class ForwardedRequestTest {
     }
 
     private SimNode controller() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
     private SimNode nonController() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() != node.id).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() != node.id).findAny().orElseThrow();
     }
 
     private static CreateTopicsRequestData createRequest(String name, int timeoutMs) {
@@ -57,7 +57,7 @@ class ForwardedRequestTest {
             SimNode node = cluster.nodes.get(i % 3);
             String name = "topic-" + i;
             CompletableFuture<Boolean> isVisible = new CompletableFuture<>();
-            CompletableFuture<ApiMessage> response = node.ask(createRequest(name, 10_000));
+            CompletableFuture<ApiMessage> response = node.sendRequest(createRequest(name, 10_000));
             response.thenRun(() -> isVisible.complete(node.image().topic(name) != null));
             cluster.world.advance(100);
             assertThat(errorOf(response, name)).isEqualTo(Errors.NONE);
@@ -67,7 +67,7 @@ class ForwardedRequestTest {
 
     @Test
     void topicGroupAndBrokerConfigsAreAltered() {
-        CompletableFuture<ApiMessage> topic = nonController().ask(createRequest("orders", 10_000));
+        CompletableFuture<ApiMessage> topic = nonController().sendRequest(createRequest("orders", 10_000));
         cluster.world.advance(1_000);
         assertThat(errorOf(topic, "orders")).isEqualTo(Errors.NONE);
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
@@ -76,7 +76,7 @@ class ForwardedRequestTest {
         addConfig(request, ConfigResource.Type.BROKER, String.valueOf(nonController().id), "log.retention.ms", "2000");
         addConfig(request, ConfigResource.Type.BROKER, "7", "log.retention.ms", "2000");
         SimNode broker = nonController();
-        CompletableFuture<ApiMessage> response = broker.ask(request);
+        CompletableFuture<ApiMessage> response = broker.sendRequest(request);
         cluster.world.advance(100);
         assertThat(((IncrementalAlterConfigsResponseData) response.join()).responses()).extracting(each -> Errors.forCode(each.errorCode()))
                 .containsExactly(Errors.NONE, Errors.NONE, Errors.NONE, Errors.INVALID_REQUEST);
@@ -96,7 +96,7 @@ class ForwardedRequestTest {
         SimNode broker = nonController();
         MetadataRequestData request = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName("wanted")))
                 .setAllowAutoTopicCreation(true);
-        broker.ask(request);
+        broker.sendRequest(request);
         cluster.world.advance(1_000);
         assertThat(broker.image().topic("wanted")).isNotNull();
     }
@@ -105,14 +105,14 @@ class ForwardedRequestTest {
     @Test
     void aForwardedRequestWaitsForTheNextControllerUntilItsTimeout() {
         SimNode broker = nonController();
-        broker.cutFromStore(true);
+        broker.setStoreUnreachable(true);
         controller().kill();
-        CompletableFuture<ApiMessage> shortTimeout = broker.ask(createRequest("soon", 300));
-        CompletableFuture<ApiMessage> longTimeout = broker.ask(createRequest("late", 10_000));
+        CompletableFuture<ApiMessage> shortTimeout = broker.sendRequest(createRequest("soon", 300));
+        CompletableFuture<ApiMessage> longTimeout = broker.sendRequest(createRequest("late", 10_000));
         cluster.world.advance(400);
         assertThat(errorOf(shortTimeout, "soon")).as("a retriable error").isEqualTo(Errors.NOT_CONTROLLER);
         assertThat(longTimeout).isNotDone();
-        broker.cutFromStore(false);
+        broker.setStoreUnreachable(false);
         cluster.world.advance(9_000);
         assertThat(errorOf(longTimeout, "late")).isEqualTo(Errors.NONE);
         assertThat(broker.image().topic("late")).isNotNull();

@@ -92,7 +92,7 @@ class GrowingClusterTest {
 
     @Test
     void balancingExecutesThePreviewedPlan() {
-        assertThat(UnderusedBrokers.in(cluster.node(1).image())).containsExactly(4, 5);
+        assertThat(UnderusedBrokers.find(cluster.node(1).image())).containsExactly(4, 5);
         BalancePlan plan = get(brokers.planBalance(ANNA, Set.of()));
         assertThat(plan.brokers()).extracting(each -> each.before().replicas()).containsExactly(10, 10, 10, 0, 0);
         assertThat(plan.brokers()).extracting(BrokerLoad::after).containsOnly(new Load(2, 6, 6 * partitionBytes));
@@ -104,7 +104,7 @@ class GrowingClusterTest {
         assertThat(plan.moves()).allSatisfy(move -> assertThat(partitions().get(move.partition()).replicas()).isEqualTo(move.to()));
         assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.replicas.held()).hasSize(6));
         assertThat(get(brokers.planBalance(ANNA, Set.of())).moves()).isEmpty();
-        assertThat(UnderusedBrokers.in(cluster.node(1).image())).isEmpty();
+        assertThat(UnderusedBrokers.find(cluster.node(1).image())).isEmpty();
     }
 
     private void throttleBrokerFive(int bytesPerSecond) {
@@ -192,7 +192,7 @@ class GrowingClusterTest {
         assertThatThrownBy(() -> get(brokers.unregister(ANNA, 2))).rootCause().hasMessageContaining("Broker ID 2 is not currently registered");
         get(cluster.node(1).operations().topics().delete(ANNA, "orders"));
         cluster.world.advance(5_000);
-        assertThat(cluster.node(1).deleted()).as("the deletion does not wait for the unregistered broker").isEmpty();
+        assertThat(cluster.node(1).deletedTopicIds()).as("the deletion does not wait for the unregistered broker").isEmpty();
 
         cluster.node(2).start();
         cluster.world.advance(5_000);

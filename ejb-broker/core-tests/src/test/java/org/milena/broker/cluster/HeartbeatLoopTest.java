@@ -25,21 +25,21 @@ class HeartbeatLoopTest {
 
     @Test
     void wakeUpsShareOneHeartbeatAndDoNotShortenTheInterval() {
-        assertThat(node.heartbeatsDuring(10 * Membership.INTERVAL_MS)).isEqualTo(10);
+        assertThat(node.heartbeatsDuring(10 * Membership.HEARTBEAT_INTERVAL_MS)).isEqualTo(10);
         for (int i = 0; i < 3; i++) {
-            node.serve(1, PrivateApiKey.METADATA_CHANGED, ControllerMessages.news(1));
+            node.serve(1, PrivateApiKey.METADATA_CHANGED, ControllerMessages.senderRequest(1));
         }
         assertThat(node.heartbeatsDuring(0)).isEqualTo(1);
-        assertThat(node.heartbeatsDuring(10 * Membership.INTERVAL_MS)).isEqualTo(10);
+        assertThat(node.heartbeatsDuring(10 * Membership.HEARTBEAT_INTERVAL_MS)).isEqualTo(10);
     }
 
     @Test
     void anOutageOfTheDatabaseIsLoggedOnceAndSoIsItsEnd() {
         try (Logged log = new Logged(LOGGER)) {
-            node.cutFromStore(true);
+            node.setStoreUnreachable(true);
             cluster.world.advance(5_000);
             assertThat(node.broker().report().heartbeatFailure()).contains("the database can't be reached");
-            node.cutFromStore(false);
+            node.setStoreUnreachable(false);
             cluster.world.advance(5_000);
             assertThat(node.broker().report().heartbeatFailure()).isEmpty();
             assertThat(log.messages()).satisfiesExactly(first -> assertThat(first).startsWith("The metadata database is unreachable"),

@@ -32,7 +32,7 @@ class IdleFollowersTest {
         CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
         topic.assignments().add(new CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(replicas)));
         request.topics().add(topic);
-        cluster.node(1).ask(request);
+        cluster.node(1).sendRequest(request);
     }
 
     @Test
@@ -43,7 +43,7 @@ class IdleFollowersTest {
         create("c", 3, 1, 2);
         cluster.world.advance(5_000);
         List<FetchRequestData> fetches = new ArrayList<>();
-        cluster.observer = request -> {
+        cluster.requestObserver = request -> {
             if (request instanceof FetchRequestData fetch) {
                 fetches.add(fetch);
             }
@@ -107,13 +107,13 @@ class IdleFollowersTest {
     void idlePartitionsKeepTheirLeaseOnlyWhileFollowersFetch() {
         createIdlePartitions();
         List<Partition> led = IntStream.range(0, 20).mapToObj(i -> cluster.node(1).replicas.led("idle-" + i, 0)).toList();
-        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
         for (int i = 0; i < 100; i++) {
             cluster.world.advance(200);
             assertThat(led).allMatch(Partition::isLeading);
         }
         cluster.isolate(1);
-        cluster.world.advance(Membership.SESSION_MS + 1_000);
+        cluster.world.advance(Membership.SESSION_TIMEOUT_MS + 1_000);
 
         assertThat(led).noneMatch(Partition::isLeading);
     }

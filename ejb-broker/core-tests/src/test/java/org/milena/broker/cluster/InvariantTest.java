@@ -34,7 +34,7 @@ class InvariantTest {
 
     private static ReplicationSimulation withoutFaults() {
         ReplicationSimulation simulation = new ReplicationSimulation(1, false);
-        IntStream.range(0, 100).forEach(step -> simulation.work(20));
+        IntStream.range(0, 100).forEach(step -> simulation.runClients(20));
         return simulation;
     }
 
@@ -42,7 +42,7 @@ class InvariantTest {
     void detectsRecordsLostByAPowerCutOfAllBrokers() {
         ReplicationSimulation simulation = withoutFaults();
         simulation.cluster.nodes.forEach(node -> node.powerCut(simulation.cluster.random));
-        simulation.faults.mendAll();
+        simulation.faults.repairAll();
         assertViolates(1, "", simulation::finish);
     }
 
@@ -55,67 +55,67 @@ class InvariantTest {
 
     @Test
     void detectsChangedMissingOrPrematurelyAcknowledgedRecords() {
-        left.committed(plain(0, "a"));
-        assertViolates(1, "and now has", () -> left.committed(plain(0, "b")));
-        assertViolates(1, "0 of 1 committed records", () -> left.leads(1, 0, 0));
-        assertViolates(1, "was acknowledged", () -> left.acknowledged(1, "b"));
+        left.onCommitted(plain(0, "a"));
+        assertViolates(1, "and now has", () -> left.onCommitted(plain(0, "b")));
+        assertViolates(1, "0 of 1 committed records", () -> left.onLeader(1, 0, 0));
+        assertViolates(1, "was acknowledged", () -> left.onAcknowledged(1, "b"));
     }
 
     @Test
     void detectsOffsetGapsAndDecreasingOffsets() {
-        assertViolates(2, "gap", () -> left.committed(plain(1, "a")));
-        left.tells(0, 5, 3);
-        assertViolates(2, "goes back", () -> left.tells(1, 4, 3));
-        assertViolates(2, "goes back", () -> left.tells(1, 5, 2));
+        assertViolates(2, "gap", () -> left.onCommitted(plain(1, "a")));
+        left.onLeaderOffsets(0, 5, 3);
+        assertViolates(2, "goes back", () -> left.onLeaderOffsets(1, 4, 3));
+        assertViolates(2, "goes back", () -> left.onLeaderOffsets(1, 5, 2));
     }
 
     @Test
     void detectsReadsOfUncommittedOpenOrAbortedRecords() {
         LogEntry record = produced(0, Kind.TRANSACTIONAL, 0, 0);
-        assertViolates(3, "not committed", () -> left.fetched(record));
-        left.committed(record);
-        assertViolates(3, "shows", () -> transactions.fetched(record, false));
-        left.committed(produced(1, Kind.ABORT, 1, -1));
-        assertViolates(3, "shows", () -> transactions.fetched(record, false));
+        assertViolates(3, "not committed", () -> left.onFetched(record));
+        left.onCommitted(record);
+        assertViolates(3, "shows", () -> transactions.onFetched(record, false));
+        left.onCommitted(produced(1, Kind.ABORT, 1, -1));
+        assertViolates(3, "shows", () -> transactions.onFetched(record, false));
     }
 
     @Test
     void detectsDuplicateOrOutOfOrderBatches() {
-        left.committed(produced(0, Kind.PLAIN, 0, 0));
-        assertViolates(4, "after", () -> left.committed(produced(1, Kind.PLAIN, 0, 0)));
-        assertViolates(4, "after", () -> right.committed(produced(0, Kind.PLAIN, 0, 1)));
+        left.onCommitted(produced(0, Kind.PLAIN, 0, 0));
+        assertViolates(4, "after", () -> left.onCommitted(produced(1, Kind.PLAIN, 0, 0)));
+        assertViolates(4, "after", () -> right.onCommitted(produced(0, Kind.PLAIN, 0, 1)));
     }
 
     @Test
     void detectsPartialCommitsAndRecordsAfterTheMarker() {
-        List.of(left, right).forEach(partition -> partition.committed(produced(0, Kind.TRANSACTIONAL, 0, 0)));
-        transactions.asksToCommit(PRODUCER, 0, 42);
-        left.committed(produced(1, Kind.COMMIT, 1, -1));
-        assertViolates(5, "committed and aborted", () -> right.committed(produced(1, Kind.ABORT, 1, -1)));
-        assertViolates(5, "group's offset", () -> transactions.groupOffset(41));
-        assertViolates(5, "late", () -> left.committed(produced(2, Kind.TRANSACTIONAL, 0, 1)));
+        List.of(left, right).forEach(partition -> partition.onCommitted(produced(0, Kind.TRANSACTIONAL, 0, 0)));
+        transactions.onCommitRequested(PRODUCER, 0, 42);
+        left.onCommitted(produced(1, Kind.COMMIT, 1, -1));
+        assertViolates(5, "committed and aborted", () -> right.onCommitted(produced(1, Kind.ABORT, 1, -1)));
+        assertViolates(5, "group's offset", () -> transactions.checkGroupOffset(41));
+        assertViolates(5, "late", () -> left.onCommitted(produced(2, Kind.TRANSACTIONAL, 0, 1)));
     }
 
     @Test
     void detectsUnrequestedCommitsAndOverlappingTransactions() {
-        left.committed(produced(0, Kind.TRANSACTIONAL, 0, 0));
-        assertViolates(5, "begins within", () -> left.committed(produced(1, Kind.TRANSACTIONAL, 1, 0)));
-        assertViolates(5, "nobody asked", () -> left.committed(produced(2, Kind.COMMIT, 2, -1)));
+        left.onCommitted(produced(0, Kind.TRANSACTIONAL, 0, 0));
+        assertViolates(5, "begins within", () -> left.onCommitted(produced(1, Kind.TRANSACTIONAL, 1, 0)));
+        assertViolates(5, "nobody asked", () -> left.onCommitted(produced(2, Kind.COMMIT, 2, -1)));
     }
 
     @Test
     void detectsTwoLeadersInOneEpochAndTruncationOfCommittedRecords() {
-        left.leads(1, 3, 0);
-        assertViolates(6, "in epoch 3", () -> left.leads(2, 3, 0));
-        assertViolates(6, "truncated", () -> left.ends(5, 4));
+        left.onLeader(1, 3, 0);
+        assertViolates(6, "in epoch 3", () -> left.onLeader(2, 3, 0));
+        assertViolates(6, "truncated", () -> left.onLogEndOffset(5, 4));
     }
 
     @Test
     void detectsTwoOwnersOfAPartitionAndZombieCommits() {
         OwnershipHistory owners = new OwnershipHistory();
-        owners.assigned(0, 1, "a");
-        assertViolates(7, "own partition 0", () -> owners.assigned(0, 1, "b"));
-        owners.assigned(0, 2, "b");
-        assertViolates(7, "zombie", owners.commits(0, 1, "a")::run);
+        owners.onAssigned(0, 1, "a");
+        assertViolates(7, "own partition 0", () -> owners.onAssigned(0, 1, "b"));
+        owners.onAssigned(0, 2, "b");
+        assertViolates(7, "zombie", owners.onCommitSent(0, 1, "a")::run);
     }
 }

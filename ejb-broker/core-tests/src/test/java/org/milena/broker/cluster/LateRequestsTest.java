@@ -23,7 +23,7 @@ class LateRequestsTest {
     private final List<PrivateRequest> withheld = new ArrayList<>();
 
     private void withhold(int from, PrivateApiKey api) {
-        cluster.carries = request -> request.from() != from || request.api() != api || !withheld.add(request);
+        cluster.privateRequestFilter = request -> request.from() != from || request.api() != api || !withheld.add(request);
     }
 
     private void deliver(PrivateRequest request) {
@@ -45,11 +45,11 @@ class LateRequestsTest {
     void aStaleReportOfLowDiskSpaceDoesNotChangeTheLeader() {
         topics.create("orders", 2, 3);
         withhold(2, PrivateApiKey.REPORT_REPLICAS);
-        cluster.node(2).space(SimNode.Space.LOW);
+        cluster.node(2).setSpace(SimNode.Space.LOW);
         cluster.world.advance(2_000);
-        cluster.node(2).space(SimNode.Space.SUFFICIENT);
+        cluster.node(2).setSpace(SimNode.Space.SUFFICIENT);
         cluster.world.advance(2_000);
-        cluster.carries = request -> true;
+        cluster.privateRequestFilter = request -> true;
         cluster.world.advance(1_000);
         deliver(withheld.get(0));
         assertThat(topics.state("orders").leader()).isEqualTo(2);
@@ -75,7 +75,7 @@ class LateRequestsTest {
     void anIsrChangeAheadOfTheControllersMetadataGetsARetriableError() {
         topics.create("orders", 2, 3);
         withhold(2, PrivateApiKey.ALTER_ISR);
-        cluster.node(3).cutFromStore(true);
+        cluster.node(3).setStoreUnreachable(true);
         cluster.world.advance(5_000);
         Struct request = withheld.get(withheld.size() - 1).content();
         Struct change = (Struct) request.getArray(ControllerSchemas.CHANGES.name)[0];
@@ -90,13 +90,13 @@ class LateRequestsTest {
     void aDelayedIsrExpansionIsIgnoredAfterItsRetryWasRejected() {
         topics.create("orders", 2, 3);
         withhold(2, PrivateApiKey.ALTER_ISR);
-        cluster.node(3).cutFromStore(true);
+        cluster.node(3).setStoreUnreachable(true);
         cluster.world.advance(5_000);
         cluster.cut(3, 2);
-        cluster.carries = request -> true;
+        cluster.privateRequestFilter = request -> true;
         cluster.world.advance(3_000);
         topics.write("orders", "only at the leader");
-        cluster.node(3).cutFromStore(false);
+        cluster.node(3).setStoreUnreachable(false);
         cluster.world.advance(1_000);
         deliver(withheld.get(0));
         assertThat(topics.state("orders").isr()).containsExactly(2);

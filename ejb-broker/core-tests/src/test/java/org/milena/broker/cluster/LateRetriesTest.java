@@ -33,7 +33,7 @@ class LateRetriesTest {
     @Test
     void batchesRetriedAfterLaterBatchesAreAcknowledgedWithTheirOriginalOffsets(@TempDir Path dir) throws Exception {
         int port = Ports.reserve();
-        try (AnswerLosingRelay proxy = new AnswerLosingRelay(port, UNANSWERED);
+        try (ResponseDroppingProxy proxy = new ResponseDroppingProxy(port, UNANSWERED);
                 Brokers brokers = new Brokers(dir, id -> id != 1 ? Map.of()
                         : Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port, "advertised.listeners", "PLAINTEXT://127.0.0.1:" + proxy.port()));
                 KafkaProducer<String, String> producer = new KafkaProducer<>(brokers.properties("batch.size", "1", "metadata.max.age.ms", "100",
@@ -79,7 +79,7 @@ class LateRetriesTest {
     private static long[] offsets(List<Future<RecordMetadata>> sent) throws Exception {
         long[] offsets = new long[sent.size()];
         for (int i = 0; i < offsets.length; i++) {
-            offsets[i] = sent.get(i).get(Brokers.PATIENCE_S, TimeUnit.SECONDS).offset();
+            offsets[i] = sent.get(i).get(Brokers.TIMEOUT_S, TimeUnit.SECONDS).offset();
         }
         return offsets;
     }

@@ -79,17 +79,17 @@ class LeaderLeaseTest {
         FetchRequestData request = new FetchRequestData().setMaxBytes(1000).setSessionEpoch(-1);
         request.topics().add(new FetchTopic().setTopicId(initialLeader.image().topic("orders").id())
                 .setPartitions(List.of(new FetchPartition().setFetchOffset(offset).setPartitionMaxBytes(1000))));
-        CompletableFuture<ApiMessage> response = initialLeader.ask(request);
+        CompletableFuture<ApiMessage> response = initialLeader.sendRequest(request);
         cluster.world.advance(10);
         return Errors.forCode(((FetchResponseData) response.join()).responses().get(0).partitions().get(0).errorCode());
     }
 
     @Test
     void aReplacedLeaderRejectsClientsWithNotLeader() {
-        initialLeader.cutFromStore(true);
-        cluster.world.advance(Membership.SESSION_MS + 1_000);
+        initialLeader.setStoreUnreachable(true);
+        cluster.world.advance(Membership.SESSION_TIMEOUT_MS + 1_000);
         CompletableFuture<Void> waiting = append(initialLeader, -1);
-        cluster.world.advance(Membership.SESSION_MS);
+        cluster.world.advance(Membership.SESSION_TIMEOUT_MS);
         assertThat(state(follower()).leader()).as("a new leader was elected").isNotEqualTo(initialLeader.id);
         assertThat(state(initialLeader).leader()).as("the old leader's metadata is stale").isEqualTo(initialLeader.id);
         assertThatThrownBy(() -> append(initialLeader, 1)).isInstanceOf(NotLeaderOrFollowerException.class)
@@ -107,7 +107,7 @@ class LeaderLeaseTest {
         cluster.world.advance(10);
         assertThat(appendError).as("a retriable error, so the coordinator keeps its state")
                 .isCompletedWithValueMatching(NotEnoughReplicasException.class::isInstance);
-        initialLeader.cutFromStore(false);
+        initialLeader.setStoreUnreachable(false);
         cluster.world.advance(2_000);
         assertThat(initialLeader.replicas.led("orders", 0)).isNull();
         assertThat(append(cluster.node(state(initialLeader).leader()), -1)).isCompleted();
@@ -117,7 +117,7 @@ class LeaderLeaseTest {
 
     @Test
     void theLeaderKeepsLeadingWhileNoBrokerReachesTheDatabase() {
-        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
         for (int minute = 0; minute < 5; minute++) {
             cluster.world.advance(60_000);
             assertThat(append(initialLeader, 1)).isCompleted();
@@ -132,20 +132,20 @@ class LeaderLeaseTest {
     @Test
     void anOffsetBeyondTheLogEndIsOutOfRangeOnlyWhileTheLeadersMetadataIsCurrent() {
         assertThat(fetch(1_000)).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
-        cluster.nodes.forEach(node -> node.cutFromStore(true));
-        cluster.world.advance(2 * Membership.SESSION_MS);
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
+        cluster.world.advance(2 * Membership.SESSION_TIMEOUT_MS);
         assertThat(fetch(1)).as("followers keep the lease").isEqualTo(Errors.NONE);
         assertThat(fetch(1_000)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
-        cluster.nodes.forEach(node -> node.cutFromStore(false));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(false));
         cluster.world.advance(2_000);
         assertThat(fetch(1_000)).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
     }
 
     @Test
     void anExpiredLeaseIsRenewedWhenAFollowerFetchesAgain() {
-        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
         cluster.nodes.stream().filter(node -> node != initialLeader).forEach(node -> cluster.cut(node.id, initialLeader.id));
-        cluster.world.advance(2 * Membership.SESSION_MS);
+        cluster.world.advance(2 * Membership.SESSION_TIMEOUT_MS);
         Partition leader = initialLeader.replicas.partition("orders", 0);
         assertThat(leader.isLeading()).isFalse();
         cluster.heal();
@@ -157,10 +157,10 @@ class LeaderLeaseTest {
     @Test
     void theLeaseOfAPausedLeaderExpires() {
         initialLeader.hang();
-        cluster.world.advance(3 * Membership.SESSION_MS);
+        cluster.world.advance(3 * Membership.SESSION_TIMEOUT_MS);
         assertThat(state(follower()).leader()).isNotEqualTo(initialLeader.id);
         assertThat(initialLeader.replicas.partition("orders", 0).isLeading()).as("even before it has read the new metadata").isFalse();
-        initialLeader.goOn();
+        initialLeader.resume();
         cluster.world.advance(2_000);
         assertThat(initialLeader.replicas.led("orders", 0)).isNull();
     }

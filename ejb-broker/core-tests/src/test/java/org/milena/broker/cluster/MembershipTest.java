@@ -23,7 +23,7 @@ class MembershipTest {
     private final Broker second = new Broker(2);
 
     /** One incarnation of a broker, with the results of its last heartbeat. */
-    private final class Broker implements Membership.Part {
+    private final class Broker implements Membership.Listener {
         private final InMemoryMetadataStore ownStore = store.forAnother();
         private final Membership membership;
         private Map<Integer, Member> liveBrokers = Map.of();
@@ -43,7 +43,7 @@ class MembershipTest {
         }
 
         @Override
-        public void play(ClusterView view, Map<Integer, Member> live, long ownControllerEpoch) {
+        public void onHeartbeat(ClusterView view, Map<Integer, Member> live, long ownControllerEpoch) {
             liveBrokers = live;
             controllerEpoch = ownControllerEpoch;
             level = view.level();
@@ -56,10 +56,10 @@ class MembershipTest {
     }
 
     private void heartbeatFor(long ms, Broker... brokers) {
-        for (long elapsed = 0; elapsed < ms; elapsed += Membership.INTERVAL_MS) {
-            world.advance(Membership.INTERVAL_MS);
+        for (long elapsed = 0; elapsed < ms; elapsed += Membership.HEARTBEAT_INTERVAL_MS) {
+            world.advance(Membership.HEARTBEAT_INTERVAL_MS);
             for (Broker broker : brokers) {
-                broker.membership.beat();
+                broker.membership.heartbeat();
             }
         }
     }
@@ -76,12 +76,12 @@ class MembershipTest {
     void aControllerWithoutHeartbeatsIsConsideredDeadAndReplaced() {
         heartbeatFor(2_000, first, second);
         long oldEpoch = first.controllerEpoch;
-        heartbeatFor(Membership.SESSION_MS, second);
+        heartbeatFor(Membership.SESSION_TIMEOUT_MS, second);
         assertThat(second.liveBrokers).as("the session has not expired yet").containsKey(1);
         heartbeatFor(1_000, second);
         assertThat(second.liveBrokers).containsOnlyKeys(2);
         assertThat(second.controllerEpoch).isGreaterThan(oldEpoch);
-        first.membership.beat();
+        first.membership.heartbeat();
         assertThat(first.controllerEpoch).as("the old controller sees that it was replaced").isZero();
     }
 
@@ -89,7 +89,7 @@ class MembershipTest {
     void anUnregisteredBrokerIsNotListedUntilItRegistersAgain() {
         heartbeatFor(2_000, first, second);
         assertThat(store.unregister(2, 2)).isTrue();
-        first.membership.removed(2);
+        first.membership.onUnregistered(2);
         assertThat(listed(first.membership)).containsExactly(1);
         heartbeatFor(1_000, first);
         assertThat(listed(first.membership)).containsExactly(1);
@@ -103,14 +103,14 @@ class MembershipTest {
         MemberStore racingStore = (MemberStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MemberStore.class},
                 (proxy, method, arguments) -> {
                     Object result = method.invoke(first.ownStore, arguments);
-                    if (method.getName().equals("beat")) {
+                    if (method.getName().equals("heartbeat")) {
                         assertThat(store.unregister(2, 2)).isTrue();
-                        membership.get().removed(2);
+                        membership.get().onUnregistered(2);
                     }
                     return result;
                 });
         membership.set(new Membership(racingStore, 1, 1, world, first));
-        membership.get().beat();
+        membership.get().heartbeat();
         assertThat(listed(membership.get())).containsExactly(1);
     }
 
@@ -133,17 +133,17 @@ class MembershipTest {
         heartbeatFor(2_000, first, second);
         long oldEpoch = first.controllerEpoch;
         world.advance(600_000); // No broker can send heartbeats while the database is down.
-        second.membership.beat();
+        second.membership.heartbeat();
         assertThat(second.liveBrokers).containsOnlyKeys(1, 2);
-        first.membership.beat();
+        first.membership.heartbeat();
         assertThat(first.controllerEpoch).isEqualTo(oldEpoch);
     }
 
     @Test
     void aBrokerThatRefusesAConnectionIsConsideredDeadAtOnce() {
         heartbeatFor(2_000, first, second);
-        second.membership.refused(1);
-        second.membership.beat();
+        second.membership.onConnectionRefused(1);
+        second.membership.heartbeat();
         assertThat(second.liveBrokers).containsOnlyKeys(2);
         assertThat(second.controllerEpoch).isPositive();
         heartbeatFor(1_000, first, second);
@@ -153,10 +153,10 @@ class MembershipTest {
     @Test
     void theFeatureLevelRisesOnceAllBrokersSupportItAndOlderBrokersAreThenRejected() {
         Broker upgraded = new Broker(2, 12, 2);
-        heartbeatFor(2 * Membership.SETTLED_MS, first, upgraded);
+        heartbeatFor(2 * Membership.LEVEL_RAISE_DELAY_MS, first, upgraded);
         assertThat(upgraded.level).as("an older broker is still running").isEqualTo(1);
         Broker last = new Broker(1, 13, 2);
-        heartbeatFor(Membership.SETTLED_MS - 1_000, upgraded, last);
+        heartbeatFor(Membership.LEVEL_RAISE_DELAY_MS - 1_000, upgraded, last);
         assertThat(last.level).as("a broker has only just joined").isEqualTo(1);
         heartbeatFor(2_000, upgraded, last);
         assertThat(last.level).isEqualTo(2);
@@ -169,15 +169,15 @@ class MembershipTest {
     void aDeadOlderBrokerDoesNotBlockTheFeatureLevelAndIsFencedOnReturn() {
         Broker upgraded = new Broker(2, 12, 2);
         heartbeatFor(2_000, first, upgraded);
-        heartbeatFor(Membership.SESSION_MS + Membership.SETTLED_MS + 2_000, upgraded);
+        heartbeatFor(Membership.SESSION_TIMEOUT_MS + Membership.LEVEL_RAISE_DELAY_MS + 2_000, upgraded);
         assertThat(upgraded.level).isEqualTo(2);
-        assertThatThrownBy(first.membership::beat).as("the older broker was only paused").isInstanceOf(StaleBrokerEpochException.class);
+        assertThatThrownBy(first.membership::heartbeat).as("the older broker was only paused").isInstanceOf(StaleBrokerEpochException.class);
     }
 
     @Test
     void aNewIncarnationFencesThePreviousOne() {
         heartbeatFor(1_000, first);
         store.register(new Member(1, 9, 0, Member.State.STARTING, List.of(), null, 1));
-        assertThatThrownBy(first.membership::beat).isInstanceOf(StaleBrokerEpochException.class);
+        assertThatThrownBy(first.membership::heartbeat).isInstanceOf(StaleBrokerEpochException.class);
     }
 }

@@ -152,7 +152,7 @@ class MetadataKindsTest {
     }
 
     private SimNode controller() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
     private void set(String value) {
@@ -174,7 +174,7 @@ class MetadataKindsTest {
     private void assertEverywhere(String value) {
         MetadataImage stored = MetadataImages.apply(MetadataImages.empty(""), cluster.store.changesSince(0), -1, List.of());
         assertThat(sample.read.apply(stored)).as("in the database").isEqualTo(value);
-        assertThat(cluster.nodes).filteredOn(SimNode::answers).hasSizeGreaterThan(1)
+        assertThat(cluster.nodes).filteredOn(SimNode::isResponsive).hasSizeGreaterThan(1)
                 .allSatisfy(node -> assertThat(sample.read.apply(node.image())).as("on broker %d", node.id).isEqualTo(value));
     }
 

@@ -30,7 +30,7 @@ class MissedDeletionTest {
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
 
     private SimNode controller() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
     /** A broker that is not the controller, so that killing it causes no controller failover. */
@@ -40,7 +40,7 @@ class MissedDeletionTest {
 
     @SuppressWarnings("unchecked")
     private <T extends ApiMessage> T sendToController(ApiMessage request) {
-        CompletableFuture<ApiMessage> response = controller().ask(request);
+        CompletableFuture<ApiMessage> response = controller().sendRequest(request);
         cluster.world.advance(1_000);
         return (T) response.join();
     }
@@ -77,17 +77,17 @@ class MissedDeletionTest {
         cluster.world.advance(5_000);
         delete();
         cluster.world.advance(5_000);
-        assertThat(controller().deleted()).as("the deletion is remembered for the offline broker").containsExactly(id);
+        assertThat(controller().deletedTopicIds()).as("the deletion is remembered for the offline broker").containsExactly(id);
         SimNode oldController = controller();
         oldController.kill(); // The next controller does not know which brokers have deleted their logs.
         cluster.world.advance(5_000);
         oldController.start();
         cluster.world.advance(5_000);
-        assertThat(controller().deleted()).containsExactly(id);
+        assertThat(controller().deletedTopicIds()).containsExactly(id);
         offline.start();
         assertThat(offline.replicas.held()).isEmpty();
         cluster.world.advance(5_000);
-        assertThat(controller().deleted()).as("all replicas are deleted").isEmpty();
+        assertThat(controller().deletedTopicIds()).as("all replicas are deleted").isEmpty();
     }
 
     @Test

@@ -40,7 +40,7 @@ class NewLeadersTest {
         CreatableTopic topic = new CreatableTopic().setName("orders").setNumPartitions(-1).setReplicationFactor((short) -1);
         topic.assignments().add(new CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(1, 2, 3)));
         request.topics().add(topic);
-        cluster.node(1).ask(request);
+        cluster.node(1).sendRequest(request);
         cluster.world.advance(2_000);
         assertThat(partition(1).leader()).isEqualTo(1);
     }
@@ -54,7 +54,7 @@ class NewLeadersTest {
         request.topicData().add(new TopicProduceData().setTopicId(cluster.node(broker).image().topic("orders").id()).setPartitionData(List.of(
                 new PartitionProduceData().setIndex(0).setRecords(MemoryRecords.withRecords(Compression.NONE,
                         new SimpleRecord("a".getBytes(StandardCharsets.UTF_8)))))));
-        return cluster.node(broker).ask(request);
+        return cluster.node(broker).sendRequest(request);
     }
 
     private static void assertNamesLeader(CompletableFuture<ApiMessage> future, int leader, int epoch) {
@@ -84,7 +84,7 @@ class NewLeadersTest {
         CompletableFuture<ApiMessage> future = produce(1);
         cluster.world.advance(100);
         assertThat(future).isNotDone();
-        cluster.node(1).leave();
+        cluster.node(1).beginShutdown();
         cluster.world.advance(1_500);
         assertThat(partition(2).leader()).isEqualTo(2);
         assertNamesLeader(future, 2, partition(2).leaderEpoch());
@@ -95,7 +95,7 @@ class NewLeadersTest {
         FetchRequestData request = new FetchRequestData().setMaxBytes(1_000).setMinBytes(1).setSessionEpoch(-1);
         request.topics().add(new FetchTopic().setTopicId(cluster.node(2).image().topic("orders").id())
                 .setPartitions(List.of(new FetchPartition().setPartition(0).setPartitionMaxBytes(1_000))));
-        CompletableFuture<ApiMessage> future = cluster.node(2).ask(request);
+        CompletableFuture<ApiMessage> future = cluster.node(2).sendRequest(request);
         cluster.world.advance(100);
         FetchResponseData response = (FetchResponseData) future.getNow(null);
         FetchResponseData.PartitionData partition = response.responses().get(0).partitions().get(0);

@@ -28,7 +28,7 @@ class OfflineBrokerTest {
     @BeforeEach
     void stopBroker3() {
         cluster.world.advance(2_000);
-        cluster.node(3).leave();
+        cluster.node(3).beginShutdown();
         cluster.world.advance(1_000);
         cluster.node(3).kill();
         cluster.world.advance(1_000);

@@ -16,7 +16,7 @@ final class OwnershipHistory {
         return owners.computeIfAbsent(partition, key -> new TreeMap<>());
     }
 
-    void assigned(int partition, int generation, String member) {
+    void onAssigned(int partition, int generation, String member) {
         String owner = owners(partition).computeIfAbsent(generation, key -> member);
         ONE_OWNER.check(owner.equals(member), () -> owner + " and " + member + " own partition " + partition + " in generation " + generation);
     }
@@ -26,7 +26,7 @@ final class OwnershipHistory {
      *
      * @return a check to run when the commit is acknowledged; it fails if the partition had been reassigned to another member before the commit
      */
-    Runnable commits(int partition, int generation, String member) {
+    Runnable onCommitSent(int partition, int generation, String member) {
         boolean isOwner = owners(partition).tailMap(generation, false).values().stream().allMatch(member::equals);
         return () -> ONE_OWNER.check(isOwner, () -> "zombie " + member + " of generation " + generation + " has committed partition " + partition);
     }

@@ -38,7 +38,7 @@ final class PartitionHistory {
     }
 
     /** Reports that a replica has this entry below its high watermark. */
-    void committed(LogEntry entry) {
+    void onCommitted(LogEntry entry) {
         if (entry.offset() < committed.size()) {
             LogEntry known = committed.get((int) entry.offset());
             DURABILITY.check(known.equals(entry), () -> partition + " had " + known + ", and now has " + entry);
@@ -46,7 +46,7 @@ final class PartitionHistory {
         }
         MONOTONIC_OFFSETS.check(entry.offset() == committed.size(), () -> partition + " has a gap before " + entry);
         committed.add(entry);
-        transactions.committed(partition, entry);
+        transactions.onCommitted(partition, entry);
         if (entry.producerId() >= 0 && !entry.isMarker() && !Topic.isInternal(partition.topic())) {
             LogEntry last = lastByProducer.put(entry.producerId(), entry);
             int expected = last == null || last.producerEpoch() < entry.producerEpoch() ? 0 : last.sequence() + 1;
@@ -59,7 +59,7 @@ final class PartitionHistory {
     }
 
     /** Reports that a replica is a leader or follower in this leader epoch. */
-    void reached(int epoch) {
+    void onLeaderEpoch(int epoch) {
         latestEpoch = Math.max(latestEpoch, epoch);
     }
 
@@ -67,7 +67,7 @@ final class PartitionHistory {
      * Reports that a broker incarnation is the leader in this epoch. A leader that does not know yet that it was replaced may lack records that were
      * committed since.
      */
-    void leads(long incarnation, int epoch, long logEndOffset) {
+    void onLeader(long incarnation, int epoch, long logEndOffset) {
         long firstLeader = leaderByEpoch.computeIfAbsent(epoch, key -> incarnation);
         ONE_LEADER.check(firstLeader == incarnation,
                 () -> "incarnations " + firstLeader + " and " + incarnation + " lead " + partition + " in epoch " + epoch);
@@ -77,7 +77,7 @@ final class PartitionHistory {
     }
 
     /** Reports the offsets that a leader would return to clients. A stale leader epoch is ignored, as clients ignore it (KIP-320). */
-    void tells(int epoch, long newHighWatermark, long newLastStableOffset) {
+    void onLeaderOffsets(int epoch, long newHighWatermark, long newLastStableOffset) {
         if (epoch >= latestEpoch) {
             MONOTONIC_OFFSETS.check(newHighWatermark >= highWatermark && newLastStableOffset >= lastStableOffset, () -> partition + " goes back from "
                     + highWatermark + "/" + lastStableOffset + " to " + newHighWatermark + "/" + newLastStableOffset);
@@ -87,19 +87,19 @@ final class PartitionHistory {
     }
 
     /** Reports the log end offset of a replica that has had the given high watermark since its last restart. */
-    void ends(long earlierHighWatermark, long logEndOffset) {
+    void onLogEndOffset(long earlierHighWatermark, long logEndOffset) {
         ONE_LEADER.check(logEndOffset >= earlierHighWatermark,
                 () -> partition + " was truncated to " + logEndOffset + ", below " + earlierHighWatermark);
     }
 
     /** Reports that a producer with acks=all received this offset for the value. */
-    void acknowledged(long offset, String value) {
+    void onAcknowledged(long offset, String value) {
         DURABILITY.check(offset < committed.size() && value.equals(committed.get((int) offset).value()),
                 () -> value + " was acknowledged at " + offset + " of " + partition + ", and is not committed there");
     }
 
     /** Reports that a consumer received this entry. */
-    void fetched(LogEntry entry) {
+    void onFetched(LogEntry entry) {
         ISOLATION.check(entry.offset() < committed.size() && entry.equals(committed.get((int) entry.offset())),
                 () -> "a consumer got " + entry + " of " + partition + ", which is not committed");
     }

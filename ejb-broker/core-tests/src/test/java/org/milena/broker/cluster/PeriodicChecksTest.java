@@ -46,7 +46,7 @@ class PeriodicChecksTest {
     @Test
     void topicsThatAreCreatedLaterAreChecked() {
         cluster.world.advance(35_000);
-        try (Logged log = new Logged("org.milena.broker.controller.role.Upkeep")) {
+        try (Logged log = new Logged("org.milena.broker.controller.role.PeriodicChecks")) {
             topics.create("orders", 1);
             topics.create("__consumer_offsets", 1);
             cluster.world.advance(15_000);

@@ -35,7 +35,7 @@ class ProduceTimeoutTest {
         ProduceRequestData request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(timeoutMs);
         request.topicData().add(new TopicProduceData().setTopicId(cluster.node(1).image().topic("orders").id()).setPartitionData(List.of(
                 new PartitionProduceData().setRecords(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(Utils.utf8("grüße")))))));
-        return cluster.node(1).ask(request).thenApply(response ->
+        return cluster.node(1).sendRequest(request).thenApply(response ->
                 Errors.forCode(((ProduceResponseData) response).responses().iterator().next().partitionResponses().get(0).errorCode()));
     }
 

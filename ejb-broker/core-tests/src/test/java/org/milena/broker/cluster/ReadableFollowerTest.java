@@ -57,7 +57,7 @@ class ReadableFollowerTest {
         assertThat(readable(1).highWatermark()).isOne();
         assertThat(woken).hasValue(0);
 
-        cluster.node(other).threads().goOn();
+        cluster.node(other).threads().resume();
         cluster.world.advance(50);
         assertThat(readable(1).highWatermark()).isEqualTo(2);
         assertThat(woken).hasValue(1);

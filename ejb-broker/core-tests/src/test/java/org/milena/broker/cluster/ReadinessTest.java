@@ -107,7 +107,7 @@ class ReadinessTest {
         cluster.world.advance(SETTLED_MS);
         topics.write("orders", "Köln 5 €");
         cluster.cut(3, 1);
-        cluster.node(3).goOn();
+        cluster.node(3).resume();
         cluster.world.advance(1_000);
 
         paused.assertStays(false);
@@ -116,9 +116,9 @@ class ReadinessTest {
         cluster.heal();
         paused.assertBecomesReady();
 
-        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
         cluster.world.advance(SETTLED_MS);
-        cluster.nodes.forEach(node -> node.cutFromStore(false));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(false));
         other.assertStays(true); // its lease has expired too, but it never left the ISR
     }
 
@@ -135,7 +135,7 @@ class ReadinessTest {
         topics.create("orders", 1, 2);
         topics.write("orders", "Köln");
         cluster.cut(3, 1);
-        topics.controller().ask(new AlterPartitionReassignmentsRequestData().setTopics(List.of(new ReassignableTopic().setName("orders")
+        topics.controller().sendRequest(new AlterPartitionReassignmentsRequestData().setTopics(List.of(new ReassignableTopic().setName("orders")
                 .setPartitions(List.of(new ReassignablePartition().setReplicas(List.of(1, 2, 3)))))));
         cluster.world.advance(1_000);
         kill(3);
@@ -165,15 +165,15 @@ class ReadinessTest {
     void brokersStayReadyWithoutTheDatabaseButNotOneThatAloneHasLostIt() {
         topics.create("orders", 1, 2, 3);
         Probe leader = new Probe(1);
-        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
         leader.assertStays(true);
         new Probe(2).assertStays(true);
 
-        cluster.node(2).cutFromStore(false);
-        cluster.node(3).cutFromStore(false);
+        cluster.node(2).setStoreUnreachable(false);
+        cluster.node(3).setStoreUnreachable(false);
         cluster.world.advance(2 * SETTLED_MS);
         assertThat(leader.reason()).contains("serves none of its partitions");
-        cluster.node(1).cutFromStore(false);
+        cluster.node(1).setStoreUnreachable(false);
         leader.assertBecomesReady();
     }
 
@@ -184,14 +184,14 @@ class ReadinessTest {
         Probe other = new Probe(2);
         isolated.assertStays(true);
         cluster.isolate(1);
-        cluster.world.advance(Reachability.SILENCE_MS + SETTLED_MS);
+        cluster.world.advance(Reachability.CUT_OFF_TIMEOUT_MS + SETTLED_MS);
         assertThat(isolated.reason()).contains("Broker 1 is fenced");
         other.assertStays(true);
         cluster.heal();
         isolated.assertBecomesReady();
 
         cluster.node(1).supersede();
-        cluster.world.advance(Membership.INTERVAL_MS);
+        cluster.world.advance(Membership.HEARTBEAT_INTERVAL_MS);
         assertThat(isolated.reason()).contains("Another process has registered as broker 1");
     }
 
@@ -215,7 +215,7 @@ class ReadinessTest {
         cluster.node(1).hang();
         cluster.world.advance(SETTLED_MS);
         assertThat(report.heartbeatFailure()).contains("No response to a heartbeat for 6 s");
-        cluster.node(1).goOn();
+        cluster.node(1).resume();
         cluster.world.run();
         assertThat(report.heartbeatFailure()).isEmpty();
     }
@@ -232,7 +232,7 @@ class ReadinessTest {
         paused.hang();
         cluster.world.advance(SETTLED_MS);
         cluster.cut(3, 1);
-        paused.goOn();
+        paused.resume();
         cluster.world.advance(1_000);
 
         try (Logged logged = new Logged(StartupCatchUp.class.getName())) {

@@ -58,7 +58,7 @@ class ReassignmentRollbackTest {
             String current = admin.describeReplicaLogDirs(List.of(replica)).all().get().get(replica).getCurrentReplicaLogDir();
             admin.alterReplicaLogDirs(Map.of(replica, current)).all().get();
             assertThat(admin.alterReplicaLogDirs(Map.of(replica, dirs.get(1 - dirs.indexOf(current)))).all())
-                    .failsWithin(Brokers.PATIENCE_S, TimeUnit.SECONDS).withThrowableThat()
+                    .failsWithin(Brokers.TIMEOUT_S, TimeUnit.SECONDS).withThrowableThat()
                     .withCauseInstanceOf(InvalidReplicaAssignmentException.class);
             assertThat(log.messages()).singleElement().asString().contains("orders-0", "Use \"any\" for log_dirs");
         }

@@ -40,7 +40,7 @@ class ReassignmentTest {
     private final SimCluster cluster = new SimCluster(new Random(1), 4);
 
     private SimNode controller() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
     private PartitionImage partition() {
@@ -83,7 +83,7 @@ class ReassignmentTest {
     }
 
     private List<Integer> brokersWithLog() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.replicas.held().size() > 0).map(node -> node.id).toList();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.replicas.held().size() > 0).map(node -> node.id).toList();
     }
 
     /** Sends a reassignment request. Null {@code replicas} cancel the ongoing reassignment. */
@@ -242,7 +242,7 @@ class ReassignmentTest {
         reassignTo(2);
         cluster.world.advance(1_000);
         SimNode oldController = controller();
-        oldController.leave();
+        oldController.beginShutdown();
         cluster.world.advance(2_000);
         oldController.kill();
         oldController.start();

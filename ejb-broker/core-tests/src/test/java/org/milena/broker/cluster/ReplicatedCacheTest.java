@@ -48,7 +48,7 @@ class ReplicatedCacheTest {
             brokers.create("orders");
             brokers.awaitInSync();
             awaitSharedCache();
-            Wait.until("all brokers fill their caches", () -> ALL.stream().allMatch(id -> cache(id).takesAppends()));
+            Wait.until("all brokers fill their caches", () -> ALL.stream().allMatch(id -> cache(id).isCachingAppends()));
             produce();
             for (int id : ALL) {
                 awaitAllInMemory(id);
@@ -140,7 +140,7 @@ class ReplicatedCacheTest {
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, broker),
                     List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
-                    .all().get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
+                    .all().get(Brokers.TIMEOUT_S, TimeUnit.SECONDS);
         }
     }
 }

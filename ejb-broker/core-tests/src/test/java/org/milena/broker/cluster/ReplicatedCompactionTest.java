@@ -62,7 +62,7 @@ class ReplicatedCompactionTest {
     private void compact() {
         for (int round = 0; round < 5; round++) {
             write("filler", "last");
-            cluster.nodes.stream().filter(SimNode::answers).forEach(SimNode::compact);
+            cluster.nodes.stream().filter(SimNode::isResponsive).forEach(SimNode::compact);
         }
     }
 

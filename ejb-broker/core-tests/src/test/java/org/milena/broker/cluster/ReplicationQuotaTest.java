@@ -40,7 +40,7 @@ class ReplicationQuotaTest {
     private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("replica.fetch.max.bytes", "20000"));
 
     private SimNode controller() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
     private PartitionImage partition(String topic) {
@@ -49,7 +49,7 @@ class ReplicationQuotaTest {
 
     @SuppressWarnings("unchecked")
     private <T extends ApiMessage> T sendToController(ApiMessage request) {
-        CompletableFuture<ApiMessage> response = controller().ask(request);
+        CompletableFuture<ApiMessage> response = controller().sendRequest(request);
         cluster.world.advance(100);
         return (T) response.join();
     }

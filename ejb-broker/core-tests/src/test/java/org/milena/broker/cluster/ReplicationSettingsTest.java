@@ -34,7 +34,7 @@ class ReplicationSettingsTest {
     }
 
     private PartitionImage state() {
-        return cluster.nodes.stream().filter(SimNode::answers).findAny().orElseThrow().image().topic("orders").partitions().get(0);
+        return cluster.nodes.stream().filter(SimNode::isResponsive).findAny().orElseThrow().image().topic("orders").partitions().get(0);
     }
 
     @Test
@@ -57,7 +57,7 @@ class ReplicationSettingsTest {
     void followersFetchWithTheConfiguredMaxBytes() {
         create(Map.of("replica.fetch.max.bytes", "2000", "replica.fetch.response.max.bytes", "5000"));
         Set<Integer> maxBytes = new TreeSet<>();
-        cluster.observer = request -> {
+        cluster.requestObserver = request -> {
             if (request instanceof FetchRequestData fetch) {
                 maxBytes.add(fetch.maxBytes());
                 fetch.topics().forEach(topic -> topic.partitions().forEach(partition -> maxBytes.add(partition.partitionMaxBytes())));

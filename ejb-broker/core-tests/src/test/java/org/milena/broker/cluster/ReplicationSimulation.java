@@ -41,7 +41,7 @@ final class ReplicationSimulation {
     private final Random random;
     private final int minIsr;
     private final ClusterHistory history;
-    private final ReplacedLeaders staleLeaders;
+    private final StaleLeaderCheck staleLeaders;
     private final SimWorkload workload;
     private final SimChangelog changelog;
     private final boolean storeMayRollBack;
@@ -66,9 +66,9 @@ final class ReplicationSimulation {
         minIsr = 1 + random.nextInt(2);
         cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, configs(), new SimCaches(cacheMode, seed));
         history = new ClusterHistory(cluster, ALL_PARTITIONS);
-        staleLeaders = new ReplacedLeaders(cluster);
+        staleLeaders = new StaleLeaderCheck(cluster);
         workload = new SimWorkload(cluster, history, staleLeaders);
-        faults = new SimFaults(cluster, minIsr, storeMayRollBack, this::work);
+        faults = new SimFaults(cluster, minIsr, storeMayRollBack, this::runClients);
         create(TOPIC, PARTITIONS.size(), Map.of("leader.replication.throttled.replicas", "*", "follower.replication.throttled.replicas", "*"));
         create(OffsetsTopic.NAME, 1, Map.of());
         create(TransactionTopic.NAME, 1, Map.of());
@@ -89,7 +89,7 @@ final class ReplicationSimulation {
                 "transaction.state.log.num.partitions", "1", "group.initial.rebalance.delay.ms", "0",
                 "group.consumer.heartbeat.interval.ms", "1000", "group.consumer.min.heartbeat.interval.ms", "1000"));
         List.of("group.min.session.timeout.ms", "group.consumer.session.timeout.ms", "group.consumer.min.session.timeout.ms")
-                .forEach(key -> configs.put(key, String.valueOf(SimGroupMember.SESSION_MS)));
+                .forEach(key -> configs.put(key, String.valueOf(SimGroupMember.SESSION_TIMEOUT_MS)));
         configs.putAll(SimQueue.BROKER_CONFIG);
         return configs;
     }
@@ -106,7 +106,7 @@ final class ReplicationSimulation {
         }
         cluster.store.createTopic(new TopicRow(new Uuid(random.nextLong(), random.nextLong()), name, Topic.isInternal(name), false, rows, configs));
         cluster.nodes.forEach(node -> cluster.store.resign(node.id, node.topics.incarnation()));
-        cluster.world.advance(Membership.INTERVAL_MS + 100);
+        cluster.world.advance(Membership.HEARTBEAT_INTERVAL_MS + 100);
     }
 
     private List<Integer> randomBrokers(int count) {
@@ -120,7 +120,7 @@ final class ReplicationSimulation {
         Map<String, Long> counts = new HashMap<>(Map.of(
                 "records", PARTITIONS.stream().mapToLong(partition -> history.of(partition).committed().size()).sum(),
                 "elections", ALL_PARTITIONS.stream().mapToLong(partition -> history.of(partition).elections()).sum(),
-                "transactions", history.transactions.commits(), "offset commits", (long) workload.commits(),
+                "transactions", history.transactions.commits(), "offset commits", (long) workload.commitCount(),
                 "bytes adopted by caches", cluster.caches.adoptedBytes()));
         List.of("compactions", "DeleteRecords").forEach(name -> counts.put(name, 0L));
         counts.putAll(changelog.counts);
@@ -145,14 +145,14 @@ final class ReplicationSimulation {
             }
             changelog.step();
             // Short steps let the next fault occur between a request and its response.
-            work(random.nextInt(random.nextInt(12) == 0 ? 5_000 : random.nextBoolean() ? 100 : 10));
+            runClients(random.nextInt(random.nextInt(12) == 0 ? 5_000 : random.nextBoolean() ? 100 : 10));
         }
-        faults.mendAll();
+        faults.repairAll();
         finish();
     }
 
     /** Lets the clients send requests, then advances the clock and checks the invariants. */
-    void work(long ms) {
+    void runClients(long ms) {
         workload.step();
         if (queue != null) {
             queue.step();
@@ -162,9 +162,9 @@ final class ReplicationSimulation {
 
     private void advance(long ms) {
         cluster.world.advance(ms);
-        cluster.nodes.stream().filter(SimNode::answers).forEach(SimNode::stepCache);
+        cluster.nodes.stream().filter(SimNode::isResponsive).forEach(SimNode::stepCache);
         if (queue != null) { // Otherwise only private requests make a broker flush, and the marker of an XA branch is not one.
-            cluster.nodes.stream().filter(SimNode::answers).forEach(node -> node.threads().execute(node::serveFlushes));
+            cluster.nodes.stream().filter(SimNode::isResponsive).forEach(node -> node.threads().execute(node::serveFlushes));
         }
         history.check();
         staleLeaders.observe();
@@ -177,7 +177,7 @@ final class ReplicationSimulation {
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData();
         request.topics().add(new ReassignableTopic().setName(partition.topic())
                 .setPartitions(List.of(new ReassignablePartition().setPartitionIndex(partition.partition()).setReplicas(target))));
-        cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findFirst()
+        cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() == node.id).findFirst()
                 .ifPresent(controller -> controller.topics.alterPartitionReassignments(request));
     }
 

@@ -30,7 +30,7 @@ class ReplicationSimulationTest {
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
             ReplicationSimulation simulation = run(seed);
-            simulation.faults.struck.forEach((fault, times) -> injected.merge(fault, times, Integer::sum));
+            simulation.faults.injectedCounts.forEach((fault, times) -> injected.merge(fault, times, Integer::sum));
             simulation.counts().forEach((name, times) -> counts.merge(name, times, Long::sum));
         }
         System.out.println("ReplicationSimulationTest: " + count + " seeds from " + firstSeed + ", " + counts + ", faults " + injected);

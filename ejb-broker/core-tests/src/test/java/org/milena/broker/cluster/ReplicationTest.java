@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
-import org.milena.broker.metadata.SingleCopies;
+import org.milena.broker.metadata.SingleReplicaTopics;
 
 /** Tests replication and leader failover with three simulated brokers that share a metadata store. */
 class ReplicationTest {
@@ -35,7 +35,7 @@ class ReplicationTest {
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
 
     private SimNode controller() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
     private PartitionImage partition() {
@@ -109,14 +109,14 @@ class ReplicationTest {
     void aReplacedLeaderDoesNotResumeWhenItsSuccessorDies() {
         create(2);
         SimNode oldLeader = cluster.node(partition().leader());
-        oldLeader.cutFromStore(true);
+        oldLeader.setStoreUnreachable(true);
         cluster.world.advance(10_000);
         int successor = cluster.nodes.stream().filter(node -> node != oldLeader).findAny().orElseThrow().image().topic("orders").partitions().get(0)
                 .leader();
         assertThat(successor).isNotEqualTo(oldLeader.id).isNotNegative();
         cluster.node(successor).kill();
         cluster.world.advance(10_000);
-        oldLeader.cutFromStore(false);
+        oldLeader.setStoreUnreachable(false);
         cluster.world.advance(5_000);
         assertThat(oldLeader.image().topic("orders").partitions().get(0).leader()).isNegative();
         assertThatThrownBy(() -> oldLeader.replicas.partition("orders", 0)).isInstanceOf(NotLeaderOrFollowerException.class);
@@ -155,11 +155,11 @@ class ReplicationTest {
     void leadershipLeavesABrokerWithLowDiskSpaceAndReturnsWhenSpaceIsFreed() {
         create();
         SimNode first = cluster.node(partition().leader());
-        first.space(SimNode.Space.LOW);
+        first.setSpace(SimNode.Space.LOW);
         cluster.world.advance(40_000);
         assertThat(partition().leader()).isNotEqualTo(first.id).isNotNegative();
         assertThat(partition().isr()).as("replication continues").hasSize(3);
-        first.space(SimNode.Space.SUFFICIENT);
+        first.setSpace(SimNode.Space.SUFFICIENT);
         cluster.world.advance(40_000);
         assertThat(partition().leader()).isEqualTo(first.id);
     }
@@ -168,14 +168,14 @@ class ReplicationTest {
     void aFollowerWithAFullDiskLeavesTheIsrButThePartitionKeepsALeader() {
         create();
         SimNode full = cluster.node(partition().replicas().get(1));
-        full.space(SimNode.Space.CRITICAL);
+        full.setSpace(SimNode.Space.CRITICAL);
         cluster.world.advance(5_000);
         assertThat(partition().isr()).as("although it is caught up").hasSize(2).doesNotContain(full.id);
-        full.space(SimNode.Space.SUFFICIENT);
+        full.setSpace(SimNode.Space.SUFFICIENT);
         cluster.world.advance(5_000);
         assertThat(partition().isr()).hasSize(3);
 
-        cluster.nodes.forEach(node -> node.space(SimNode.Space.CRITICAL));
+        cluster.nodes.forEach(node -> node.setSpace(SimNode.Space.CRITICAL));
         cluster.world.advance(3_000);
         assertThat(partition().leader()).as("if all disks are full, records can still be read and deleted").isNotNegative();
     }
@@ -246,7 +246,7 @@ class ReplicationTest {
         cluster.world.advance(200);
         assertThat(sent).isCompleted();
         // Advances to just after a heartbeat.
-        cluster.world.advance(Membership.INTERVAL_MS - cluster.world.nanoTime() / 1_000_000 % Membership.INTERVAL_MS + 10);
+        cluster.world.advance(Membership.HEARTBEAT_INTERVAL_MS - cluster.world.nanoTime() / 1_000_000 % Membership.HEARTBEAT_INTERVAL_MS + 10);
         cluster.node(first).powerCut(new Random(1));
         cluster.node(first).start();
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData()
@@ -268,13 +268,13 @@ class ReplicationTest {
             cluster.cut(node.id, first);
             cluster.cut(first, node.id);
         });
-        cluster.node(first).cutFromStore(true);
+        cluster.node(first).setStoreUnreachable(true);
         CompletableFuture<Void> pending = send("lost");
         cluster.world.advance(10_000);
         assertThat(pending.isDone() && !pending.isCompletedExceptionally()).isFalse();
         assertThat(cluster.node(other).image().topic("orders").partitions().get(0).leader()).isNotEqualTo(first);
         cluster.heal();
-        cluster.node(first).cutFromStore(false);
+        cluster.node(first).setStoreUnreachable(false);
         cluster.world.advance(5_000);
         assertThat(pending).isCompletedExceptionally();
         assertThat(records(first)).isEmpty();
@@ -322,7 +322,7 @@ class ReplicationTest {
         cluster.world.advance(2_000);
         create("__consumer_offsets", 1);
         create("orders", 3);
-        assertThat(SingleCopies.ofOwnTopics(controller().image())).containsExactly("__consumer_offsets");
+        assertThat(SingleReplicaTopics.internalTopics(controller().image())).containsExactly("__consumer_offsets");
         int preferred = partition().replicas().get(0);
         cluster.node(preferred).kill();
         cluster.world.advance(5_000);
@@ -332,6 +332,6 @@ class ReplicationTest {
         cluster.world.advance(40_000);
         assertThat(partition().leader()).isEqualTo(preferred);
         assertThat(controller().image().topic("__consumer_offsets").partitions().get(0).isr()).hasSize(3);
-        assertThat(SingleCopies.ofOwnTopics(controller().image())).isEmpty();
+        assertThat(SingleReplicaTopics.internalTopics(controller().image())).isEmpty();
     }
 }

@@ -32,7 +32,7 @@ class RestoredBrokerTest {
     }
 
     private void stop(int broker) {
-        cluster.node(broker).leave();
+        cluster.node(broker).beginShutdown();
         cluster.world.advance(1_000);
         cluster.node(broker).shutDown();
         cluster.world.advance(4_000);
@@ -151,9 +151,9 @@ class RestoredBrokerTest {
         begin(2, "/logs");
         restored.hang();
         for (int i = 0; i < 30; i++) { // what the process did after the snapshot, and has forgotten
-            cluster.store.beat(3, restored.topics.incarnation());
+            cluster.store.heartbeat(3, restored.topics.incarnation());
         }
-        restored.goOn();
+        restored.resume();
         cluster.world.advance(2_000);
         assertThat(topics.state(TOPIC).isr()).containsExactlyInAnyOrder(1, 2);
 

@@ -33,7 +33,7 @@ class RestoredDatabaseTest {
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
 
     private SimNode controller() {
-        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> node.isResponsive() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
     private TopicImage topic(String name) {
@@ -220,7 +220,7 @@ class RestoredDatabaseTest {
         InMemoryMetadataStore snapshot = cluster.store.copy();
         oldController.hang();
         cluster.world.advance(5_000);
-        oldController.goOn();
+        oldController.resume();
         cluster.world.advance(40_000);
         assertThat(partition(topic).leader()).as("the preferred leader is restored").isEqualTo(oldController.id);
         assertThat(controller()).isNotSameAs(oldController);
@@ -228,7 +228,7 @@ class RestoredDatabaseTest {
         cluster.world.advance(10_000);
         send(topic, "b");
 
-        oldController.cutFromStore(false);
+        oldController.setStoreUnreachable(false);
         cluster.heal();
         cluster.store.goBackTo(snapshot);
         cluster.world.advance(10_000);
@@ -244,7 +244,7 @@ class RestoredDatabaseTest {
     }
 
     private void isolate(SimNode node) {
-        node.cutFromStore(true);
+        node.setStoreUnreachable(true);
         cluster.nodes.stream().filter(other -> other != node).forEach(other -> {
             cluster.cut(node.id, other.id);
             cluster.cut(other.id, node.id);
@@ -277,7 +277,7 @@ class RestoredDatabaseTest {
     }
 
     private void stop(SimNode node) {
-        node.leave();
+        node.beginShutdown();
         cluster.world.advance(1_000);
         node.kill();
     }

@@ -35,7 +35,7 @@ class RollingRestartTest {
                     brokers.awaitInSync();
                     assertServed(clients, "start of " + id);
                 }
-                admin.electLeaders(ElectionType.PREFERRED, null).partitions().get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
+                admin.electLeaders(ElectionType.PREFERRED, null).partitions().get(Brokers.TIMEOUT_S, TimeUnit.SECONDS);
                 assertServed(clients, "return of the preferred leaders");
                 assertThat(clients.rebalances()).as("rebalances").isZero();
             }

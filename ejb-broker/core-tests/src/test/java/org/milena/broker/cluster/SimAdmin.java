@@ -23,7 +23,7 @@ import org.apache.kafka.common.protocol.Errors;
 record SimAdmin(SimCluster cluster) {
 
     <T> T ask(int broker, ApiMessage request, Class<T> type) {
-        CompletableFuture<ApiMessage> response = cluster.node(broker).ask(request);
+        CompletableFuture<ApiMessage> response = cluster.node(broker).sendRequest(request);
         cluster.world.advance(1_000);
         assertThat(response).isCompleted();
         return type.cast(response.join());

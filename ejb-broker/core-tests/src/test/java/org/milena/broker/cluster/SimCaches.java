@@ -71,7 +71,7 @@ final class SimCaches {
     }
 
     /** Creates an empty cache for a broker that is starting, in place of its previous one. */
-    Caching start(int broker) {
+    Caching newCache(int broker) {
         MapStore store = new MapStore();
         Queue<Runnable> tasks = new ArrayDeque<>();
         SegmentCache cache = new SegmentCache(() -> mode == Mode.OFF ? 0 : MAX_BYTES, () -> true, store, tasks::add, () -> 0);

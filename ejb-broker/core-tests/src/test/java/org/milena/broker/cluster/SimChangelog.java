@@ -77,7 +77,7 @@ final class SimChangelog {
     void recreateIfLostAtCreation() {
         boolean isLost = !hasCommitted && cluster.store.load().topics().stream().filter(topic -> topic.id().equals(id))
                 .map(topic -> topic.partitions().get(0)).anyMatch(row -> row.leader() < 0 && row.leaderEpoch() == 0 && row.eligible().isEmpty()
-                        && row.isr().stream().noneMatch(replica -> cluster.node(replica).holds(PARTITION, id)));
+                        && row.isr().stream().noneMatch(replica -> cluster.node(replica).hasLog(PARTITION, id)));
         if (isLost) {
             recreate();
         }
@@ -89,10 +89,10 @@ final class SimChangelog {
     }
 
     void step() {
-        SimNode node = cluster.anyNode();
+        SimNode node = cluster.randomNode();
         int event = random.nextInt(16);
         if (event < 5) {
-            if (node.answers() && node.compact()) {
+            if (node.isResponsive() && node.compact()) {
                 count("compactions");
                 cluster.trace(() -> "broker " + node.id + " has compacted the changelog to " + offsets(node.log(PARTITION)));
             }
@@ -112,7 +112,7 @@ final class SimChangelog {
     }
 
     private List<Partition> leaders() {
-        return cluster.nodes.stream().filter(SimNode::answers).map(node -> node.replicas.led(PARTITION.topic(), 0))
+        return cluster.nodes.stream().filter(SimNode::isResponsive).map(node -> node.replicas.led(PARTITION.topic(), 0))
                 .filter(leader -> leader != null && leader.topicId().equals(id)).toList();
     }
 
@@ -166,7 +166,7 @@ final class SimChangelog {
             return false;
         }
         long end = leaders.get(0).log().logEndOffset();
-        return cluster.isInSync() && replicas().stream().allMatch(node -> node.holds(PARTITION, id) && node.log(PARTITION).highWatermark() == end);
+        return cluster.isInSync() && replicas().stream().allMatch(node -> node.hasLog(PARTITION, id) && node.log(PARTITION).highWatermark() == end);
     }
 
     private List<SimNode> replicas() {

@@ -24,7 +24,7 @@ final class SimClassicMember extends SimGroupMember {
     }
 
     @Override
-    void next() {
+    void sendNextRequest() {
         if (generation < 0) {
             join();
             return;
@@ -41,7 +41,7 @@ final class SimClassicMember extends SimGroupMember {
 
     private void join() {
         JoinGroupRequestData request = new JoinGroupRequestData().setGroupId(GROUP).setMemberId(memberId).setProtocolType("simulated")
-                .setSessionTimeoutMs(SESSION_MS).setRebalanceTimeoutMs(REBALANCE_MS);
+                .setSessionTimeoutMs(SESSION_TIMEOUT_MS).setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS);
         request.protocols().add(new JoinGroupRequestProtocol().setName("rotating"));
         send(5, request, JoinGroupResponseData.class, response -> {
             Errors error = Errors.forCode(response.errorCode());
@@ -71,7 +71,7 @@ final class SimClassicMember extends SimGroupMember {
         send(3, request, SyncGroupResponseData.class, response -> {
             if (response.errorCode() == Errors.NONE.code()) {
                 generation = joinResponse.generationId();
-                BitSet.valueOf(response.assignment()).stream().forEach(partition -> assigned(partition, generation, memberId));
+                BitSet.valueOf(response.assignment()).stream().forEach(partition -> onAssigned(partition, generation, memberId));
             }
         });
     }

@@ -38,10 +38,10 @@ final class SimClient {
 
     /** Returns the leader according to a random broker's metadata, or null if it names none or if either broker is down or hung. */
     SimNode leader(TopicPartition partition) {
-        SimNode metadataBroker = cluster.anyNode();
-        TopicImage topic = metadataBroker.answers() ? metadataBroker.image().topic(partition.topic()) : null;
+        SimNode metadataBroker = cluster.randomNode();
+        TopicImage topic = metadataBroker.isResponsive() ? metadataBroker.image().topic(partition.topic()) : null;
         SimNode leader = topic == null ? null : cluster.node(topic.partitions().get(partition.partition()).leader());
-        return leader == null || !leader.answers() ? null : leader;
+        return leader == null || !leader.isResponsive() ? null : leader;
     }
 
     /**
@@ -60,7 +60,8 @@ final class SimClient {
                   Runnable onNoResponse) {
         exchange(to, () -> {
             ApiMessage message = request.get();
-            return to.serve(-1, ApiKeys.forId(message.apiKey()), (short) version, message).thenApply(SimPeers::copied).thenApply(response -> {
+            return to.serve(-1, ApiKeys.forId(message.apiKey()), (short) version, message).thenApply(SimPeers::withCopiedRecords)
+                    .thenApply(response -> {
                 cluster.trace(() -> "broker " + to.id + " answers " + message + " with " + response);
                 onServed.accept(type.cast(response));
                 return type.cast(response);
@@ -87,11 +88,11 @@ final class SimClient {
             }
         };
         cluster.world.schedule(TIMEOUT_MS, () -> once.accept(onNoResponse));
-        cluster.carry(HOST, to.id, () -> {
+        cluster.transmit(HOST, to.id, () -> {
             if (to.running()) {
                 serve.get().thenAccept(response -> {
-                    history.answers(to);
-                    cluster.carry(to.id, HOST, () -> once.accept(() -> onResponse.accept(response)));
+                    history.onResponse(to);
+                    cluster.transmit(to.id, HOST, () -> once.accept(() -> onResponse.accept(response)));
                 });
             }
         });

@@ -46,17 +46,17 @@ final class SimCluster {
     /** The connection through which the test itself accesses the metadata store. The store faults of individual brokers do not affect it. */
     final InMemoryMetadataStore store = new InMemoryMetadataStore();
     final Random random;
-    final Map<String, String> settings;
+    final Map<String, String> configOverrides;
     final List<SimNode> nodes;
     final SimCaches caches;
     /** Is called with each Kafka request that one broker sends to another. */
-    Consumer<ApiMessage> observer = request -> { };
+    Consumer<ApiMessage> requestObserver = request -> { };
     /** Is called with each private request that one broker sends to another. If it returns false, the request is dropped and times out. */
-    Predicate<PrivateRequest> carries = request -> true;
+    Predicate<PrivateRequest> privateRequestFilter = request -> true;
     private final Set<Link> cutLinks = new HashSet<>();
     private final Set<Integer> delayedBrokers = new HashSet<>();
     private final Set<Integer> duplicatedBrokers = new HashSet<>();
-    private long lastLateNanos = Long.MIN_VALUE / 2;
+    private long lastDelayedDeliveryNanos = Long.MIN_VALUE / 2;
 
     SimCluster(Random random, int size) {
         this(random, size, Map.of());
@@ -70,7 +70,7 @@ final class SimCluster {
     SimCluster(Random random, int size, Map<String, String> configOverrides, SimCaches caches) {
         this.caches = caches;
         this.random = random;
-        this.settings = configOverrides;
+        this.configOverrides = configOverrides;
         nodes = IntStream.rangeClosed(1, size).mapToObj(id -> new SimNode(id, this, store.forAnother())).toList();
         nodes.forEach(SimNode::start);
     }
@@ -88,13 +88,14 @@ final class SimCluster {
     }
 
     /** Returns a random broker, which may be down or hung. */
-    SimNode anyNode() {
+    SimNode randomNode() {
         return nodes.get(random.nextInt(nodes.size()));
     }
 
     /** Whether every broker is responsive, knows at least one topic, and sees each partition with a leader and with all replicas in the ISR. */
     boolean isInSync() {
-        return nodes.stream().allMatch(node -> node.answers() && !node.image().topicsById().isEmpty() && node.image().topicsById().values().stream()
+        return nodes.stream().allMatch(node -> node.isResponsive() && !node.image().topicsById().isEmpty()
+                && node.image().topicsById().values().stream()
                 .flatMap(topic -> topic.partitions().stream()).allMatch(each -> each.leader() >= 0 && each.isr().size() == each.replicas().size()));
     }
 
@@ -103,7 +104,7 @@ final class SimCluster {
      *
      * @param message runs once for each delivery, whether or not the receiver is running
      */
-    void carry(int from, int to, Runnable message) {
+    void transmit(int from, int to, Runnable message) {
         if (cutLinks.contains(new Link(from, to))) {
             return;
         }
@@ -123,23 +124,23 @@ final class SimCluster {
 
     private void transmitDelayed(Runnable message) {
         world.schedule(random.nextInt(random.nextBoolean() ? 100 : MAX_DELAY_MS), () -> {
-            lastLateNanos = world.nanoTime();
+            lastDelayedDeliveryNanos = world.nanoTime();
             message.run();
         });
     }
 
     /** The time at which a delayed or duplicated message was last delivered. */
-    long lastLateNanos() {
-        return lastLateNanos;
+    long lastDelayedDeliveryNanos() {
+        return lastDelayedDeliveryNanos;
     }
 
     /** Delays one in five messages from and to this broker, so that later messages overtake them. */
-    void delay(int broker) {
+    void delayMessages(int broker) {
         delayedBrokers.add(broker);
     }
 
     /** Delivers one in five messages from and to this broker a second time, after a random delay. */
-    void duplicate(int broker) {
+    void duplicateMessages(int broker) {
         duplicatedBrokers.add(broker);
     }
 

@@ -55,12 +55,13 @@ final class SimConsumer {
     private void check(List<LogEntry> entries, PartitionData data) {
         Map<Long, Long> lastAbortOffsets = new HashMap<>();
         for (LogEntry entry : entries) {
-            history.of(partition).fetched(entry);
+            history.of(partition).onFetched(entry);
             if (entry.kind() == LogEntry.Kind.ABORT) {
                 lastAbortOffsets.put(entry.producerId(), entry.offset());
             } else if (entry.kind() == LogEntry.Kind.TRANSACTIONAL && isolation == IsolationLevel.READ_COMMITTED) {
                 long lastAbortOffset = lastAbortOffsets.getOrDefault(entry.producerId(), -1L);
-                history.transactions.fetched(entry, data.abortedTransactions().stream().anyMatch(aborted -> aborted.producerId() == entry.producerId()
+                history.transactions.onFetched(entry,
+                        data.abortedTransactions().stream().anyMatch(aborted -> aborted.producerId() == entry.producerId()
                         && aborted.firstOffset() > lastAbortOffset && aborted.firstOffset() <= entry.offset()));
             }
         }

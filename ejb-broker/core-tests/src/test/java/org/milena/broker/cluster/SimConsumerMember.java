@@ -20,9 +20,9 @@ final class SimConsumerMember extends SimGroupMember {
     }
 
     @Override
-    void next() {
+    void sendNextRequest() {
         send(1, new ConsumerGroupHeartbeatRequestData().setGroupId(GROUP).setMemberId(memberId).setMemberEpoch(memberEpoch)
-                .setRebalanceTimeoutMs(REBALANCE_MS).setSubscribedTopicNames(List.of(ReplicationSimulation.TOPIC)).setTopicPartitions(owned),
+                .setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS).setSubscribedTopicNames(List.of(ReplicationSimulation.TOPIC)).setTopicPartitions(owned),
                 ConsumerGroupHeartbeatResponseData.class, this::handleHeartbeatResponse);
     }
 
@@ -32,7 +32,7 @@ final class SimConsumerMember extends SimGroupMember {
             memberEpoch = response.memberEpoch();
             owned = response.assignment().topicPartitions().stream()
                     .map(topic -> new TopicPartitions().setTopicId(topic.topicId()).setPartitions(topic.partitions())).toList();
-            owned.forEach(topic -> topic.partitions().forEach(partition -> assigned(partition, memberEpoch, memberId)));
+            owned.forEach(topic -> topic.partitions().forEach(partition -> onAssigned(partition, memberEpoch, memberId)));
         } else if (!(error.exception() instanceof RetriableException)) {
             memberEpoch = 0;
             owned = List.of();

@@ -17,7 +17,7 @@ import org.milena.broker.metadata.MetadataImages;
  * it in its current state, so a violated {@link Invariant} points to a bug. The exception is the known limit of metadata rollbacks that
  * {@code docs/internals/rules-metadata.md} describes.
  *
- * <p>The test calls {@link #step} between the steps of its workload, and {@link #mendAll} before it checks that the cluster recovers.
+ * <p>The test calls {@link #step} between the steps of its workload, and {@link #repairAll} before it checks that the cluster recovers.
  */
 final class SimFaults {
 
@@ -68,7 +68,7 @@ final class SimFaults {
     }
 
     /** How often each fault has been injected. */
-    final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
+    final Map<Fault, Integer> injectedCounts = new EnumMap<>(Fault.class);
 
     private final SimCluster cluster;
     private final Random random;
@@ -105,7 +105,7 @@ final class SimFaults {
         } else if (draw == 2 && storeMayRollBack) {
             inject(Fault.STORE_GOES_BACK);
         } else if (draw == 3 && random.nextBoolean()) {
-            backups.computeIfAbsent(cluster.anyNode(), this::backUp);
+            backups.computeIfAbsent(cluster.randomNode(), this::backUp);
         }
         if (storeMayRollBack
                 && (standby == null || cluster.world.nanoTime() - standbyRefreshedNanos > STANDBY_REFRESH_NANOS && random.nextInt(3) == 0)) {
@@ -115,18 +115,18 @@ final class SimFaults {
     }
 
     private void inject(Fault fault) {
-        SimNode node = cluster.anyNode();
+        SimNode node = cluster.randomNode();
         boolean isAllowed = switch (fault) {
             case STORE_GOES_BACK -> canRollBackStore();
-            case POWER_CUT, DISK_LOST, PARTITION_REMOVED -> node.answers() && mayLoseRecords();
+            case POWER_CUT, DISK_LOST, PARTITION_REMOVED -> node.isResponsive() && mayLoseRecords();
             case RESTORED -> !storeMayRollBack && backups.containsKey(node)
                     && heartbeats(node) - backups.get(node).heartbeats > HEARTBEATS_SINCE_SNAPSHOT && mayLoseRecords();
-            default -> node.answers();
+            default -> node.isResponsive();
         };
         if (!isAllowed) {
             return;
         }
-        struck.merge(fault, 1, Integer::sum);
+        injectedCounts.merge(fault, 1, Integer::sum);
         cluster.trace(() -> fault + " of broker " + node.id);
         switch (fault) {
             case KILL -> node.kill();
@@ -140,7 +140,7 @@ final class SimFaults {
             }
             case HANG -> node.hang();
             case STOP -> {
-                node.leave();
+                node.beginShutdown();
                 runWorkload.accept(random.nextInt(2_000));
                 node.shutDown();
                 backups.computeIfAbsent(node, this::backUp);
@@ -149,11 +149,11 @@ final class SimFaults {
             case PARTITION_REMOVED -> restore(node, LOGS.resolve(ReplicationSimulation.PARTITIONS.get(0).toString()), new SimulatedDisk());
             case ONE_WAY_CUT -> cluster.cut(node.id, 1 + (node.id + random.nextInt(cluster.nodes.size() - 1)) % cluster.nodes.size());
             case ISOLATION -> cluster.isolate(node.id);
-            case DELAYS -> cluster.delay(node.id);
-            case DUPLICATES -> cluster.duplicate(node.id);
-            case STORE_UNREACHABLE -> node.cutFromStore(true);
+            case DELAYS -> cluster.delayMessages(node.id);
+            case DUPLICATES -> cluster.duplicateMessages(node.id);
+            case STORE_UNREACHABLE -> node.setStoreUnreachable(true);
             case STORE_LATE -> node.delayStore(2);
-            case STORE_ANSWER_LOST -> node.loseNextAnswer();
+            case STORE_ANSWER_LOST -> node.loseNextStoreResponse();
             case STORE_GOES_BACK -> rollBackStore();
         }
     }
@@ -163,7 +163,7 @@ final class SimFaults {
     }
 
     private long heartbeats(SimNode node) {
-        return cluster.store.view().members().stream().filter(member -> member.id() == node.id).mapToLong(Member::beats).sum();
+        return cluster.store.view().members().stream().filter(member -> member.id() == node.id).mapToLong(Member::heartbeats).sum();
     }
 
     private void restore(SimNode node, Path directory, SimulatedDisk backup) {
@@ -176,10 +176,10 @@ final class SimFaults {
 
     /** Rolls the metadata store back, and waits until the brokers have restored the lost changes. Clients keep running, but no fault is added. */
     private void rollBackStore() {
-        long changeNumber = cluster.store.view().changes();
+        long changeNumber = cluster.store.view().changeNumber();
         cluster.nodes.forEach(node -> node.delayStore(0));
         cluster.store.goBackTo(standby);
-        for (int waits = 0; cluster.store.view().changes() < changeNumber; waits++) {
+        for (int waits = 0; cluster.store.view().changeNumber() < changeNumber; waits++) {
             Invariant.PROGRESS.check(waits < 60, () -> "the brokers have not restored the changes that the metadata store lost");
             runWorkload.accept(100);
         }
@@ -198,11 +198,11 @@ final class SimFaults {
     private boolean canRollBackStore() {
         ClusterView view = cluster.store.view();
         SimNode controller = cluster.node(view.controller());
-        List<SimNode> available = cluster.nodes.stream().filter(node -> node.answers() && node.reachesStore()).toList();
-        return storeMayRollBack && standby != null && standby.view().changes() < view.changes() && !available.isEmpty()
-                && available.stream().allMatch(SimNode::hasSettled)
+        List<SimNode> available = cluster.nodes.stream().filter(node -> node.isResponsive() && node.canReachStore()).toList();
+        return storeMayRollBack && standby != null && standby.view().changeNumber() < view.changeNumber() && !available.isEmpty()
+                && available.stream().allMatch(SimNode::isPastStartup)
                 && available.stream().allMatch(node -> node.image().controllerId() == view.controller())
-                && (available.contains(controller) ? controller.isHeard() && hasCurrentMetadata(controller)
+                && (available.contains(controller) ? controller.isKnownAlive() && hasCurrentMetadata(controller)
                         : available.stream().allMatch(this::hasCurrentMetadata));
     }
 
@@ -221,7 +221,7 @@ final class SimFaults {
     }
 
     private void repairOneFault() {
-        List<SimNode> unresponsive = cluster.nodes.stream().filter(node -> !node.answers()).toList();
+        List<SimNode> unresponsive = cluster.nodes.stream().filter(node -> !node.isResponsive()).toList();
         if (unresponsive.isEmpty() || random.nextInt(3) == 0) {
             repairNetwork();
         } else {
@@ -233,21 +233,21 @@ final class SimFaults {
     private void repairNetwork() {
         cluster.trace(() -> "the network is mended");
         cluster.heal();
-        cluster.nodes.forEach(node -> node.cutFromStore(false));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(false));
     }
 
     private void repair(SimNode node) {
         cluster.trace(() -> "broker " + node.id + " is mended");
         if (!node.running()) {
-            node.cutFromStore(false);
+            node.setStoreUnreachable(false);
             node.start();
-        } else if (!node.answers()) {
-            node.goOn();
+        } else if (!node.isResponsive()) {
+            node.resume();
         }
     }
 
     /** Repairs the network, cancels pending store delays, and restarts or resumes all brokers. Does not wait for the cluster to recover. */
-    void mendAll() {
+    void repairAll() {
         repairNetwork();
         cluster.nodes.forEach(node -> node.delayStore(0));
         cluster.nodes.forEach(this::repair);

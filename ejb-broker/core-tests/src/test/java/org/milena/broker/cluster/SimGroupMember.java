@@ -18,8 +18,8 @@ import org.apache.kafka.common.protocol.Errors;
 abstract class SimGroupMember {
 
     static final String GROUP = "members";
-    static final int SESSION_MS = 4_000;
-    static final int REBALANCE_MS = 2_000;
+    static final int SESSION_TIMEOUT_MS = 4_000;
+    static final int REBALANCE_TIMEOUT_MS = 2_000;
 
     /** @param generation the generation id in the classic protocol, or the member epoch in the consumer protocol */
     private record Ownership(int partition, int generation, String member) {
@@ -31,7 +31,7 @@ abstract class SimGroupMember {
     /** Looked up once per {@link #poll}, so that a SyncGroup request goes to the broker that responded to the JoinGroup request. */
     private SimNode coordinator;
     private boolean isRequestInFlight;
-    private int commits;
+    private int commitCount;
 
     SimGroupMember(SimClient client, ClusterHistory history) {
         this.client = client;
@@ -39,18 +39,18 @@ abstract class SimGroupMember {
     }
 
     /** Sends the next request of the member's protocol, through {@link #send}. */
-    abstract void next();
+    abstract void sendNextRequest();
 
     /** The number of offset commits that the coordinator has acknowledged. */
-    final int commits() {
-        return commits;
+    final int commitCount() {
+        return commitCount;
     }
 
     /** Looks up the coordinator and sends the next protocol request, unless one is in flight. */
     final void poll() {
         if (!isRequestInFlight) {
             coordinator = client.leader(SimClient.OFFSETS);
-            next();
+            sendNextRequest();
         }
     }
 
@@ -64,11 +64,11 @@ abstract class SimGroupMember {
     }
 
     /** Records that a partition was assigned to this member, and submits the check that the partition has one owner in that generation. */
-    final void assigned(int partition, int generation, String memberId) {
+    final void onAssigned(int partition, int generation, String memberId) {
         Ownership ownership = new Ownership(partition, generation, memberId);
         if (!everOwned.contains(ownership)) {
             everOwned.add(ownership);
-            history.checkLater(() -> history.owners.assigned(partition, generation, memberId));
+            history.checkLater(() -> history.owners.onAssigned(partition, generation, memberId));
         }
     }
 
@@ -78,13 +78,14 @@ abstract class SimGroupMember {
             return;
         }
         Ownership owned = everOwned.get(random.nextBoolean() ? everOwned.size() - 1 : random.nextInt(everOwned.size()));
-        Runnable checkOwnership = history.owners.commits(owned.partition, owned.generation, owned.member);
+        Runnable checkOwnership = history.owners.onCommitSent(owned.partition, owned.generation, owned.member);
         OffsetCommitRequestData request = new OffsetCommitRequestData().setGroupId(GROUP).setMemberId(owned.member)
                 .setGenerationIdOrMemberEpoch(owned.generation).setTopics(List.of(new OffsetCommitRequestTopic().setName(ReplicationSimulation.TOPIC)
-                        .setPartitions(List.of(new OffsetCommitRequestPartition().setPartitionIndex(owned.partition).setCommittedOffset(commits)))));
+                        .setPartitions(List.of(new OffsetCommitRequestPartition().setPartitionIndex(owned.partition)
+                                .setCommittedOffset(commitCount)))));
         client.send(client.leader(SimClient.OFFSETS), 9, request::duplicate, OffsetCommitResponseData.class, response -> {
             if (response.topics().get(0).partitions().get(0).errorCode() == Errors.NONE.code()) {
-                commits++;
+                commitCount++;
                 history.checkLater(checkOwnership);
             }
         }, () -> { });

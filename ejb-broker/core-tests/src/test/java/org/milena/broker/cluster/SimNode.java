@@ -26,7 +26,7 @@ import org.milena.broker.log.BootMark;
 import org.milena.broker.log.CleanShutdown;
 import org.milena.broker.log.Flushes;
 import org.milena.broker.log.IncarnationMarks;
-import org.milena.broker.log.LastStop;
+import org.milena.broker.log.LastShutdown;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.SimulatedDisk;
 import org.milena.broker.log.clean.CleanerSettings;
@@ -87,7 +87,7 @@ final class SimNode {
     /** The time at which the metadata store last became reachable again. */
     private long storeReconnectedNanos = Long.MIN_VALUE / 2;
     /** The time at which the process last resumed after a hang. */
-    long wokeNanos = Long.MIN_VALUE / 2;
+    long resumedNanos = Long.MIN_VALUE / 2;
     private long startedNanos;
     ReplicaManager replicas;
     TopicAdministration topics;
@@ -109,8 +109,8 @@ final class SimNode {
     }
 
     /** Whether the process is running and not hung. */
-    boolean answers() {
-        return running() && threads.live();
+    boolean isResponsive() {
+        return running() && threads.isResponsive();
     }
 
     PartitionLog log(TopicPartition partition) {
@@ -118,7 +118,7 @@ final class SimNode {
     }
 
     /** Whether the broker has a log of this partition, and not one of another topic with the same name. */
-    boolean holds(TopicPartition partition, Uuid topicId) {
+    boolean hasLog(TopicPartition partition, Uuid topicId) {
         return broker.logs().log(partition).filter(log -> log.topicId().equals(topicId)).isPresent();
     }
 
@@ -138,9 +138,9 @@ final class SimNode {
         SimPlatform platform = new SimPlatform(this, cluster, threads);
         Map<String, String> config = new HashMap<>(DEFAULT_CONFIG);
         config.putAll(Map.of("node.id", String.valueOf(id), "listeners", "PLAINTEXT://node-" + id + ":9092"));
-        config.putAll(cluster.settings);
-        MetadataStore metadata = slowStore.calledBy(platform.scheduler("metadata"), MetadataStore.class);
-        MemberStore members = slowStore.calledBy(platform.scheduler("membership"), MemberStore.class);
+        config.putAll(cluster.configOverrides);
+        MetadataStore metadata = slowStore.proxyFor(platform.scheduler("metadata"), MetadataStore.class);
+        MemberStore members = slowStore.proxyFor(platform.scheduler("membership"), MemberStore.class);
         broker = new Broker(new BrokerEnvironment(BrokerConfig.of(config), platform, () -> metadata, () -> Optional.of(members), null));
         broker.metadata().addListener((before, after) -> cluster.trace(() -> "broker " + id + " sees controller " + after.controllerId() + ", topics "
                 + after.topicsByName().values().stream().map(topic -> topic.name() + topic.partitions()).toList()));
@@ -159,7 +159,7 @@ final class SimNode {
     }
 
     /** The ids of the deleted topics of which some broker may still have logs, according to the metadata store. */
-    Set<Uuid> deleted() {
+    Set<Uuid> deletedTopicIds() {
         return store.load().deleted();
     }
 
@@ -171,7 +171,7 @@ final class SimNode {
     }
 
     /** Begins the controlled shutdown. The process keeps running until {@link #shutDown} or {@link #kill}. */
-    void leave() {
+    void beginShutdown() {
         broker.leave(threads);
     }
 
@@ -187,9 +187,9 @@ final class SimNode {
 
     /** Advances the time, and returns the number of this broker's heartbeats that reached the metadata store meanwhile. */
     long heartbeatsDuring(long ms) {
-        long before = registration().beats();
+        long before = registration().heartbeats();
         cluster.world.advance(ms);
-        return registration().beats() - before;
+        return registration().heartbeats() - before;
     }
 
     /** Cuts the machine's power. The process ends, and a random part of the unflushed writes is lost. */
@@ -208,7 +208,7 @@ final class SimNode {
         hasUnreportedLoss = true;
     }
 
-    /** Ends the process, normally after {@link #leave}, and leaves the logs as a clean shutdown does, with its marker. */
+    /** Ends the process, normally after {@link #beginShutdown}, and leaves the logs as a clean shutdown does, with its marker. */
     void shutDown() {
         kill();
         CleanShutdown.of(broker.logs(), disk, broker.config().get().logDirs(), id, cluster.world);
@@ -247,7 +247,7 @@ final class SimNode {
         return space;
     }
 
-    void space(Space free) {
+    void setSpace(Space free) {
         space = free;
     }
 
@@ -260,32 +260,33 @@ final class SimNode {
         });
     }
 
-    /** Pauses all threads of the process. Requests and timers are queued until {@link #goOn}. */
+    /** Pauses all threads of the process. Requests and timers are queued until {@link #resume}. */
     void hang() {
         threads.hang();
     }
 
-    void goOn() {
-        wokeNanos = cluster.world.nanoTime();
-        threads.goOn();
+    void resume() {
+        resumedNanos = cluster.world.nanoTime();
+        threads.resume();
     }
 
     /** Whether the broker started long enough ago to have reported its replicas to the controller and read the metadata again afterwards. */
-    boolean hasSettled() {
-        return cluster.world.nanoTime() - startedNanos > TimeUnit.MILLISECONDS.toNanos(4 * Membership.INTERVAL_MS);
+    boolean isPastStartup() {
+        return cluster.world.nanoTime() - startedNanos > TimeUnit.MILLISECONDS.toNanos(4 * Membership.HEARTBEAT_INTERVAL_MS);
     }
 
-    boolean reachesStore() {
+    boolean canReachStore() {
         return !isStoreUnreachable;
     }
 
     /** Whether the last hang or store outage ended long enough ago for the other brokers to have seen a new heartbeat of this broker. */
-    boolean isHeard() {
-        return cluster.world.nanoTime() - Math.max(wokeNanos, storeReconnectedNanos) > TimeUnit.MILLISECONDS.toNanos(2 * Membership.INTERVAL_MS);
+    boolean isKnownAlive() {
+        return cluster.world.nanoTime() - Math.max(resumedNanos,
+                storeReconnectedNanos) > TimeUnit.MILLISECONDS.toNanos(2 * Membership.HEARTBEAT_INTERVAL_MS);
     }
 
     /** Makes this broker's calls to the metadata store fail, or succeed again. Other brokers are not affected. */
-    void cutFromStore(boolean unreachable) {
+    void setStoreUnreachable(boolean unreachable) {
         storeReconnectedNanos = isStoreUnreachable && !unreachable ? cluster.world.nanoTime() : storeReconnectedNanos;
         isStoreUnreachable = unreachable;
         store.failWith(unreachable ? new IllegalStateException("the database can't be reached") : null);
@@ -302,7 +303,7 @@ final class SimNode {
     }
 
     /** The broker's next partition update as controller is committed, but the call fails with an unknown outcome. */
-    void loseNextAnswer() {
+    void loseNextStoreResponse() {
         store.loseNextAnswer();
     }
 
@@ -311,17 +312,17 @@ final class SimNode {
     }
 
     /** Reads the boot mark from the disk, for {@link SimPlatform}. Reporting the loss to a controller also resets {@link #hasUnreportedLoss}. */
-    LastStop lastStop(List<Path> logDirs) {
-        LastStop mark = BootMark.read(disk, logDirs, "boot " + boots);
-        return new LastStop() {
+    LastShutdown lastStop(List<Path> logDirs) {
+        LastShutdown mark = BootMark.read(disk, logDirs, "boot " + boots);
+        return new LastShutdown() {
             @Override
             public boolean isIntact() {
                 return mark.isIntact();
             }
 
             @Override
-            public void reckonedWith() {
-                mark.reckonedWith();
+            public void markReported() {
+                mark.markReported();
                 hasUnreportedLoss = false;
             }
 
@@ -333,7 +334,7 @@ final class SimNode {
     }
 
     /** Passes a client's request to {@link #serve}, in the latest version that the broker supports. */
-    CompletableFuture<ApiMessage> ask(ApiMessage request) {
+    CompletableFuture<ApiMessage> sendRequest(ApiMessage request) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         return serve(-1, key, broker.apis().get(key).spec().maxVersion(), request);
     }
@@ -352,7 +353,8 @@ final class SimNode {
     CompletableFuture<ApiMessage> serve(int from, ApiKeys key, short version, ApiMessage request) {
         SimRequest context = new SimRequest(threads, from, key, version);
         threads.execute(() -> new RequestProcessor(broker.apis()).process(context, request));
-        return key == ApiKeys.FETCH ? context.answer : context.answer.exceptionally(error -> AbstractRequest.parseRequest(key, version,
+        return key == ApiKeys.FETCH ? context.responseFuture
+                : context.responseFuture.exceptionally(error -> AbstractRequest.parseRequest(key, version,
                 MessageUtil.toByteBufferAccessor(request, version)).request.getErrorResponse(error).data());
     }
 
@@ -363,11 +365,11 @@ final class SimNode {
             new RequestProcessor(broker.apis()).process(context, new StructMessage(api, request));
             serveFlushes();
         });
-        return context.answer.thenApply(response -> ((StructMessage) response).struct());
+        return context.responseFuture.thenApply(response -> ((StructMessage) response).struct());
     }
 
     /** Performs all flushes that are waiting, in place of the flusher threads, which do not run in the simulation. */
     void serveFlushes() {
-        Flushes.serve(broker.logs());
+        Flushes.runPending(broker.logs());
     }
 }

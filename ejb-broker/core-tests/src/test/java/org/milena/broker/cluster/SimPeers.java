@@ -22,16 +22,16 @@ import org.milena.protocol.PrivateApiKey;
  * {@code UPDATE_SHARE_STATE}.
  *
  * @param from the id of the sending broker
- * @param here the sender's process, which completes the futures; it completes none while it is hung or after it has ended
+ * @param process the sender's process, which completes the futures; it completes none while it is hung or after it has ended
  */
-record SimPeers(int from, SimThreads here, PeerListener listener, SimCluster cluster) implements Peers {
+record SimPeers(int from, SimThreads process, PeerListener listener, SimCluster cluster) implements Peers {
 
     private static final long TIMEOUT_MS = 2_000;
 
     @Override
     public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
-        cluster.observer.accept(request);
-        return send(broker, to -> to.serve(from, api, version, request).thenApply(SimPeers::copied));
+        cluster.requestObserver.accept(request);
+        return send(broker, to -> to.serve(from, api, version, request).thenApply(SimPeers::withCopiedRecords));
     }
 
     @Override
@@ -39,23 +39,23 @@ record SimPeers(int from, SimThreads here, PeerListener listener, SimCluster clu
         if (api.isOptional() && api != PrivateApiKey.UPDATE_SHARE_STATE) {
             return CompletableFuture.failedFuture(new UnsupportedVersionException("The simulated network carries no optional requests"));
         }
-        boolean isCarried = cluster.carries.test(new SimCluster.PrivateRequest(from, broker, api, request));
+        boolean isCarried = cluster.privateRequestFilter.test(new SimCluster.PrivateRequest(from, broker, api, request));
         return send(broker, to -> isCarried ? to.serve(from, api, request) : new CompletableFuture<>());
     }
 
     private <T> CompletableFuture<T> send(int broker, Function<SimNode, CompletableFuture<T>> serve) {
         CompletableFuture<T> future = new CompletableFuture<>();
         SimNode to = cluster.node(broker);
-        here.schedule(TIMEOUT_MS, () -> future.completeExceptionally(DisconnectException.INSTANCE));
-        cluster.carry(from, broker, () -> {
+        process.schedule(TIMEOUT_MS, () -> future.completeExceptionally(DisconnectException.INSTANCE));
+        cluster.transmit(from, broker, () -> {
             if (to == null || !to.running()) {
-                cluster.carry(broker, from, () -> here.execute(() -> {
+                cluster.transmit(broker, from, () -> process.execute(() -> {
                     future.completeExceptionally(new DisconnectException("refused"));
-                    listener.refused(broker);
+                    listener.onConnectionRefused(broker);
                 }));
                 return;
             }
-            serve.apply(to).whenComplete((response, error) -> cluster.carry(broker, from, () -> here.execute(() -> {
+            serve.apply(to).whenComplete((response, error) -> cluster.transmit(broker, from, () -> process.execute(() -> {
                 if (error == null) {
                     future.complete(response);
                 } else {
@@ -70,7 +70,7 @@ record SimPeers(int from, SimThreads here, PeerListener listener, SimCluster clu
      * Replaces the log ranges in a Fetch or ShareFetch response with copies of their bytes, as sending it would. The leader's log may change before
      * the response arrives.
      */
-    static ApiMessage copied(ApiMessage message) {
+    static ApiMessage withCopiedRecords(ApiMessage message) {
         if (message instanceof FetchResponseData response) {
             response.responses().forEach(topic -> topic.partitions().forEach(partition -> {
                 if (partition.records() instanceof LogRead read) {

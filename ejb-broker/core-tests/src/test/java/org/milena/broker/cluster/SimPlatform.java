@@ -15,7 +15,7 @@ import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.DelegatingDisk;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.Disk;
-import org.milena.broker.log.LastStop;
+import org.milena.broker.log.LastShutdown;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.ConnectionPolicies;
@@ -84,7 +84,7 @@ final class SimPlatform implements Platform, Threads, Network {
     }
 
     @Override
-    public LastStop lastStop(List<Path> logDirs) {
+    public LastShutdown lastStop(List<Path> logDirs) {
         return node.lastStop(logDirs);
     }
 
@@ -95,7 +95,7 @@ final class SimPlatform implements Platform, Threads, Network {
 
     @Override
     public Caching openCache(Supplier<BrokerConfig> config, Resources resources) {
-        return cluster.caches.start(node.id);
+        return cluster.caches.newCache(node.id);
     }
 
     /**

@@ -53,7 +53,7 @@ final class SimProducer {
     }
 
     /** The values sent so far. The log must eventually contain each of them exactly once, in this order. */
-    List<String> sent() {
+    List<String> sentValues() {
         List<String> values = new ArrayList<>();
         for (int sequence = 0; sequence < nextSequence; sequence++) {
             values.add(value(sequence));
@@ -61,7 +61,7 @@ final class SimProducer {
         return values;
     }
 
-    boolean isOurs(String value) {
+    boolean isOwnValue(String value) {
         return value.startsWith("p" + producerId + "-");
     }
 

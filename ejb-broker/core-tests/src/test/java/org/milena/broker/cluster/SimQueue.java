@@ -98,9 +98,9 @@ final class SimQueue {
     /** A consumer has acquired a record. */
     void received(TopicPartition partition, LogEntry entry) {
         history.checkLater(() -> {
-            history.of(partition).fetched(entry);
+            history.of(partition).onFetched(entry);
             if (readCommitted && entry.kind() == LogEntry.Kind.TRANSACTIONAL) {
-                history.transactions.fetched(entry, false);
+                history.transactions.onFetched(entry, false);
             }
         });
     }

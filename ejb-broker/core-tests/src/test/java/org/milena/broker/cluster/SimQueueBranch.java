@@ -136,7 +136,7 @@ final class SimQueueBranch {
             boolean commit = queue.isDraining() || random.nextInt(4) > 0;
             queue.of(partition).decided(offsets, commit);
             if (commit) {
-                queue.history.transactions.asksToCommit(producerId, epoch, -1);
+                queue.history.transactions.onCommitRequested(producerId, epoch, -1);
             }
             step = commit ? Step.COMMIT : Step.ROLLBACK;
             poll();

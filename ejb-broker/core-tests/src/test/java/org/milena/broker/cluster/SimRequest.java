@@ -20,7 +20,7 @@ final class SimRequest implements RequestContext {
     /** Null for a private request. */
     private final ApiKeys key;
     private final short version;
-    final CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+    final CompletableFuture<ApiMessage> responseFuture = new CompletableFuture<>();
 
     SimRequest(SimThreads threads, int senderId, ApiKeys key, short version) {
         this.threads = threads;
@@ -91,7 +91,7 @@ final class SimRequest implements RequestContext {
 
     @Override
     public void reply(ApiMessage response) {
-        answer.complete(response);
+        responseFuture.complete(response);
     }
 
     @Override
@@ -101,12 +101,12 @@ final class SimRequest implements RequestContext {
 
     @Override
     public void fail(Throwable error) {
-        answer.completeExceptionally(error);
+        responseFuture.completeExceptionally(error);
     }
 
     @Override
     public void closeConnection() {
-        answer.completeExceptionally(new org.apache.kafka.common.errors.DisconnectException());
+        responseFuture.completeExceptionally(new org.apache.kafka.common.errors.DisconnectException());
     }
 
     @Override

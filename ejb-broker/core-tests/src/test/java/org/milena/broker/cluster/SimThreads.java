@@ -54,14 +54,14 @@ final class SimThreads implements Executor, Timer, DirectoryExecutor, BrokerCloc
     }
 
     /** Ends a hang, and queues the deferred tasks in their original order. */
-    void goOn() {
+    void resume() {
         hung = false;
         List<Runnable> tasks = List.copyOf(deferredTasks);
         deferredTasks.clear();
         tasks.forEach(this::execute);
     }
 
-    boolean live() {
+    boolean isResponsive() {
         return !ended && !hung;
     }
 

@@ -108,7 +108,7 @@ final class SimTransactionalProducer {
                 new SimpleRecord(Utils.utf8(value))).buffer());
         send(partition, 12, () -> produceRequest(partition, batch.clone()), ProduceResponseData.class,
                 response -> partitionResponse(response).errorCode(), response -> {
-                    history.checkLater(() -> history.of(partition).acknowledged(partitionResponse(response).baseOffset(), value));
+                    history.checkLater(() -> history.of(partition).onAcknowledged(partitionResponse(response).baseOffset(), value));
                     step = ++partitionsWritten < partitions.size() ? Step.PRODUCE : Step.SEND_OFFSET;
                 });
     }
@@ -135,12 +135,12 @@ final class SimTransactionalProducer {
 
     private void end() {
         if (willCommit) {
-            history.transactions.asksToCommit(producerId, epoch, transactionNumber);
+            history.transactions.onCommitRequested(producerId, epoch, transactionNumber);
         }
         EndTxnRequestData request = new EndTxnRequestData().setTransactionalId(TRANSACTIONAL_ID).setProducerId(producerId).setProducerEpoch(epoch)
                 .setCommitted(willCommit);
         send(SimClient.TRANSACTIONS, 5, () -> request, EndTxnResponseData.class, EndTxnResponseData::errorCode, response -> {
-            history.checkLater(() -> history.transactions.ended(request.producerId(), request.producerEpoch(), request.committed()));
+            history.checkLater(() -> history.transactions.onEnded(request.producerId(), request.producerEpoch(), request.committed()));
             continueWith(response.producerId(), response.producerEpoch());
         });
     }

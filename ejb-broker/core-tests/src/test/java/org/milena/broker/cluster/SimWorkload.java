@@ -31,7 +31,7 @@ final class SimWorkload {
     private final SimCluster cluster;
     private final Random random;
     private final ClusterHistory history;
-    private final ReplacedLeaders replacedLeaders;
+    private final StaleLeaderCheck replacedLeaders;
     private final SimClient client;
     private final List<SimProducer> producers = new ArrayList<>();
     private final SimTransactionalProducer transactional;
@@ -40,7 +40,7 @@ final class SimWorkload {
     private int nextRecordNumber;
     private boolean hasGroupOffset;
 
-    SimWorkload(SimCluster cluster, ClusterHistory history, ReplacedLeaders replacedLeaders) {
+    SimWorkload(SimCluster cluster, ClusterHistory history, StaleLeaderCheck replacedLeaders) {
         this.cluster = cluster;
         this.random = cluster.random;
         this.history = history;
@@ -95,12 +95,12 @@ final class SimWorkload {
             leader.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(Utils.utf8(value))).buffer(), AppendOrigin.CLIENT, acks,
                     error -> {
                         if (error == null && acks < 0) {
-                            history.answers(node);
-                            history.checkLater(() -> history.of(partition).acknowledged(offset, value));
+                            history.onResponse(node);
+                            history.checkLater(() -> history.of(partition).onAcknowledged(offset, value));
                         }
                     });
             cluster.trace(() -> value + " at " + offset + " of " + leader);
-            replacedLeaders.tookRecords(node, leader);
+            replacedLeaders.onAppend(node, leader);
         } catch (ApiException rejected) {
             // A real client would retry. This record was not acknowledged, so there is nothing to check.
         }
@@ -114,8 +114,8 @@ final class SimWorkload {
     }
 
     /** The number of acknowledged offset commits of all group members. */
-    int commits() {
-        return members.stream().mapToInt(SimGroupMember::commits).sum();
+    int commitCount() {
+        return members.stream().mapToInt(SimGroupMember::commitCount).sum();
     }
 
     /**
@@ -136,8 +136,8 @@ final class SimWorkload {
         await.accept("all markers", () -> !history.transactions.anyOpen());
         await.accept("the transactions' offset", attemptUnless(() -> hasGroupOffset, this::fetchGroupOffset));
         for (SimGroupMember member : members) {
-            int commits = member.commits();
-            await.accept("a member's commit", attemptUnless(() -> member.commits() > commits, () -> {
+            int commits = member.commitCount();
+            await.accept("a member's commit", attemptUnless(() -> member.commitCount() > commits, () -> {
                 members.forEach(SimGroupMember::poll);
                 member.commit(random);
             }));
@@ -146,8 +146,8 @@ final class SimWorkload {
                 attemptUnless(() -> consumers.stream().allMatch(SimConsumer::hasReadAll), () -> consumers.forEach(SimConsumer::poll)));
         for (TopicPartition partition : PARTITIONS) {
             SimProducer producer = producers.get(partition.partition());
-            List<String> logged = history.of(partition).committed().stream().map(LogEntry::value).filter(producer::isOurs).toList();
-            Invariant.IDEMPOTENCE.check(logged.equals(producer.sent()), () -> partition + " has " + logged + " of " + producer.sent());
+            List<String> logged = history.of(partition).committed().stream().map(LogEntry::value).filter(producer::isOwnValue).toList();
+            Invariant.IDEMPOTENCE.check(logged.equals(producer.sentValues()), () -> partition + " has " + logged + " of " + producer.sentValues());
         }
     }
 
@@ -168,7 +168,7 @@ final class SimWorkload {
         client.send(client.leader(SimClient.OFFSETS), 7, () -> request, OffsetFetchResponseData.class, response -> {
             if (response.errorCode() == Errors.NONE.code() && response.topics().get(0).partitions().get(0).errorCode() == Errors.NONE.code()) {
                 hasGroupOffset = true;
-                history.checkLater(() -> history.transactions.groupOffset(response.topics().get(0).partitions().get(0).committedOffset()));
+                history.checkLater(() -> history.transactions.checkGroupOffset(response.topics().get(0).partitions().get(0).committedOffset()));
             }
         }, () -> { });
     }

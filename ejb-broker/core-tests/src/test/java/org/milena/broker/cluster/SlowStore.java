@@ -9,7 +9,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 final class SlowStore {
 
     /** The names of the store methods that a running broker sends to the database. */
-    private static final Set<String> STATEMENTS = Set.of("beat", "takeControl", "changesSince", "updatePartitions");
+    private static final Set<String> STATEMENTS = Set.of("heartbeat", "takeControl", "changesSince", "updatePartitions");
 
     /** Longer than the session timeout, so that other brokers may consider the broker dead during a delay. */
     private static final int MAX_DELAY_MS = 5_000;
@@ -29,7 +29,7 @@ final class SlowStore {
     }
 
     /** Returns a proxy of the store whose delays block the given simulated thread. */
-    <T> T calledBy(SimExecutor thread, Class<T> type) {
+    <T> T proxyFor(SimExecutor thread, Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             maybeDelay(thread, method.getName());
             try {
@@ -44,7 +44,7 @@ final class SlowStore {
 
     private void maybeDelay(SimExecutor thread, String call) {
         // Heartbeats are by far the most frequent statement, and would otherwise get all the delays.
-        if (delaysLeft > 0 && STATEMENTS.contains(call) && cluster.random.nextInt(call.equals("beat") ? 20 : 3) == 0) {
+        if (delaysLeft > 0 && STATEMENTS.contains(call) && cluster.random.nextInt(call.equals("heartbeat") ? 20 : 3) == 0) {
             delaysLeft--;
             int ms = cluster.random.nextInt(MAX_DELAY_MS);
             cluster.trace(() -> call + " is late by " + ms + " ms");

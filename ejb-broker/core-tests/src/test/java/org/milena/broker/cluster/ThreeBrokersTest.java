@@ -50,7 +50,7 @@ class ThreeBrokersTest {
             sent.add(producer.send(new ProducerRecord<>("orders", "k" + i, "v" + i)));
         }
         for (int i = from; i < to; i++) {
-            sent.get(i - from).get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
+            sent.get(i - from).get(Brokers.TIMEOUT_S, TimeUnit.SECONDS);
             acknowledged.add("v" + i);
         }
     }

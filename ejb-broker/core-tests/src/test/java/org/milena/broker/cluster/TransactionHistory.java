@@ -26,13 +26,13 @@ final class TransactionHistory {
     private final Map<Transaction, Long> requestedCommits = new HashMap<>();
 
     /** Reports the next entry below the high watermark of a partition. */
-    void committed(TopicPartition partition, LogEntry entry) {
+    void onCommitted(TopicPartition partition, LogEntry entry) {
         Writer writer = new Writer(partition, entry.producerId());
         if (entry.isMarker()) {
             markerEpochs.merge(writer, entry.producerEpoch(), Math::max);
             Transaction ended = open.remove(writer);
             if (ended != null) {
-                ended(ended.producerId, ended.epoch, entry.kind() == LogEntry.Kind.COMMIT);
+                onEnded(ended.producerId, ended.epoch, entry.kind() == LogEntry.Kind.COMMIT);
             }
         } else if (entry.kind() == LogEntry.Kind.TRANSACTIONAL) {
             Transaction transaction = new Transaction(entry.producerId(), entry.producerEpoch());
@@ -42,26 +42,26 @@ final class TransactionHistory {
         }
     }
 
-    void asksToCommit(long producerId, int epoch, long groupOffset) {
+    void onCommitRequested(long producerId, int epoch, long groupOffset) {
         requestedCommits.put(new Transaction(producerId, epoch), groupOffset);
     }
 
     /** Reports the outcome of a transaction, as given by a marker or by the coordinator's response to the producer. */
-    void ended(long producerId, int epoch, boolean committed) {
+    void onEnded(long producerId, int epoch, boolean committed) {
         Transaction transaction = new Transaction(producerId, epoch);
         ATOMICITY.check(outcomes.computeIfAbsent(transaction, key -> committed) == committed, () -> transaction + " is committed and aborted");
         ATOMICITY.check(!committed || requestedCommits.containsKey(transaction), () -> transaction + " is committed, and nobody asked for that");
     }
 
     /** Reports that a read_committed consumer received a transactional record, and whether the response listed its transaction as aborted. */
-    void fetched(LogEntry entry, boolean aborted) {
+    void onFetched(LogEntry entry, boolean aborted) {
         Boolean committed = outcomes.get(new Transaction(entry.producerId(), entry.producerEpoch()));
         ISOLATION.check(committed != null && committed != aborted,
                 () -> "read_committed " + (aborted ? "drops " : "shows ") + entry + " of a transaction whose commit is " + committed);
     }
 
     /** Reports the group's committed offset. Must be called when no transaction is open. */
-    void groupOffset(long offset) {
+    void checkGroupOffset(long offset) {
         long expected = requestedCommits.entrySet().stream().filter(each -> outcomes.getOrDefault(each.getKey(), false))
                 .mapToLong(Map.Entry::getValue).max().orElse(-1);
         ATOMICITY.check(offset == expected, () -> "the group's offset is " + offset + ", that of the last committed transaction " + expected);

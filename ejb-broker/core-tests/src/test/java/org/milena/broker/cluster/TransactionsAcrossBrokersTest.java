@@ -121,7 +121,7 @@ class TransactionsAcrossBrokersTest {
         assertThat(committed).hasSize(TRANSACTIONS * 3 / 4);
         try (Admin admin = Admin.create(brokers.properties())) {
             TopicContents.awaitMarkers(admin);
-            assertThat(admin.listConsumerGroupOffsets("g").partitionsToOffsetAndMetadata().get(Brokers.PATIENCE_S, TimeUnit.SECONDS).get(CONSUMED)
+            assertThat(admin.listConsumerGroupOffsets("g").partitionsToOffsetAndMetadata().get(Brokers.TIMEOUT_S, TimeUnit.SECONDS).get(CONSUMED)
                     .offset())
                     .isEqualTo(lastOffset);
         }
@@ -196,7 +196,7 @@ class TransactionsAcrossBrokersTest {
             List<List<RecoveredBranch>> result = new ArrayList<>();
             Wait.until("all coordinators are available", () -> {
                 try {
-                    return result.add(broker.broker().transactions().branches().recover("server").get(Brokers.PATIENCE_S, TimeUnit.SECONDS));
+                    return result.add(broker.broker().transactions().branches().recover("server").get(Brokers.TIMEOUT_S, TimeUnit.SECONDS));
                 } catch (java.util.concurrent.ExecutionException unavailable) {
                     return false;
                 } catch (Exception e) {
@@ -213,7 +213,7 @@ class TransactionsAcrossBrokersTest {
         Wait.until("the branch is committed", () -> {
             try {
                 result[0] = brokers.broker(coordinator(branch.transactionalId())).broker().transactions().branches().decide(branch, true)
-                        .get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
+                        .get(Brokers.TIMEOUT_S, TimeUnit.SECONDS);
                 return result[0] != XaAnswer.UNAVAILABLE;
             } catch (Exception e) {
                 throw new AssertionError(e);

@@ -98,12 +98,12 @@ class UncleanElectionTest {
         start(Map.of());
         topics.create("orders", 3, 2);
         loseTheOnlyInSyncReplica("orders");
-        cluster.carries = request -> request.from() != 2 || request.api() != PrivateApiKey.REPORT_REPLICAS;
+        cluster.privateRequestFilter = request -> request.from() != 2 || request.api() != PrivateApiKey.REPORT_REPLICAS;
         cluster.node(2).start();
         cluster.world.advance(2_000);
         admin.set(Type.TOPIC, "orders", ENABLE, "true");
         assertThat(topics.state("orders").leader()).isNegative();
-        cluster.carries = request -> true;
+        cluster.privateRequestFilter = request -> true;
         cluster.world.advance(5_000);
         assertThat(topics.read("orders")).containsExactly("grüße", "잃어버린");
     }

@@ -35,7 +35,7 @@ class UnregisterBrokerTest {
     }
 
     private static void unregister(Admin admin) throws Exception {
-        admin.unregisterBroker(3).all().get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
+        admin.unregisterBroker(3).all().get(Brokers.TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     static List<Member> members(EmbeddedBroker broker) {

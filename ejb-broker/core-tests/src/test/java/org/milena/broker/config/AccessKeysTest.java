@@ -17,7 +17,7 @@ import org.milena.broker.api.access.AuditTrail.Query;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditedChange;
-import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.handler.audit.PreviousState;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 
@@ -32,7 +32,8 @@ class AccessKeysTest {
     private AccessControl open(InMemoryAccessStore store, Map<String, String> configs) {
         Map<String, String> allConfigs = new java.util.HashMap<>(configs);
         allConfigs.put("milena.data.dir", dir.toString());
-        AccessControl access = new AccessControl(store, BrokerConfig.of(allConfigs), BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/",
+        AccessControl access = new AccessControl(store, BrokerConfig.of(allConfigs), BrokerClock.SYSTEM, Thread::new, PreviousState.UNKNOWN,
+                "/milena/",
                 new RegisteredBrokers(0), new RegisteredBrokers(0),
                 EmbeddedBroker.PASSWORD_ITERATIONS);
         access.start();
@@ -94,8 +95,8 @@ class AccessKeysTest {
         Entry entry = new Entry(0, Instant.now().minusSeconds(1), "anna", "", "console", "CreateTopics", "t", null, null, "done");
         store.append(List.of(new AuditedChange(entry, "t", null), new AuditedChange(entry, "t", null), new AuditedChange(entry, "t", null)));
         try (AccessControl access = open(store, configs)) {
-            access.tidy();
-            return store.audit(new Query("", null, null, Long.MAX_VALUE, 10)).size();
+            access.runHousekeeping();
+            return store.searchAudit(new Query("", null, null, Long.MAX_VALUE, 10)).size();
         }
     }
 }

@@ -78,7 +78,8 @@ class CopiedServerPropertiesTest {
         assertThat(config.listeners()).as("without the controller listener").containsExactly(new Endpoint("PLAINTEXT", "", 9092));
         assertThat(config.advertisedListeners()).containsExactly(new Endpoint("PLAINTEXT", "localhost", 9092));
         assertThat(config.logDirs()).containsExactly(Path.of("/tmp/kraft-combined-logs"));
-        assertThat(KeysWithoutEffect.notice(read(KAFKA_4))).contains("These Apache Kafka configs have no effect in Milena and are ignored: "
+        assertThat(KeysWithoutEffect.ignoredKeysMessage(read(KAFKA_4)))
+                .contains("These Apache Kafka configs have no effect in Milena and are ignored: "
                 + "controller.listener.names, controller.quorum.bootstrap.servers, process.roles, share.coordinator.state.topic.min.isr, "
                 + "share.coordinator.state.topic.replication.factor");
     }
@@ -89,7 +90,7 @@ class CopiedServerPropertiesTest {
         BrokerConfig config = BrokerConfig.of(read(KAFKA_3_WITH_ZOOKEEPER));
         assertThat(config.nodeId()).isZero();
         assertThat(config.intValue("group.initial.rebalance.delay.ms")).isZero();
-        assertThat(KeysWithoutEffect.notice(read(KAFKA_3_WITH_ZOOKEEPER)).orElseThrow())
+        assertThat(KeysWithoutEffect.ignoredKeysMessage(read(KAFKA_3_WITH_ZOOKEEPER)).orElseThrow())
                 .endsWith("are ignored: zookeeper.connect, zookeeper.connection.timeout.ms");
     }
 
@@ -114,7 +115,7 @@ class CopiedServerPropertiesTest {
 
     @Test
     void noKeysAreReportedAsIgnoredIfAllTakeEffect() throws IOException {
-        assertThat(KeysWithoutEffect.notice(read(COMMON))).isEmpty();
+        assertThat(KeysWithoutEffect.ignoredKeysMessage(read(COMMON))).isEmpty();
     }
 
     /** In Kafka, -1 is the default of both {@code broker.id} and {@code queued.max.request.bytes}. */

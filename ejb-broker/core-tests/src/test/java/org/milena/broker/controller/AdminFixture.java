@@ -19,8 +19,8 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImages;
-import org.milena.broker.replication.PartitionFollower;
-import org.milena.broker.testing.Serial;
+import org.milena.broker.replication.ReplicaReconciler;
+import org.milena.broker.testing.SameThreadExecutor;
 import org.milena.broker.time.BrokerClock;
 
 /** Topic administration over fakes; everything runs on the caller's thread unless {@link #queue} holds it back. */
@@ -35,7 +35,7 @@ public final class AdminFixture {
     public TopicAdministration admin;
     public AdminContext context;
     /** Runs one task after the other, as the thread does that it stands for. */
-    public Executor queue = new Serial();
+    public Executor queue = new SameThreadExecutor();
     public java.util.function.Function<String, java.util.concurrent.CompletableFuture<Void>> deletable =
             topic -> java.util.concurrent.CompletableFuture.completedFuture(null);
     public Executor disks = Runnable::run;
@@ -61,7 +61,7 @@ public final class AdminFixture {
         config = new CurrentBrokerConfig(BrokerConfig.of(statics));
         cache = new MetadataCache(MetadataImages.empty("none"));
         cache.addFollower(config);
-        context = new AdminContext(config, store, cache, logs, new PartitionFollower(config, logs, logs, directory -> disksOf.apply(directory)),
+        context = new AdminContext(config, store, cache, logs, new ReplicaReconciler(config, logs, logs, directory -> disksOf.apply(directory)),
                 task -> queue.execute(task), directory -> disksOf.apply(directory),
                 (topic, deletion) -> deletable.apply(topic).thenCompose(yes -> deletion.get()));
         admin = new TopicAdministration(context, new BrokerClock() {

@@ -10,7 +10,7 @@ class GroupHistoryTest {
 
     @Test
     void detectsEachKindOfViolation() {
-        Acknowledged sent = new Acknowledged();
+        AcknowledgedOffsets sent = new AcknowledgedOffsets();
         sent.put(0, 0);
         sent.put(1, 1);
         GroupHistory history = new GroupHistory(1);
@@ -22,11 +22,11 @@ class GroupHistoryTest {
         second.read(1, 1);
         history.committed(0, 2, 2, "b");
         history.verify(sent, 2);
-        assertThat(history.contended()).isEmpty();
+        assertThat(history.ownershipConflicts()).isEmpty();
         history.committed(0, 1, 2, "a");
-        assertThat(history.contended()).containsExactly("Both b and a own partition 0 in generation 2");
+        assertThat(history.ownershipConflicts()).containsExactly("Both b and a own partition 0 in generation 2");
         history.committed(0, 1, 3, "c");
-        assertThat(history.contended()).hasSize(2).last().isEqualTo("Generation 3 commits 1 of partition 0, and one before 2");
+        assertThat(history.ownershipConflicts()).hasSize(2).last().isEqualTo("Generation 3 commits 1 of partition 0, and one before 2");
         second.read(3, 3);
         history.begin(0, "d").read(0, 0);
         assertThatThrownBy(() -> history.verify(sent, 2)).hasMessageContaining("b reads 3 of partition 0 where 2 is next")

@@ -66,8 +66,9 @@ class LoadsTest {
             transactions.finish();
             classic.finish();
             consumer.finish();
-            System.out.println("LoadsTest: " + transactions.committed() + " transactions; read by members: " + classic.read() + " records by "
-                    + classic.joined() + ", " + consumer.read() + " by " + consumer.joined() + ", " + consumer.contended() + " times two owners");
+            System.out.println("LoadsTest: " + transactions.committed() + " transactions; read by members: " + classic.recordsRead() + " records by "
+                    + classic.joined() + ", " + consumer.recordsRead() + " by " + consumer.joined() + ", " + consumer.ownershipConflicts()
+                    + " times two owners");
             transactions.verify();
             classic.verify();
             consumer.verify();
@@ -86,8 +87,8 @@ class LoadsTest {
         assertThatThrownBy(() -> TransactionalLoad.verify(partial)).isInstanceOf(AssertionError.class);
     }
 
-    private Replicas replicas() {
-        return new Replicas(bootstrap(), Map.of(1, logDir(1), 2, logDir(2), 3, logDir(3)));
+    private ReplicaVerifier replicas() {
+        return new ReplicaVerifier(bootstrap(), Map.of(1, logDir(1), 2, logDir(2), 3, logDir(3)));
     }
 
     private Path logDir(int node) {

@@ -20,7 +20,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommi
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.group.OffsetReset.Members;
+import org.milena.broker.group.OffsetReset.MemberHandling;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.transaction.TransactionAdmission;
 
@@ -32,9 +32,9 @@ class OffsetResetTest {
 
     private final GroupFixture f = new GroupFixture();
 
-    private CompletableFuture<OffsetReset.Done> reset(Members members, long offset) {
-        CompletableFuture<OffsetReset.Done> result = f.coordinator.resetOffsets(
-                new OffsetReset(GROUP, members, Map.of(FIRST, new OffsetReset.Place(f.image.topic("t").id(), offset))));
+    private CompletableFuture<OffsetReset.ResetResult> reset(MemberHandling members, long offset) {
+        CompletableFuture<OffsetReset.ResetResult> result = f.coordinator.resetOffsets(
+                new OffsetReset(GROUP, members, Map.of(FIRST, new OffsetReset.TargetOffset(f.image.topic("t").id(), offset))));
         f.world.run();
         return result;
     }
@@ -52,7 +52,7 @@ class OffsetResetTest {
     void classicMembersAreRemovedAndTheirLateCommitsAreRejected() {
         List<String> members = f.stable(2);
         assertThat(f.commit(members.get(0), 1, "t", 0, 5)).isEqualTo(Errors.NONE);
-        assertThat(reset(Members.REJOIN, 6)).isCompletedWithValue(new OffsetReset.Done(2, Map.of(FIRST, 5L)));
+        assertThat(reset(MemberHandling.REJOIN, 6)).isCompletedWithValue(new OffsetReset.ResetResult(2, Map.of(FIRST, 5L)));
         for (String member : members) {
             assertThat(f.commit(member, 1, "t", 0, 5)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
             assertThat(f.heartbeat(member, 1)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
@@ -72,7 +72,7 @@ class OffsetResetTest {
         f.world.advance(2 * GroupFixture.INITIAL_DELAY_MS);
         String member = f.world.get(joined).memberId();
         f.sync(member, 1, Map.of(member, "all"));
-        assertThat(f.world.get(reset(Members.REJOIN, 6)).removed()).isEqualTo(1);
+        assertThat(f.world.get(reset(MemberHandling.REJOIN, 6)).removedMembers()).isEqualTo(1);
         assertThat(f.heartbeat(member, "A", 1)).as("any other error would be fatal for the client").isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         assertThat(f.commit(9, commitRequest(member, 1, "t", 0, 5).setGroupInstanceId("A"))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         var rejoined = f.join(9, joinRequest("", "A"));
@@ -87,7 +87,7 @@ class OffsetResetTest {
         List<String> members = f.stable(2);
         var joining = f.join(members.get(0));
         assertThat(f.state()).isEqualTo("PreparingRebalance");
-        assertThat(f.world.get(reset(Members.REJOIN, 6)).removed()).isEqualTo(2);
+        assertThat(f.world.get(reset(MemberHandling.REJOIN, 6)).removedMembers()).isEqualTo(2);
         assertThat(joining).isCompletedWithValueMatching(response -> response.errorCode() == Errors.UNKNOWN_MEMBER_ID.code());
         String first = f.newMemberId();
         String second = f.newMemberId();
@@ -98,7 +98,7 @@ class OffsetResetTest {
         String follower = firstJoin.join().leader().equals(first) ? second : first;
         var syncing = f.sync(follower, generation, Map.of());
         assertThat(f.state()).isEqualTo("CompletingRebalance");
-        assertThat(f.world.get(reset(Members.REJOIN, 8)).removed()).isEqualTo(2);
+        assertThat(f.world.get(reset(MemberHandling.REJOIN, 8)).removedMembers()).isEqualTo(2);
         assertThat(syncing).isCompletedWithValueMatching(response -> response.errorCode() == Errors.UNKNOWN_MEMBER_ID.code());
         assertThat(f.commit(f.stable(1).get(0), generation + 2, "t", 0, 9)).isEqualTo(Errors.NONE);
     }
@@ -108,7 +108,7 @@ class OffsetResetTest {
     void aResetIsAtomic() {
         List<String> members = f.stable(1);
         f.log.maxBatchBytes = 100;
-        assertThat(Errors.forException(Errors.maybeUnwrapException(reset(Members.REJOIN, 6).handle((result, e) -> e).join())))
+        assertThat(Errors.forException(Errors.maybeUnwrapException(reset(MemberHandling.REJOIN, 6).handle((result, e) -> e).join())))
                 .isEqualTo(Errors.MESSAGE_TOO_LARGE);
         assertThat(f.heartbeat(members.get(0), 1)).isEqualTo(Errors.NONE);
         assertThat(f.committed("t", 0)).isEqualTo(-1);
@@ -129,7 +129,7 @@ class OffsetResetTest {
             String member = "m-" + instance;
             int epoch = consumerHeartbeat(member, instance, 0).memberEpoch();
             assertThat(f.commit(9, commitRequest(member, epoch, "t", 0, 5).setGroupInstanceId(instance))).isEqualTo(Errors.NONE);
-            assertThat(reset(Members.REJOIN, 6)).isCompletedWithValue(new OffsetReset.Done(1, Map.of(FIRST, 5L)));
+            assertThat(reset(MemberHandling.REJOIN, 6)).isCompletedWithValue(new OffsetReset.ResetResult(1, Map.of(FIRST, 5L)));
             assertThat(f.commit(9, commitRequest(member, epoch, "t", 0, 5).setGroupInstanceId(instance))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
             assertThat(Errors.forCode(consumerHeartbeat(member, instance, epoch).errorCode())).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
             int next = consumerHeartbeat(member, instance, 0).memberEpoch();
@@ -166,7 +166,7 @@ class OffsetResetTest {
     void aTransactionCommittedLaterDoesNotOverwriteTheReset() {
         String member = f.stable(1).get(0);
         assertThat(commitInTransaction(member, 1, 5)).isEqualTo(Errors.NONE);
-        assertThat(f.world.get(reset(Members.REJOIN, 6)).removed()).isEqualTo(1);
+        assertThat(f.world.get(reset(MemberHandling.REJOIN, 6)).removedMembers()).isEqualTo(1);
         assertThat(commitInTransaction(member, 1, 5)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         commitTransaction();
         assertThat(f.committed("t", 0)).isEqualTo(6);
@@ -180,11 +180,11 @@ class OffsetResetTest {
         String member = f.stable(1).get(0);
         commitInTransaction(member, 1, 5);
         f.world.get(f.coordinator.sealTransaction(0, PRODUCER, (short) 0));
-        CompletableFuture<OffsetReset.Done> pendingReset = reset(Members.REJOIN, 6);
+        CompletableFuture<OffsetReset.ResetResult> pendingReset = reset(MemberHandling.REJOIN, 6);
         assertThat(pendingReset).isNotDone();
         assertThat(f.heartbeat(member, 1)).as("the member stays while the reset waits").isEqualTo(Errors.NONE);
         commitTransaction();
-        assertThat(f.world.get(pendingReset)).isEqualTo(new OffsetReset.Done(1, Map.of(FIRST, 5L)));
+        assertThat(f.world.get(pendingReset)).isEqualTo(new OffsetReset.ResetResult(1, Map.of(FIRST, 5L)));
         assertThat(f.committed("t", 0)).isEqualTo(6);
     }
 
@@ -193,7 +193,7 @@ class OffsetResetTest {
         String member = f.stable(1).get(0);
         commitInTransaction(member, 1, 5);
         f.world.get(f.coordinator.sealTransaction(0, PRODUCER, (short) 0));
-        CompletableFuture<OffsetReset.Done> refused = reset(Members.REJOIN, 6);
+        CompletableFuture<OffsetReset.ResetResult> refused = reset(MemberHandling.REJOIN, 6);
         f.world.advance(2 * PatientWrite.PATIENCE_MS);
         assertRefused(refused, Errors.UNSTABLE_OFFSET_COMMIT,
                 "The offset of group g for t-0 is in doubt: it belongs to a prepared XA branch, of producer " + PRODUCER);
@@ -204,16 +204,16 @@ class OffsetResetTest {
 
     @Test
     void aResetCanCreateTheGroup() {
-        assertRefused(reset(Members.NONE, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
-        assertRefused(reset(Members.REJOIN, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
-        assertThat(reset(Members.NEW_GROUP, 3)).isCompletedWithValue(new OffsetReset.Done(0, Map.of()));
-        assertRefused(reset(Members.NEW_GROUP, 4), Errors.INVALID_REQUEST, "Group g already exists");
+        assertRefused(reset(MemberHandling.NONE, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
+        assertRefused(reset(MemberHandling.REJOIN, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
+        assertThat(reset(MemberHandling.NEW_GROUP, 3)).isCompletedWithValue(new OffsetReset.ResetResult(0, Map.of()));
+        assertRefused(reset(MemberHandling.NEW_GROUP, 4), Errors.INVALID_REQUEST, "Group g already exists");
         assertThat(f.state()).isEqualTo("Empty");
-        assertThat(reset(Members.NONE, 4)).isCompletedWithValue(new OffsetReset.Done(0, Map.of(FIRST, 3L)));
+        assertThat(reset(MemberHandling.NONE, 4)).isCompletedWithValue(new OffsetReset.ResetResult(0, Map.of(FIRST, 3L)));
         f.restart();
         assertThat(f.committed("t", 0)).isEqualTo(4);
         f.stable(2);
-        assertRefused(reset(Members.NONE, 5), Errors.NON_EMPTY_GROUP, "Group g has 2 active members. Stop them first, or remove them as part "
+        assertRefused(reset(MemberHandling.NONE, 5), Errors.NON_EMPTY_GROUP, "Group g has 2 active members. Stop them first, or remove them as part "
                 + "of the reset");
         assertThat(f.committed("t", 0)).isEqualTo(4);
     }

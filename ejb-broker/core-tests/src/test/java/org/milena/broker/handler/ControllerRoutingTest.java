@@ -22,7 +22,7 @@ class ControllerRoutingTest {
 
     private final ControllerRequests elsewhere = new ControllerRequests() {
         @Override
-        public boolean areHere() {
+        public boolean isLocalController() {
             return false;
         }
 

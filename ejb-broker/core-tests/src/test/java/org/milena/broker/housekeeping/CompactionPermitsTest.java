@@ -10,15 +10,15 @@ class CompactionPermitsTest {
     void permitsCanBeResizedWhileSomeAreHeld() {
         CompactionPermits permits = new CompactionPermits();
         assertThat(permits.tryAcquire()).isFalse();
-        permits.change(3);
+        permits.resize(3);
         assertThat(permits.tryAcquire(3)).isTrue();
-        permits.change(1);
+        permits.resize(1);
         permits.release(2);
         assertThat(permits.tryAcquire()).as("the only permit is still held").isFalse();
         permits.release();
         assertThat(permits.tryAcquire()).isTrue();
-        permits.change(2);
-        permits.change(2);
+        permits.resize(2);
+        permits.resize(2);
         assertThat(permits.tryAcquire(2)).isFalse();
         assertThat(permits.tryAcquire()).isTrue();
     }

@@ -26,7 +26,7 @@ class BootMarkTest {
     @BeforeEach
     void joinCluster() throws IOException {
         disk.createDirectories(LOGS.resolve("orders-0"));
-        start("first").reckonedWith();
+        start("first").markReported();
     }
 
     @Test
@@ -41,7 +41,7 @@ class BootMarkTest {
         assertThat(start("second").isIntact()).isFalse();
         stopCleanly();
         assertThat(start("second").isIntact()).isFalse();
-        start("second").reckonedWith();
+        start("second").markReported();
         assertThat(start("second").isIntact()).isTrue();
     }
 }

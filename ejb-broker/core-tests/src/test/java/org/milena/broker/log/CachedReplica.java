@@ -16,8 +16,8 @@ final class CachedReplica {
     final MapStore store = new MapStore();
     final LogFixture fixture;
     final SegmentCache cache;
-    long limit = 64 << 20;
-    boolean always;
+    long maxCacheBytes = 64 << 20;
+    boolean alwaysCache;
     long deviceBytes;
     long fileReads;
     /** If true, submitting a task to the worker fails as if no thread could be started. */
@@ -30,8 +30,8 @@ final class CachedReplica {
     }
 
     CachedReplica(int segmentBytes, boolean replicated) {
-        always = replicated;
-        cache = new SegmentCache(() -> limit, () -> always, store, this::submit, () -> deviceBytes);
+        alwaysCache = replicated;
+        cache = new SegmentCache(() -> maxCacheBytes, () -> alwaysCache, store, this::submit, () -> deviceBytes);
         if (replicated) {
             cache.replicate((topicId, partition) -> store);
         }
@@ -90,16 +90,16 @@ final class CachedReplica {
     }
 
     /** Simulates two seconds of cache ticks, after which all cached appends are in the store. */
-    void settle() {
+    void flushCache() {
         cache.tick();
         cache.tick();
-        work();
+        runWorker();
     }
 
     /** Replaces this replica's chunks with those of the other, like Infinispan's state transfer to a broker that has joined. */
     void receiveFrom(CachedReplica other) {
-        settle();
-        other.settle();
+        flushCache();
+        other.flushCache();
         store.chunks().clear();
         store.chunks().putAll(other.store.chunks());
         reconcile();
@@ -107,10 +107,10 @@ final class CachedReplica {
 
     void reconcile() {
         cache.reconcile(store, (topicId, partition) -> Optional.<PartitionLog>of(log()).filter(log -> log.topicId().equals(topicId)));
-        work();
+        runWorker();
     }
 
-    void work() {
+    void runWorker() {
         while (!pendingTasks.isEmpty()) {
             pendingTasks.poll().run();
         }

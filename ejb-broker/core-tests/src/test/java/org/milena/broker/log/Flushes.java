@@ -7,7 +7,7 @@ public final class Flushes {
     }
 
     /** Completes all pending flush requests. */
-    public static void serve(LogManager logs) {
+    public static void runPending(LogManager logs) {
         logs.directories().forEach(directory -> {
             while (((FileLogDirectory) directory).groupCommit().serveWaiting()) {
                 // each call flushes one log

@@ -25,13 +25,13 @@ class NoSpaceTest {
     private static final Map<String, Map<String, Map<String, String>>> SETTINGS = Map.of("broker", Map.of("", Map.of("retention.ms", "1")));
 
     private SimulatedDisk disk;
-    private TightDisk fillable;
+    private FillableDisk fillable;
     private LogFixture fixture;
     private final List<String> expected = new ArrayList<>();
 
     private void start() {
         disk = new SimulatedDisk();
-        fillable = new TightDisk(disk);
+        fillable = new FillableDisk(disk);
         start(fillable);
     }
 
@@ -239,7 +239,7 @@ class NoSpaceTest {
         assertThat(directory().full()).as("the released reserve does not count as free space").isTrue();
         fixture.manager.delete(LogFixture.TP, LogFixture.TOPIC_ID);
         assertOnline("after the deletions");
-        disk.capacity(disk.used() + SpaceReserve.ENOUGH);
+        disk.capacity(disk.used() + SpaceReserve.REQUIRED_FREE_BYTES);
         fixture.manager.keepSpace(directory(), false);
         assertThat(directory().full()).isFalse();
         assertThat(disk.size(DIR.resolve(SpaceReserve.NAME))).isEqualTo(SpaceReserve.BYTES);
@@ -248,7 +248,7 @@ class NoSpaceTest {
     @Test
     void noReserveIsCreatedOnANearlyFullDisk() {
         start();
-        disk.capacity(disk.used() + SpaceReserve.ENOUGH - 1);
+        disk.capacity(disk.used() + SpaceReserve.REQUIRED_FREE_BYTES - 1);
         fixture.manager.keepSpace(directory(), false);
         assertThat(disk.exists(DIR.resolve(SpaceReserve.NAME))).isFalse();
         assertThat(directory().full()).isFalse();

@@ -153,9 +153,9 @@ class RecreatedLogTest {
         for (TopicPartition partition : partitions) {
             sequences.remember(partition, List.of(entries));
         }
-        assertThat(partitions).extracting(p -> sequences.holdAllBefore(5, p, 7, (short) 0)).containsExactly(false, true, true);
+        assertThat(partitions).extracting(p -> sequences.hadWrittenAllBefore(5, p, 7, (short) 0)).containsExactly(false, true, true);
         sequences.remember(partitions[1], List.of());
         sequences.remember(partitions[0], List.of(entries));
-        assertThat(partitions).extracting(p -> sequences.holdAllBefore(5, p, 7, (short) 0)).containsExactly(true, true, false);
+        assertThat(partitions).extracting(p -> sequences.hadWrittenAllBefore(5, p, 7, (short) 0)).containsExactly(true, true, false);
     }
 }

@@ -41,7 +41,7 @@ class SegmentCacheTest {
     void fetchesAndTimestampLookupsDoNotReadTheFile() {
         replica.append(500, "order", 0);
         assertThat(fileReadsForFullScan(replica)).as("immediately after the append").isZero();
-        replica.settle();
+        replica.flushCache();
         assertThat(fileReadsForFullScan(replica)).as("from the store").isZero();
         assertThat(replica.fileReads(() -> assertThat(replica.log().offsetForTimestamp(LogFixture.START_MS + 100, 500).orElseThrow().offset())
                 .isEqualTo(99))).isZero();
@@ -54,10 +54,10 @@ class SegmentCacheTest {
     @Test
     void theCacheIsEmptiedWhenReadersStopUsingIt() {
         replica.append(1_500, "order", 0);
-        replica.settle();
+        replica.flushCache();
         assertThat(replica.cache.storedBytes()).isGreaterThanOrEqualTo(replica.log().size());
-        replica.always = false;
-        replica.settle();
+        replica.alwaysCache = false;
+        replica.flushCache();
         assertThat(replica.store.chunks()).isEmpty();
         assertThat(fileReadsForFullScan(replica)).isPositive();
         assertThat(replica.cache.counters().missedBytes(Use.COPY)).as("bypassing the cache is not a miss").isZero();
@@ -65,21 +65,21 @@ class SegmentCacheTest {
 
     @Test
     void aClusteredBrokerCachesNothingWhileThePageCacheIsWarm() {
-        replica.always = false;
-        replica.settle();
+        replica.alwaysCache = false;
+        replica.flushCache();
         replica.append(1_500, "order", 0);
-        replica.work();
+        replica.runWorker();
         assertThat(replica.cache.storedBytes()).isZero();
-        assertThat(replica.cache.counters().leftOutBytes()).isZero();
+        assertThat(replica.cache.counters().skippedBytes()).isZero();
     }
 
     @Test
     void aStandaloneBrokerCanBeConfiguredToAlwaysCache() {
         CachedReplica standalone = new CachedReplica(LARGE_SEGMENTS, false);
-        standalone.always = true;
-        standalone.settle();
+        standalone.alwaysCache = true;
+        standalone.flushCache();
         standalone.append(500, "order", 0);
-        standalone.settle();
+        standalone.flushCache();
         assertThat(fileReadsForFullScan(standalone)).isZero();
         CachedBytes.assertEqualToFiles(standalone.log());
     }
@@ -87,7 +87,7 @@ class SegmentCacheTest {
     @Test
     void zeroCopyFetchesDoNotUseTheCache() throws IOException {
         replica.append(2_000, "order", 0);
-        replica.settle();
+        replica.flushCache();
         sendToSocket(0);
         long hits = replica.cache.counters().hitBytes(Use.LOOKUP);
         sendToSocket(500);
@@ -102,7 +102,7 @@ class SegmentCacheTest {
     @Test
     void aTimestampLookupUsesTheCacheAfterAZeroCopyFetch() throws IOException {
         replica.append(2_000, "order", 0);
-        replica.settle();
+        replica.flushCache();
         sendToSocket(0);
         long hits = replica.cache.counters().hitBytes(Use.LOOKUP);
         assertThat(replica.fileReads(() -> assertThat(replica.log().offsetForTimestamp(LogFixture.START_MS + 100, 500)).isPresent())).isZero();
@@ -118,13 +118,13 @@ class SegmentCacheTest {
 
     @Test
     void theOldestChunksAreEvictedFirstEvenIfReadOften() {
-        replica.limit = 512 << 10;
+        replica.maxCacheBytes = 512 << 10;
         for (int round = 0; round < 20; round++) {
-            replica.settle();
+            replica.flushCache();
             replica.append(100, "order", 0);
             LogFixture.fetch(replica.log(), 0, 100_000, 100);
         }
-        replica.settle();
+        replica.flushCache();
         assertThat(replica.cache.storedBytes()).isBetween(300L << 10, 512L << 10);
         assertThat(replica.fileReads(() -> LogFixture.contents(replica.log(), 1_750))).isZero();
         assertThat(replica.fileReads(() -> LogFixture.fetch(replica.log(), 0, 100_000, 100))).isPositive();
@@ -133,26 +133,26 @@ class SegmentCacheTest {
 
     @Test
     void manyBusyPartitionsShareTheHeap() {
-        replica.limit = 4 << 20;
-        replica.settle();
+        replica.maxCacheBytes = 4 << 20;
+        replica.flushCache();
         for (int round = 0; round < 100; round++) {
             for (int partition = 0; partition < 100; partition++) {
                 replica.fixture.log(new TopicPartition("orders", partition)).append(replica.fixture.batch("x".repeat(1_000)), AppendOrigin.CLIENT, 0);
             }
-            replica.work();
+            replica.runWorker();
         }
-        assertThat(replica.cache.counters().leftOutBytes()).isZero();
+        assertThat(replica.cache.counters().skippedBytes()).isZero();
     }
 
     /** Rule 5. */
     @Test
     void appendsGoOnWhileTheWorkerHangsAndAreLeftOut() {
-        replica.limit = 256 << 10;
-        replica.settle();
+        replica.maxCacheBytes = 256 << 10;
+        replica.flushCache();
         replica.append(1_000, "order", 0);
-        assertThat(replica.cache.counters().leftOutBytes()).isBetween(replica.log().size() - replica.limit, replica.log().size());
+        assertThat(replica.cache.counters().skippedBytes()).isBetween(replica.log().size() - replica.maxCacheBytes, replica.log().size());
         CachedBytes.assertEqualToFiles(replica.log());
-        replica.settle();
+        replica.flushCache();
         replica.append(10, "offer", 0);
         assertThat(replica.fileReads(() -> LogFixture.fetch(replica.log(), 1_000, 100_000, 1_010))).isZero();
     }
@@ -171,13 +171,13 @@ class SegmentCacheTest {
     @Test
     void truncatedRecordsAreNeverServed() {
         replica.append(200, "order", 0);
-        replica.settle();
+        replica.flushCache();
         replica.log().truncateTo(90);
         replica.append(110, "offer", 1);
         assertThat(LogFixture.contents(replica.log(), 89).subList(0, 2)).extracting(each -> each.substring(0, 8))
                 .containsExactly("89=order", "90=offer");
         CachedBytes.assertEqualToFiles(replica.log());
-        replica.settle();
+        replica.flushCache();
         assertThat(replica.cache.storedBytes()).isLessThanOrEqualTo(replica.log().size());
     }
 
@@ -194,9 +194,9 @@ class SegmentCacheTest {
     @Test
     void aRecreatedTopicIsNotServedOldChunks() {
         replica.append(100, "order", 0);
-        replica.settle();
+        replica.flushCache();
         replica.fixture.manager.delete(LogFixture.TP, LogFixture.TOPIC_ID);
-        replica.settle();
+        replica.flushCache();
         assertThat(replica.store.chunks()).isEmpty();
         replica.append(100, "offer", 0);
         assertThat(LogFixture.contents(replica.log())).allMatch(each -> each.contains("offer"));
@@ -206,10 +206,10 @@ class SegmentCacheTest {
     void aReplicaAdoptsAnotherReplicasChunksWithFewFileReads() {
         replica.append(3_000, "order", 0);
         CachedReplica follower = new CachedReplica(1 << 20); // its segments roll at different offsets
-        follower.limit = 0;
-        follower.settle();
+        follower.maxCacheBytes = 0;
+        follower.flushCache();
         follower.follow(replica, 3_000);
-        follower.limit = replica.limit;
+        follower.maxCacheBytes = replica.maxCacheBytes;
 
         assertThat(follower.fileReads(() -> follower.receiveFrom(replica))).as("only batch headers are read").isLessThan(150);
         assertThat(follower.cache.counters().adoptedBytes()).as("all but one chunk per segment boundary")
@@ -219,8 +219,8 @@ class SegmentCacheTest {
     }
 
     private static long fileReadsWithoutCache(CachedReplica replica) {
-        replica.limit = 0;
-        replica.settle();
+        replica.maxCacheBytes = 0;
+        replica.flushCache();
         assertThat(replica.store.chunks()).isEmpty();
         return fileReadsForFullScan(replica);
     }
@@ -233,7 +233,7 @@ class SegmentCacheTest {
         other.follow(replica, 400);
         replica.append(800, "order", 0);
         other.append(800, "offer", 1);
-        other.settle();
+        other.flushCache();
         other.store.chunks().clear();
         other.reconcile();
         other.receiveFrom(replica);
@@ -249,7 +249,7 @@ class SegmentCacheTest {
         CachedReplica other = new CachedReplica(LARGE_SEGMENTS);
         other.fixture.config = LogConfigs.of(BrokerConfig.of(Map.of("milena.data.dir", "/data")), Map.of("cleanup.policy", "compact"), false);
         other.follow(replica, 30);
-        other.settle();
+        other.flushCache();
         other.store.chunks().clear();
         other.reconcile();
         other.receiveFrom(replica);
@@ -262,10 +262,10 @@ class SegmentCacheTest {
         replica.append(30, "order", 0);
         CachedReplica other = new CachedReplica(LARGE_SEGMENTS);
         other.follow(replica, 30);
-        other.settle();
+        other.flushCache();
         other.store.chunks().clear();
         other.reconcile();
-        replica.settle();
+        replica.flushCache();
         replica.store.chunks().values().forEach(value -> value[5_000]++);
         other.receiveFrom(replica);
         assertThat(other.store.chunks()).isEmpty();
@@ -275,11 +275,11 @@ class SegmentCacheTest {
     @Test
     void chunksFollowTheirPartitionIntoAnotherStore() {
         replica.append(200, "order", 0);
-        replica.settle();
+        replica.flushCache();
         MapStore next = new MapStore();
         replica.cache.replicate((topicId, partition) -> next);
         replica.cache.rearrange();
-        replica.work();
+        replica.runWorker();
         assertThat(replica.store.chunks()).isEmpty();
         assertThat(fileReadsForFullScan(replica)).isZero();
     }
@@ -289,16 +289,16 @@ class SegmentCacheTest {
         CachedReplica standalone = new CachedReplica(LARGE_SEGMENTS, false);
         standalone.append(1_500, "order", 0);
         fileReadsForFullScan(standalone);
-        standalone.settle();
+        standalone.flushCache();
         standalone.deviceBytes += 1 << 20; // unrelated disk reads, such as class loading
-        standalone.settle();
+        standalone.flushCache();
         standalone.append(1, "order", 0);
-        standalone.settle();
+        standalone.flushCache();
         assertThat(standalone.cache.storedBytes()).isZero();
 
         fileReadsForFullScan(standalone);
         standalone.deviceBytes += 64 << 20;
-        standalone.settle();
+        standalone.flushCache();
         standalone.append(500, "offer", 0);
         standalone.log().advanceLogStart(1_600);
         assertThat(standalone.fileReads(() -> CachedBytes.assertEqualToFiles(standalone.log()))).as("sockets are served from memory too").isZero();
@@ -308,42 +308,42 @@ class SegmentCacheTest {
     @Test
     void aConsumerThatLagsBeyondTheCachesSizeDoesNotSwitchItOn() {
         CachedReplica standalone = new CachedReplica(LARGE_SEGMENTS, false);
-        standalone.limit = 4 << 20;
-        standalone.settle();
+        standalone.maxCacheBytes = 4 << 20;
+        standalone.flushCache();
         for (int i = 0; i < 3_500; i++) { // each log alone would fit
             standalone.append(1, "order", 0);
             standalone.fixture.log(new TopicPartition("offers", 0)).append(standalone.fixture.batch("x".repeat(1_000)), AppendOrigin.CLIENT, 0);
         }
         standalone.deviceBytes += LogFixture.fetch(standalone.log(), 0, 1_500_000, 3_500).sizeInBytes();
         LogFixture.fetch(standalone.log(), 2_000, 1_500_000, 3_500);
-        standalone.settle();
-        assertThat(standalone.cache.takesAppends()).as("only old records came from the disk").isFalse();
+        standalone.flushCache();
+        assertThat(standalone.cache.isCachingAppends()).as("only old records came from the disk").isFalse();
 
         standalone.deviceBytes += LogFixture.fetch(standalone.log(), 2_000, 1_500_000, 3_500).sizeInBytes();
-        standalone.settle();
-        assertThat(standalone.cache.takesAppends()).as("recent records came from the disk").isTrue();
+        standalone.flushCache();
+        assertThat(standalone.cache.isCachingAppends()).as("recent records came from the disk").isTrue();
     }
 
     @Test
     void aStandaloneBrokerStopsFillingACacheThatServesNoReader() {
         CachedReplica standalone = new CachedReplica(LARGE_SEGMENTS, false);
-        standalone.limit = 1 << 20;
+        standalone.maxCacheBytes = 1 << 20;
         standalone.append(1_500, "order", 0);
         fileReadsForFullScan(standalone);
         standalone.deviceBytes += 64 << 20;
-        standalone.settle();
+        standalone.flushCache();
         for (int round = 0; round < 6; round++) {
             standalone.append(300, "read", 0);
-            standalone.settle();
+            standalone.flushCache();
             fileReadsForFullScan(standalone);
         }
-        assertThat(standalone.cache.takesAppends()).as("while readers are served").isTrue();
+        assertThat(standalone.cache.isCachingAppends()).as("while readers are served").isTrue();
 
         for (int round = 0; round < 6; round++) {
             standalone.append(300, "unread", 0);
-            standalone.settle();
+            standalone.flushCache();
         }
-        assertThat(standalone.cache.takesAppends()).isFalse();
+        assertThat(standalone.cache.isCachingAppends()).isFalse();
     }
 
     @Test
@@ -359,8 +359,8 @@ class SegmentCacheTest {
         for (int step = 0; step < 100; step++) {
             CachedReplica chosen = both.get(random.nextInt(2));
             switch (random.nextInt(12)) {
-                case 0 -> chosen.settle();
-                case 1 -> chosen.limit = random.nextInt(4) == 0 ? 0 : random.nextInt(1 << 20);
+                case 0 -> chosen.flushCache();
+                case 1 -> chosen.maxCacheBytes = random.nextInt(4) == 0 ? 0 : random.nextInt(1 << 20);
                 case 2 -> chosen.store.chunks().clear();
                 case 3 -> chosen.receiveFrom(chosen == leader ? follower : leader);
                 case 4 -> { // The follower is elected, and may receive the old leader's chunks before the old leader has truncated its log.

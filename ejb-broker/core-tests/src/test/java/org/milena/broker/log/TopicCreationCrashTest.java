@@ -28,9 +28,9 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.replication.AppendGate;
-import org.milena.broker.replication.PartitionFollower;
 import org.milena.broker.replication.ReplicaManager;
-import org.milena.broker.testing.Serial;
+import org.milena.broker.replication.ReplicaReconciler;
+import org.milena.broker.testing.SameThreadExecutor;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 
@@ -101,7 +101,7 @@ class TopicCreationCrashTest {
         CurrentBrokerConfig config = new CurrentBrokerConfig(BrokerConfig.of(Map.of()));
         ReplicaManager replicas = new ReplicaManager(logs, AppendGate.OPEN, metadata::image);
         topics = new TopicAdministration(new AdminContext(config, mortal(store), metadata, logs,
-                new PartitionFollower(config, logs, replicas, directory -> waiting::add), new Serial(), directory -> waiting::add,
+                new ReplicaReconciler(config, logs, replicas, directory -> waiting::add), new SameThreadExecutor(), directory -> waiting::add,
                 (topic, deletion) -> deletion.get()), fixture.clock());
         topics.start(store.clusterId("cluster"), List.of(new BrokerImage(1, "localhost", 9092, null)));
     }

@@ -65,10 +65,10 @@ class TrafficHistoryTest {
     @Test
     void theTrafficHashChangesWithTrafficAndRevertsWhenIdle() {
         run(5, 0);
-        long idleHash = history.changes();
+        long idleHash = history.trafficHash();
         run(5, 3);
-        assertThat(history.changes()).isNotEqualTo(idleHash);
+        assertThat(history.trafficHash()).isNotEqualTo(idleHash);
         run(10, 0);
-        assertThat(history.changes()).isEqualTo(idleHash);
+        assertThat(history.trafficHash()).isEqualTo(idleHash);
     }
 }

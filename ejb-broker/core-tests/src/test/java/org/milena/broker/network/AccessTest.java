@@ -42,8 +42,8 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.metadata.InMemoryMetadataStore;
-import org.milena.broker.operation.LocalNumbers;
 import org.milena.broker.operation.Operations;
+import org.milena.broker.operation.StatisticsSources;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;
@@ -82,7 +82,8 @@ class AccessTest {
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
                 loops::controlExecutor, responseExecutor, loops.timer(), BrokerClock.SYSTEM,
-                new LocalNumbers(null, null, null, null, null, null, null, List::of, null), new NoPeers(), broker.broker().access().authorizer());
+                new StatisticsSources(null, null, null, null, null, null, null, List::of, null), new NoPeers(),
+                broker.broker().access().authorizer());
     }
 
     @AfterEach

@@ -30,9 +30,9 @@ class ConnectionStateTest {
         for (ConnectionState from : ConnectionState.values()) {
             for (ConnectionState to : ConnectionState.values()) {
                 if (ALLOWED.get(from).contains(to)) {
-                    assertThat(from.to(to)).isSameAs(to);
+                    assertThat(from.transitionTo(to)).isSameAs(to);
                 } else {
-                    assertThatThrownBy(() -> from.to(to)).isInstanceOf(IllegalStateException.class)
+                    assertThatThrownBy(() -> from.transitionTo(to)).isInstanceOf(IllegalStateException.class)
                             .hasMessage("A connection that is " + from + " can't become " + to);
                 }
             }
@@ -41,7 +41,7 @@ class ConnectionStateTest {
 
     @Test
     void requestsAreServedOnALoopOnly() {
-        assertThat(ConnectionState.values()).filteredOn(ConnectionState::serves).containsExactly(ON_CONTROL_LOOP, ON_DATA_LOOP);
-        assertThat(ConnectionState.values()).filteredOn(ConnectionState::ended).containsExactly(CLOSING, CLOSED);
+        assertThat(ConnectionState.values()).filteredOn(ConnectionState::isServing).containsExactly(ON_CONTROL_LOOP, ON_DATA_LOOP);
+        assertThat(ConnectionState.values()).filteredOn(ConnectionState::hasEnded).containsExactly(CLOSING, CLOSED);
     }
 }

@@ -132,7 +132,7 @@ class CacheSavingsTest {
             long[] device = new long[PASSES];
             long hits = -Stream.of(Use.values()).mapToLong(counters::hitBytes).sum();
             long misses = -Stream.of(Use.values()).mapToLong(counters::missedBytes).sum();
-            long before = disk.blocks();
+            long before = disk.delayedBlocks();
             for (int pass = 0; pass < PASSES; pass++) {
                 makeCold(cold);
                 device[pass] -= DeviceReads.bytes();
@@ -145,7 +145,7 @@ class CacheSavingsTest {
             }
             hits += Stream.of(Use.values()).mapToLong(counters::hitBytes).sum();
             misses += Stream.of(Use.values()).mapToLong(counters::missedBytes).sum();
-            blocks.put(reader.getKey(), disk.blocks() - before);
+            blocks.put(reader.getKey(), disk.delayedBlocks() - before);
             System.out.printf("CacheSavingsTest: cache %-12s %-7s CPU %4d ms, time %4d ms, from the device %3d MB, hits %s%n", state, reader.getKey(),
                     median(cpu) / 1_000_000, median(time) / 1_000_000, median(device) >> 20,
                     hits == 0 ? "none" : 100 * hits / (hits + misses) + " %");
@@ -171,12 +171,12 @@ class CacheSavingsTest {
 
     /** Fetches by passing request frames within the JVM, without a socket, as the connector does. */
     private void readInTheVm() throws Exception {
-        Node target = new OverTheWireTest.RemoteNode(leader().apis(), leader().inVmAccess().apply(1, () -> { }));
+        RequestTarget target = new OverTheWireTest.SerializingTarget(leader().apis(), leader().inVmAccess().apply(1, () -> { }));
         for (long next = 0; next < RECORDS;) {
             FetchRequestData request = new FetchRequestData().setMaxBytes(1 << 20).setTopics(List.of(new FetchRequestData.FetchTopic()
                     .setTopic(PARTITION.topic()).setTopicId(leader().metadata().image().topic(PARTITION.topic()).id())
                     .setPartitions(List.of(new FetchRequestData.FetchPartition().setFetchOffset(next).setPartitionMaxBytes(1 << 20)))));
-            FetchResponseData response = target.ask(BEAN, request, FetchResponseData.class).get();
+            FetchResponseData response = target.send(BEAN, request, FetchResponseData.class).get();
             next = ((MemoryRecords) response.responses().get(0).partitions().get(0).records()).lastBatch().orElseThrow().nextOffset();
         }
     }

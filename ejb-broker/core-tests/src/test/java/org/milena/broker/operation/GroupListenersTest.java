@@ -163,10 +163,11 @@ class GroupListenersTest {
             }
         };
         int coordinator = broker.broker().config().get().nodeId();
-        LocalNode node = new LocalNode(broker.broker().apis(), () -> Runnable::run, Runnable::run, (delayMs, task) -> () -> { });
-        Addresses addresses = new Addresses(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, coordinator, node,
+        LocalBrokerTarget node = new LocalBrokerTarget(broker.broker().apis(), () -> Runnable::run, Runnable::run, (delayMs, task) -> () -> { });
+        RequestRouter addresses = new RequestRouter(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, coordinator,
+                node,
                 null, List::of);
-        return new GroupListeners(addresses, new Coordinators(addresses, node::pause), coordinator + 1, null, peers, Authorizer.ALLOW_ALL,
+        return new GroupListeners(addresses, new CoordinatorClient(addresses, node::delay), coordinator + 1, null, peers, Authorizer.ALLOW_ALL,
                 Runnable::run).of(ANNA, "g", null);
     }
 }

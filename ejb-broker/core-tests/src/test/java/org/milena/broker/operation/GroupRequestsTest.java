@@ -106,7 +106,7 @@ class GroupRequestsTest extends OperationsFixture {
         get(groups().forgetOffsets(ANNA, "billing", "orders"));
         assertThat(offsets()).isEmpty();
         assertThat(get(groups().progress(ANNA, "billing"))).isEmpty();
-        assertThat(byAnna()).containsExactly(
+        assertThat(auditLinesByAnna()).containsExactly(
                 "ResetGroupOffsets" + BY_ANNA + "done \"orders-0 to 3 of group billing\", \"orders-1 to 0 of group billing\"",
                 "ResetGroupOffsets" + BY_ANNA + "done \"orders-0 from 3 to 4 of group billing\"",
                 "OffsetDelete" + BY_ANNA + "done \"orders-0 of group billing\", \"orders-1 of group billing\"");
@@ -195,7 +195,7 @@ class GroupRequestsTest extends OperationsFixture {
             get(groups().removeMember(ANNA, "billing", removed));
             assertThat(get(groups().describe(ANNA, "billing")).members()).extracting(Member::id).as("a member that has rejoined has a new id")
                     .doesNotContain(removed);
-            assertThat(byAnna()).containsExactly("LeaveGroup" + BY_ANNA + "done \"member " + removed + " of group billing\"");
+            assertThat(auditLinesByAnna()).containsExactly("LeaveGroup" + BY_ANNA + "done \"member " + removed + " of group billing\"");
             assertFails(groups().removeMember(ANNA, "billing", removed), "UNKNOWN_MEMBER_ID",
                     "Member " + removed + " of group billing can't be removed: " + Errors.UNKNOWN_MEMBER_ID.message());
         }

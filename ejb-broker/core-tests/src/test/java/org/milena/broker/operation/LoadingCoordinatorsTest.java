@@ -25,28 +25,28 @@ class LoadingCoordinatorsTest extends OperationsFixture {
     /** The number of further list requests that fail with {@code COORDINATOR_LOAD_IN_PROGRESS}. */
     private final AtomicInteger remainingFailures = new AtomicInteger();
 
-    private Addresses router() {
+    private RequestRouter router() {
         int id = broker.broker().config().get().nodeId();
-        Node real = new OverTheWireTest.RemoteNode(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { }));
-        return new Addresses(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id, new Node() {
+        RequestTarget real = new OverTheWireTest.SerializingTarget(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { }));
+        return new RequestRouter(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id, new RequestTarget() {
             @Override
-            public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
+            public <R extends ApiMessage> CompletableFuture<R> send(Caller caller, ApiMessage request, Class<R> response) {
                 short loading = Errors.COORDINATOR_LOAD_IN_PROGRESS.code();
                 ApiMessage loadingResponse = response == ListGroupsResponseData.class ? new ListGroupsResponseData().setErrorCode(loading)
                         : new ListTransactionsResponseData().setErrorCode(loading);
                 return response.isInstance(loadingResponse) && remainingFailures.getAndDecrement() > 0
-                        ? CompletableFuture.completedFuture(response.cast(loadingResponse)) : real.ask(caller, request, response);
+                        ? CompletableFuture.completedFuture(response.cast(loadingResponse)) : real.send(caller, request, response);
             }
         }, null, List::of);
     }
 
-    private static Coordinators coordinators(Addresses router) {
-        return new Coordinators(router, delayMs -> CompletableFuture.completedFuture(null));
+    private static CoordinatorClient coordinators(RequestRouter router) {
+        return new CoordinatorClient(router, delayMs -> CompletableFuture.completedFuture(null));
     }
 
     @Test
     void transactionsAreListedOnceTheirCoordinatorIsLoaded() throws Exception {
-        Addresses router = router();
+        RequestRouter router = router();
         TransactionRequests transactions = new TransactionRequests(router, coordinators(router));
         remainingFailures.set(3);
         assertThat(get(transactions.list(ANNA, ALL)).total()).isZero();
@@ -56,7 +56,7 @@ class LoadingCoordinatorsTest extends OperationsFixture {
 
     @Test
     void groupsAreListedOnceTheirCoordinatorIsLoadedAndRetriesAreBounded() throws Exception {
-        Addresses router = router();
+        RequestRouter router = router();
         GroupRequests groups = new GroupRequests(router, coordinators(router), null, null, null);
         remainingFailures.set(3);
         assertThat(get(groups.list(ANNA, ALL)).total()).isZero();

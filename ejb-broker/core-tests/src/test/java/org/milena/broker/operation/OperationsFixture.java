@@ -49,7 +49,7 @@ abstract class OperationsFixture {
     }
 
     /** Returns the audit log lines of the operations that {@link #ANNA} called. */
-    List<String> byAnna() {
+    List<String> auditLinesByAnna() {
         return audit.messages().stream().filter(line -> line.contains(BY_ANNA)).toList();
     }
 

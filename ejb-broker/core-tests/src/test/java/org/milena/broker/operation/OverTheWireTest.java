@@ -40,19 +40,19 @@ import org.milena.protocol.StructMessage;
 class OverTheWireTest extends OperationsFixture {
 
     /** Sends serialized request frames to the broker, as a client does. */
-    static final class RemoteNode implements Node {
+    static final class SerializingTarget implements RequestTarget {
 
         private final ApiRegistry apis;
         private final Function<ByteBuffer, CompletionStage<ByteBuffer>> connection;
         private final AtomicInteger correlationIds = new AtomicInteger();
 
-        RemoteNode(ApiRegistry apis, Function<ByteBuffer, CompletionStage<ByteBuffer>> connection) {
+        SerializingTarget(ApiRegistry apis, Function<ByteBuffer, CompletionStage<ByteBuffer>> connection) {
             this.apis = apis;
             this.connection = connection;
         }
 
         @Override
-        public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
+        public <R extends ApiMessage> CompletableFuture<R> send(Caller caller, ApiMessage request, Class<R> response) {
             if (request instanceof StructMessage privateRequest) {
                 return sendPrivateRequest(privateRequest).thenApply(response::cast).toCompletableFuture();
             }
@@ -84,9 +84,9 @@ class OverTheWireTest extends OperationsFixture {
     @Test
     void operationsWorkOverSerializedRequests() throws Exception {
         int id = broker.broker().config().get().nodeId();
-        Addresses router = new Addresses(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
-                new RemoteNode(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { })), null, List::of);
-        Coordinators coordinators = new Coordinators(router,
+        RequestRouter router = new RequestRouter(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
+                new SerializingTarget(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { })), null, List::of);
+        CoordinatorClient coordinators = new CoordinatorClient(router,
                 delayMs -> CompletableFuture.runAsync(() -> { },
                         CompletableFuture.delayedExecutor(delayMs, java.util.concurrent.TimeUnit.MILLISECONDS)));
         TopicOperations topics = new TopicRequests(router, null, null);

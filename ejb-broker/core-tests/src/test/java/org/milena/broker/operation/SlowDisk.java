@@ -18,7 +18,7 @@ final class SlowDisk extends DelegatingDisk {
     private static final int BLOCK_BYTES = 128 << 10;
     private static final long BLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private final LongAdder blocks = new LongAdder();
+    private final LongAdder delayedBlocks = new LongAdder();
     /** The blocks that have been read since the disk was made cold; null if the disk is not cold. */
     private volatile Set<String> warmBlocks;
 
@@ -31,8 +31,8 @@ final class SlowDisk extends DelegatingDisk {
     }
 
     /** Returns the number of block reads that were delayed. */
-    long blocks() {
-        return blocks.sum();
+    long delayedBlocks() {
+        return delayedBlocks.sum();
     }
 
     @Override
@@ -55,7 +55,7 @@ final class SlowDisk extends DelegatingDisk {
         Set<String> alreadyRead = warmBlocks;
         for (long block = position / BLOCK_BYTES; alreadyRead != null && block * BLOCK_BYTES < position + bytes; block++) {
             if (alreadyRead.add(file + "@" + block)) {
-                blocks.increment();
+                delayedBlocks.increment();
                 LockSupport.parkNanos(BLOCK_NANOS);
             }
         }

@@ -19,17 +19,17 @@ class InSyncReplicasTest {
     private final InSyncReplicas replicas = new InSyncReplicas(1, state(1, 1, 2, 3), 10, 0);
 
     private void replicate(int broker, long endOffset) {
-        replicas.reported(new Follower(broker, 7), endOffset, 100, 0);
-        replicas.flushed(new Follower(broker, 7), endOffset);
+        replicas.updateFollower(new Follower(broker, 7), endOffset, 100, 0);
+        replicas.onFlushCompleted(new Follower(broker, 7), endOffset);
     }
 
     @Test
     void theHighWatermarkIsTheLowestEndOffsetInTheIsr() {
-        assertThat(replicas.committed(20, 1, 10)).as("no follower has fetched yet").isEqualTo(10);
+        assertThat(replicas.computeHighWatermark(20, 1, 10)).as("no follower has fetched yet").isEqualTo(10);
         replicate(2, 20);
         replicate(3, 15);
-        assertThat(replicas.committed(20, 1, 10)).isEqualTo(15);
-        assertThat(replicas.committed(12, 1, 10)).as("the leader's own end offset counts too").isEqualTo(12);
+        assertThat(replicas.computeHighWatermark(20, 1, 10)).isEqualTo(15);
+        assertThat(replicas.computeHighWatermark(12, 1, 10)).as("the leader's own end offset counts too").isEqualTo(12);
     }
 
     @Test
@@ -37,12 +37,12 @@ class InSyncReplicasTest {
         replicas.update(state(2, 1, 2), 0);
         replicate(2, 20);
         replicate(3, 18);
-        assertThat(replicas.committed(20, 1, 10)).isEqualTo(20);
-        assertThat(replicas.wish(18, 20, MAX_LAG, 0)).extracting(Follower::broker).containsExactly(1, 2, 3);
+        assertThat(replicas.computeHighWatermark(20, 1, 10)).isEqualTo(20);
+        assertThat(replicas.proposeIsr(18, 20, MAX_LAG, 0)).extracting(Follower::broker).containsExactly(1, 2, 3);
         replicate(2, 30);
-        assertThat(replicas.committed(30, 1, 20)).as("the response may be lost and broker 3 be elected").isEqualTo(20);
-        replicas.refused(2);
-        assertThat(replicas.committed(30, 1, 20)).isEqualTo(30);
+        assertThat(replicas.computeHighWatermark(30, 1, 20)).as("the response may be lost and broker 3 be elected").isEqualTo(20);
+        replicas.onProposalRejected(2);
+        assertThat(replicas.computeHighWatermark(30, 1, 20)).isEqualTo(30);
     }
 
     @Test
@@ -50,10 +50,10 @@ class InSyncReplicasTest {
         replicate(2, 20);
         replicas.update(state(2, 1), 0);
 
-        assertThat(replicas.wish(20, 100, MAX_LAG, 2 * MAX_LAG)).as("it would be removed again at once").isNull();
+        assertThat(replicas.proposeIsr(20, 100, MAX_LAG, 2 * MAX_LAG)).as("it would be removed again at once").isNull();
 
-        replicas.reported(new Follower(2, 7), 100, 100, 2 * MAX_LAG);
-        assertThat(replicas.wish(20, 100, MAX_LAG, 2 * MAX_LAG)).extracting(Follower::broker).containsExactly(1, 2);
+        replicas.updateFollower(new Follower(2, 7), 100, 100, 2 * MAX_LAG);
+        assertThat(replicas.proposeIsr(20, 100, MAX_LAG, 2 * MAX_LAG)).extracting(Follower::broker).containsExactly(1, 2);
     }
 
     @Test
@@ -62,16 +62,16 @@ class InSyncReplicasTest {
         replicas.update(state(2, 1, 2), 0);
         replicate(2, 20);
         replicate(3, 18);
-        replicas.wish(18, 20, MAX_LAG, 0);
-        replicas.refused(2); // For example because broker 3 is shutting down.
+        replicas.proposeIsr(18, 20, MAX_LAG, 0);
+        replicas.onProposalRejected(2); // For example because broker 3 is shutting down.
         assertThat(replicas.lags(25)).isEqualTo(Map.of(2, 5L, 3, 7L));
     }
 
     @Test
     void theHighWatermarkDoesNotAdvanceBelowMinIsr() {
         replicas.update(state(2, 1), 0);
-        assertThat(replicas.committed(20, 2, 10)).isEqualTo(10);
-        assertThat(replicas.committed(20, 1, 10)).isEqualTo(20);
+        assertThat(replicas.computeHighWatermark(20, 2, 10)).isEqualTo(10);
+        assertThat(replicas.computeHighWatermark(20, 1, 10)).isEqualTo(20);
     }
 
     @Test
@@ -79,23 +79,23 @@ class InSyncReplicasTest {
         replicate(2, 20);
         replicate(3, 20);
         replicate(3, 12);
-        assertThat(replicas.committed(20, 1, 10)).isEqualTo(20);
-        replicas.reported(new Follower(3, 8), 12, 100, 0);
-        assertThat(replicas.committed(30, 1, 10)).as("a new incarnation may have lost records").isEqualTo(12);
-        assertThat(replicas.reported(new Follower(3, 7), 30, 100, 0)).as("a fetch of the old incarnation").isFalse();
+        assertThat(replicas.computeHighWatermark(20, 1, 10)).isEqualTo(20);
+        replicas.updateFollower(new Follower(3, 8), 12, 100, 0);
+        assertThat(replicas.computeHighWatermark(30, 1, 10)).as("a new incarnation may have lost records").isEqualTo(12);
+        assertThat(replicas.updateFollower(new Follower(3, 7), 30, 100, 0)).as("a fetch of the old incarnation").isFalse();
     }
 
     @Test
     void aLaggingFollowerLeavesTheIsrAndRejoinsOnceCaughtUp() {
         replicate(2, 100);
         replicate(3, 50);
-        assertThat(replicas.wish(50, 100, MAX_LAG, MAX_LAG)).isNull();
-        assertThat(replicas.wish(50, 100, MAX_LAG, MAX_LAG + 1)).extracting(Follower::broker).containsExactly(1, 2);
-        assertThat(replicas.wish(50, 100, MAX_LAG, MAX_LAG + 1)).as("already proposed").isNull();
+        assertThat(replicas.proposeIsr(50, 100, MAX_LAG, MAX_LAG)).isNull();
+        assertThat(replicas.proposeIsr(50, 100, MAX_LAG, MAX_LAG + 1)).extracting(Follower::broker).containsExactly(1, 2);
+        assertThat(replicas.proposeIsr(50, 100, MAX_LAG, MAX_LAG + 1)).as("already proposed").isNull();
         replicas.update(state(2, 1, 2), MAX_LAG + 1);
-        assertThat(replicas.wish(100, 100, MAX_LAG, MAX_LAG + 1)).isNull();
+        assertThat(replicas.proposeIsr(100, 100, MAX_LAG, MAX_LAG + 1)).isNull();
         replicate(3, 100);
-        assertThat(replicas.wish(100, 100, MAX_LAG, MAX_LAG + 1)).extracting(Follower::broker).containsExactly(1, 2, 3);
+        assertThat(replicas.proposeIsr(100, 100, MAX_LAG, MAX_LAG + 1)).extracting(Follower::broker).containsExactly(1, 2, 3);
     }
 
     @Test
@@ -103,20 +103,20 @@ class InSyncReplicasTest {
         replicas.update(state(2, 1, 2), 0);
         replicate(2, 9);
         replicate(3, 9);
-        assertThat(replicas.wish(5, 9, MAX_LAG, 0)).as("the epoch began at 10").isNull();
+        assertThat(replicas.proposeIsr(5, 9, MAX_LAG, 0)).as("the epoch began at 10").isNull();
     }
 
     @Test
     void aFollowerJoinsTheIsrOnlyAfterFlushingUpToTheRequiredOffset() {
         replicas.update(state(2, 1, 2), 0);
         replicate(2, 20);
-        replicas.reported(new Follower(3, 7), 20, 100, 0);
-        assertThat(replicas.promise(15)).containsExactly(2);
-        assertThat(replicas.wish(20, 20, MAX_LAG, 0)).as("broker 3 has not flushed").isNull();
-        assertThat(replicas.unflushed(20)).containsExactly(new Follower(3, 7));
-        assertThat(replicas.unflushed(20)).as("the flush was already requested").isEmpty();
-        replicas.flushed(new Follower(3, 7), 15);
-        assertThat(replicas.wish(20, 20, MAX_LAG, 0)).extracting(Follower::broker).containsExactly(1, 2, 3);
-        assertThat(replicas.promise(20)).as("broker 3 may be in the ISR by now").containsExactly(2, 3);
+        replicas.updateFollower(new Follower(3, 7), 20, 100, 0);
+        assertThat(replicas.requireFlush(15)).containsExactly(2);
+        assertThat(replicas.proposeIsr(20, 20, MAX_LAG, 0)).as("broker 3 has not flushed").isNull();
+        assertThat(replicas.claimFollowersToFlush(20)).containsExactly(new Follower(3, 7));
+        assertThat(replicas.claimFollowersToFlush(20)).as("the flush was already requested").isEmpty();
+        replicas.onFlushCompleted(new Follower(3, 7), 15);
+        assertThat(replicas.proposeIsr(20, 20, MAX_LAG, 0)).extracting(Follower::broker).containsExactly(1, 2, 3);
+        assertThat(replicas.requireFlush(20)).as("broker 3 may be in the ISR by now").containsExactly(2, 3);
     }
 }

@@ -89,12 +89,12 @@ class TransactionPartitionsTest {
     void aMarkerIsSentToTheLeaderAndCompletesWithItsResponse() {
         CompletableFuture<Void> written = write(7, true);
         assertThat(sent.get(0).broker).isEqualTo(2);
-        assertThat(TransactionPartitions.isFlushed(sent.get(0).markers.get(0))).isTrue();
+        assertThat(TransactionPartitions.requiresFlush(sent.get(0).markers.get(0))).isTrue();
         assertThat(written).isNotDone();
         sent.get(0).respond(Errors.NONE);
         assertThat(written).isCompleted();
         CompletableFuture<Void> late = write(7, false);
-        assertThat(TransactionPartitions.isFlushed(sent.get(1).markers.get(0))).isFalse();
+        assertThat(TransactionPartitions.requiresFlush(sent.get(1).markers.get(0))).isFalse();
         sent.get(1).respond(Errors.INVALID_PRODUCER_EPOCH);
         assertThat(late).isCompletedExceptionally().failsWithin(0, TimeUnit.SECONDS).withThrowableThat()
                 .withCauseInstanceOf(InvalidProducerEpochException.class);
@@ -129,12 +129,12 @@ class TransactionPartitionsTest {
                 written.add(write(new TopicPartition("orders", partition), producer, false));
             }
         }
-        assertThat(sent).as("requests in flight").hasSize(MarkerRequests.MOST_UNDER_WAY);
+        assertThat(sent).as("requests in flight").hasSize(MarkerRequests.MAX_IN_FLIGHT);
         for (int next = 0; next < sent.size(); next++) {
             sent.get(next).respond(Errors.NONE);
         }
         assertThat(written).allSatisfy(each -> assertThat(each).isCompleted());
-        assertThat(sent.size()).as("requests for 1000 markers").isLessThanOrEqualTo(2 * MarkerRequests.MOST_UNDER_WAY);
+        assertThat(sent.size()).as("requests for 1000 markers").isLessThanOrEqualTo(2 * MarkerRequests.MAX_IN_FLIGHT);
     }
 
     @Test

@@ -26,7 +26,7 @@ import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.audit.AuditLog;
-import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.handler.audit.PreviousState;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -39,8 +39,8 @@ public final class AccessControl implements AutoCloseable {
     public static final int PASSWORD_ITERATIONS = Passwords.CHOSEN_ITERATIONS;
 
     static final String ADMIN_PASSWORD = "milena.admin.password";
-    static final String RETENTION = "milena.audit.retention.ms";
-    static final String MOST_ENTRIES = "milena.audit.max.entries";
+    static final String AUDIT_RETENTION_MS = "milena.audit.retention.ms";
+    static final String AUDIT_MAX_ENTRIES = "milena.audit.max.entries";
 
     private static final long TICK_MS = 1_000;
     private static final int TICKS_PER_HOUSEKEEPING = 600;
@@ -77,7 +77,7 @@ public final class AccessControl implements AutoCloseable {
      * @param consolePath   the path of the console on the application server's HTTP port
      * @throws org.apache.kafka.common.config.ConfigException if a config is invalid; the message names the key, the value and the allowed values
      */
-    public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, FormerState previousState,
+    public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, PreviousState previousState,
                          String consolePath, SecurityLevel level, LevelGate release04, int passwordIterations) {
         this.store = store;
         this.config = config;
@@ -94,22 +94,23 @@ public final class AccessControl implements AutoCloseable {
         trail = new StoredAudit(store, authorizer, scheduler);
         audit = new AuditLog(previousState, trail::add);
         Passwords passwords = new Passwords(passwordIterations);
-        users = new UserDirectory(store, clock, audit, companyLogin, passwords, level, release04, credentialChanges, administrator::changed);
+        users = new UserDirectory(store, clock, audit, companyLogin, passwords, level, release04, credentialChanges,
+                administrator::onPasswordChanged);
         mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }
 
     /** Creates the first administrator if there are no users, and starts the periodic maintenance. */
     public void start() {
-        administrator.makeFirst(users);
+        administrator.createIfNoUsers(users);
         scheduler.scheduleWithFixedDelay(this::runMaintenance, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Starts to pick up the changes to users that other brokers make in the shared store. */
-    public void followOthers() {
+    public void enableClusterMode() {
         users.catchUp().start(catchUpThreads);
         scheduler.scheduleWithFixedDelay(() -> {
             try {
-                lookAtOthers();
+                refreshUsers();
             } catch (RuntimeException | Error e) { // the cluster membership already reports a database outage
                 LOG.log(Level.DEBUG, "Users cannot be refreshed until the metadata database is reachable again", e);
             }
@@ -120,8 +121,8 @@ public final class AccessControl implements AutoCloseable {
      * Reloads all users if the audit trail has a new entry, because every change to a user is audited. The entry is missing if the other broker
      * stopped between the change and the audit write, so all users are also reloaded periodically.
      */
-    void lookAtOthers() {
-        long lastAuditId = store.lastAudited();
+    void refreshUsers() {
+        long lastAuditId = store.lastAuditId();
         if (lastAuditId != lastSeenAuditId || refreshTicks % TICKS_PER_FULL_RELOAD == 0) {
             users.accounts().reload();
             lastSeenAuditId = lastAuditId;
@@ -133,11 +134,11 @@ public final class AccessControl implements AutoCloseable {
 
     private void runMaintenance() {
         try {
-            administrator.resetIfAsked(users);
+            administrator.resetIfRequested(users);
             trail.write();
             if (maintenanceTicks++ % TICKS_PER_HOUSEKEEPING == 0) {
                 audit.summarizeProducedRecords();
-                tidy();
+                runHousekeeping();
             }
             users.passwordChanges().convertLegacyHashes();
         } catch (RuntimeException | Error e) { // the next run may succeed
@@ -146,9 +147,9 @@ public final class AccessControl implements AutoCloseable {
     }
 
     /** Stores the last-use times of tokens, and deletes the audit entries that exceed the retention limits. */
-    public synchronized void tidy() {
+    public synchronized void runHousekeeping() {
         users.accounts().storeTokenUse(storedTokenUse);
-        trail.forget(Instant.ofEpochMilli(clock.millis() - config.longValue(RETENTION)), config.longValue(MOST_ENTRIES));
+        trail.prune(Instant.ofEpochMilli(clock.millis() - config.longValue(AUDIT_RETENTION_MS)), config.longValue(AUDIT_MAX_ENTRIES));
     }
 
     public Users users() {
@@ -181,7 +182,7 @@ public final class AccessControl implements AutoCloseable {
     }
 
     public ScramCredentialApis scramApis() {
-        return new ScramCredentialApis(users, new ScramCredentials(users.accounts(), users.changes(), administrator::changed), this::userOf,
+        return new ScramCredentialApis(users, new ScramCredentials(users.accounts(), users.changes(), administrator::onPasswordChanged), this::userOf,
                 credentialChanges);
     }
 

@@ -18,24 +18,24 @@ import org.milena.broker.handler.audit.AuditedChange;
  */
 public interface AccessStore {
 
-    int LONGEST_SIMPLE_NAME = 100;
+    int MAX_SIMPLE_NAME_LENGTH = 100;
 
     /** Whether release 0.2 can store and read a user of this name. */
     static boolean isSimpleName(String name) {
-        return name.length() <= LONGEST_SIMPLE_NAME && name.indexOf(':') < 0;
+        return name.length() <= MAX_SIMPLE_NAME_LENGTH && name.indexOf(':') < 0;
     }
 
     List<StoredUser> users();
 
     /** Returns a counter that increases with each change to a user or token, except those made by release 0.2. Costs one short query. */
-    long userChanges();
+    long userChangeCount();
 
     /**
      * Adds the user only if the store has no users. Safe when brokers that share the store start at the same time.
      *
      * @return whether the user was added
      */
-    boolean addFirst(StoredUser user);
+    boolean addFirstUser(StoredUser user);
 
     /**
      * Reads, changes and writes one user atomically, so that no change by another broker is lost.
@@ -66,7 +66,7 @@ public interface AccessStore {
     Map<String, String> secrets(String prefix);
 
     /**
-     * Changes one secret atomically, and increments {@link #userChanges}.
+     * Changes one secret atomically, and increments {@link #userChangeCount}.
      *
      * @param change receives null if there is no such secret, and returns null to delete it
      * @return the result of {@code change}
@@ -80,22 +80,22 @@ public interface AccessStore {
     void deleteToken(String user, String name);
 
     /** Stores the time of the token's last use. Does nothing if the token no longer exists. */
-    void tokenUsed(String user, String name, Instant at);
+    void recordTokenUse(String user, String name, Instant at);
 
     /** Appends the entries to the audit trail atomically, and assigns their ids in list order. */
     void append(List<AuditedChange> changes);
 
     /** Returns the id of the last audit entry, or 0 if none was ever appended. Must be cheap, because brokers poll it. */
-    long lastAudited();
+    long lastAuditId();
 
     /** Returns the audit entries that match the query, newest first. */
-    List<Entry> audit(Query query);
+    List<Entry> searchAudit(Query query);
 
     /** Returns the most recent audit entries, newest first, each with the topic and group that decide which users may see it. */
-    List<AuditedChange> latest(int count);
+    List<AuditedChange> latestAuditEntries(int count);
 
     /** Deletes the audit entries older than {@code before}, and the oldest entries in excess of {@code maxEntries}. */
-    void forgetAudit(Instant before, long maxEntries);
+    void pruneAudit(Instant before, long maxEntries);
 
     /**
      * A user with its credentials.

@@ -34,7 +34,7 @@ final class Accounts {
     /** By the hash of the secret. */
     private final Map<String, StoredToken> tokens = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
-    /** The store's {@link AccessStore#userChanges} before the last reload. */
+    /** The store's {@link AccessStore#userChangeCount} before the last reload. */
     private volatile long loadedChanges;
     private volatile String serviceSecret;
 
@@ -47,7 +47,7 @@ final class Accounts {
     }
 
     synchronized void reload() {
-        long changes = store.userChanges();
+        long changes = store.userChangeCount();
         Map<String, StoredUser> storedUsers = store.users().stream().collect(Collectors.toMap(each -> each.user().name(), each -> each));
         Map<String, StoredToken> storedTokens = store.tokens().stream().collect(Collectors.toMap(StoredToken::hash, each -> each));
         tokens.keySet().retainAll(storedTokens.keySet());
@@ -91,7 +91,7 @@ final class Accounts {
 
     /** Costs one short query if nothing has changed. It misses changes by release 0.2, which does not count them. */
     void reloadIfChanged() {
-        if (store.userChanges() != loadedChanges) {
+        if (store.userChangeCount() != loadedChanges) {
             reload();
         }
     }
@@ -138,9 +138,9 @@ final class Accounts {
         install(name, store.update(name, change));
     }
 
-    /** See {@link AccessStore#addFirst}. */
+    /** See {@link AccessStore#addFirstUser}. */
     synchronized boolean addFirst(StoredUser user) {
-        boolean added = store.addFirst(user);
+        boolean added = store.addFirstUser(user);
         reload();
         return added;
     }
@@ -178,7 +178,7 @@ final class Accounts {
         tokens.forEach((hash, token) -> {
             Instant used = token.token().usedAt();
             if (used != null && !used.equals(stored.get(hash))) {
-                store.tokenUsed(token.user(), token.token().name(), used);
+                store.recordTokenUse(token.user(), token.token().name(), used);
                 stored.put(hash, used);
             }
         });

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param prefixLength the number of leading bits that an address must share with {@code address}
  */
-record AddressRange(byte[] address, int bits) {
+record AddressRange(byte[] address, int prefixLength) {
 
     private static final int IPV6_BYTES = 16;
     private static final int[] MAPPED_MARKER_INDEXES = {10, 11};
@@ -25,7 +25,7 @@ record AddressRange(byte[] address, int bits) {
     /** Returns empty if the text is neither an IP address literal nor a CIDR range. */
     static Optional<AddressRange> parse(String text) {
         String[] parts = text.trim().split("/", 2);
-        byte[] address = bytes(parts[0]);
+        byte[] address = parseAddress(parts[0]);
         if (address == null || parts.length == 2 && !parts[1].matches("\\d{1,3}")) {
             return Optional.empty();
         }
@@ -37,7 +37,7 @@ record AddressRange(byte[] address, int bits) {
     }
 
     /** Parses an IP address literal, or returns null if it is invalid. An IPv4-mapped IPv6 address is converted to its four IPv4 bytes. */
-    static byte[] bytes(String address) {
+    static byte[] parseAddress(String address) {
         Matcher literal = ADDRESS.matcher(address);
         byte[] bytes = literal.matches() ? parseLiteral(literal.group(literal.group(1) == null ? 2 : 1)) : null;
         return bytes != null && isMapped(bytes) ? Arrays.copyOfRange(bytes, 12, IPV6_BYTES) : bytes;
@@ -53,10 +53,10 @@ record AddressRange(byte[] address, int bits) {
         return NetUtil.createByteArrayFromIpAddressString(literal.substring(0, tail) + hex.substring(0, 4) + ":" + hex.substring(4));
     }
 
-    /** Like {@link #bytes}, for an address that may be followed by a port, as in forwarding headers. */
-    static byte[] host(String endpoint) {
+    /** Like {@link #parseAddress}, for an address that may be followed by a port, as in forwarding headers. */
+    static byte[] parseHost(String endpoint) {
         Matcher withPort = WITH_PORT.matcher(endpoint);
-        return bytes(withPort.matches() ? withPort.group(1) : endpoint);
+        return parseAddress(withPort.matches() ? withPort.group(1) : endpoint);
     }
 
     private static boolean isMapped(byte[] bytes) {
@@ -65,11 +65,11 @@ record AddressRange(byte[] address, int bits) {
     }
 
     boolean contains(String other) {
-        byte[] bytes = bytes(other);
+        byte[] bytes = parseAddress(other);
         if (bytes == null || bytes.length != address.length) {
             return false;
         }
-        for (int i = 0; i < bits; i++) {
+        for (int i = 0; i < prefixLength; i++) {
             if (((bytes[i / 8] ^ address[i / 8]) & 0x80 >> i % 8) != 0) {
                 return false;
             }

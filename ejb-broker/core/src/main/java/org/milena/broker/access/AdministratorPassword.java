@@ -18,8 +18,8 @@ import org.milena.broker.api.operation.Caller;
 final class AdministratorPassword {
 
     static final String NAME = "admin";
-    static final String FILE = "admin-password";
-    static final String RESET = "reset-admin-password";
+    static final String PASSWORD_FILE = "admin-password";
+    static final String RESET_FILE = "reset-admin-password";
     private static final Caller SERVER_CALLER = new Caller("(server)", Caller.Origin.APPLICATION, null);
     private static final Logger LOG = System.getLogger(AdministratorPassword.class.getName());
 
@@ -42,17 +42,17 @@ final class AdministratorPassword {
     }
 
     /** Creates the administrator if there are no users yet. Called at startup. */
-    void makeFirst(UserDirectory users) {
+    void createIfNoUsers(UserDirectory users) {
         if (users.accounts().all().findAny().isEmpty()
                 && !setPassword(password -> users.passwordChanges().makeFirstAdministrator(SERVER_CALLER, NAME, password, origin()))) {
             LOG.log(Level.INFO, "Another broker of the cluster has just created the console user {0}; see its log for the password. "
-                    + "If the password is lost, create the file {1} to generate a new one", NAME, directory.resolve(RESET));
+                    + "If the password is lost, create the file {1} to generate a new one", NAME, directory.resolve(RESET_FILE));
         }
     }
 
     /** Resets the password if the reset file exists, and deletes that file. */
-    void resetIfAsked(UserDirectory users) {
-        Path resetFile = directory.resolve(RESET);
+    void resetIfRequested(UserDirectory users) {
+        Path resetFile = directory.resolve(RESET_FILE);
         if (!Files.exists(resetFile)) {
             resetFileUndeletable = false;
             return;
@@ -83,7 +83,7 @@ final class AdministratorPassword {
         String password = configuredPassword == null ? Secrets.newPassword() : configuredPassword;
         boolean written = configuredPassword == null && writePasswordFile(password);
         if (!createAdministrator.test(password)) {
-            changed(NAME);
+            onPasswordChanged(NAME);
             return false;
         }
         LOG.log(Level.INFO, "Milena''s console is at {0} on this server''s web port. Log in as {1} with {2}", consolePath, NAME,
@@ -92,7 +92,7 @@ final class AdministratorPassword {
     }
 
     private String passwordHint(String password, boolean written) {
-        String file = directory.resolve(FILE) + ", which only its owner can read";
+        String file = directory.resolve(PASSWORD_FILE) + ", which only its owner can read";
         return written && secured ? "the password in " + file
                 : "the password " + password + " and change it there. " + (written ? "It is also in " + file : "It is not stored anywhere else");
     }
@@ -102,7 +102,7 @@ final class AdministratorPassword {
     }
 
     private boolean writePasswordFile(String password) {
-        Path file = directory.resolve(FILE);
+        Path file = directory.resolve(PASSWORD_FILE);
         try {
             Files.deleteIfExists(file);
             Files.createFile(file, ownerOnlyPermissions());
@@ -122,12 +122,13 @@ final class AdministratorPassword {
     }
 
     /** Deletes the password file if the administrator's password has changed, because the file may be out of date. */
-    void changed(String user) {
+    void onPasswordChanged(String user) {
         if (user.equals(NAME)) {
             try {
-                Files.deleteIfExists(directory.resolve(FILE));
+                Files.deleteIfExists(directory.resolve(PASSWORD_FILE));
             } catch (IOException e) {
-                LOG.log(Level.INFO, "{0} contains an old password and cannot be deleted: {1}. Delete it manually", directory.resolve(FILE), e);
+                LOG.log(Level.INFO, "{0} contains an old password and cannot be deleted: {1}. Delete it manually", directory.resolve(PASSWORD_FILE),
+                        e);
             }
         }
     }

@@ -23,9 +23,9 @@ final class ForwardedHeaders {
 
     /** @param peer the address that the application server reports for the request */
     static boolean mayHaveSet(Function<String, List<String>> headers, String peer) {
-        byte[] address = AddressRange.bytes(peer);
+        byte[] address = AddressRange.parseAddress(peer);
         return ADDRESS_LISTS.stream().flatMap(name -> headers.apply(name).stream()).flatMap(SEPARATORS::splitAsStream)
-                .anyMatch(entry -> Arrays.equals(AddressRange.host(entry), address))
+                .anyMatch(entry -> Arrays.equals(AddressRange.parseHost(entry), address))
                 || headers.apply("Forwarded").stream().flatMap(ForwardedHeaders::nodes).anyMatch(node -> mayBe(node, address));
     }
 
@@ -35,7 +35,7 @@ final class ForwardedHeaders {
 
     /** RFC 7239 allows no host names, but a server may resolve one, so a malformed node can stand for any address. */
     private static boolean mayBe(String node, byte[] address) {
-        byte[] host = AddressRange.host(node);
+        byte[] host = AddressRange.parseHost(node);
         return host == null ? !node.isEmpty() && !HIDDEN_NODE.matcher(node).matches() : Arrays.equals(host, address);
     }
 }

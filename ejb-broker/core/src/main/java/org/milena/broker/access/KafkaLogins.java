@@ -77,10 +77,10 @@ final class KafkaLogins {
         }
         Account current = accounts.get(name);
         if (proved.isPresent() && current != null && current.hasPasswordOf(proved.get())) {
-            throttle.succeeded(name, address);
+            throttle.recordSuccess(name, address);
             return success(proved.get(), mechanism, lastToken);
         }
-        throttle.kafkaFailed(name, address);
+        throttle.recordKafkaFailure(name, address);
         String reason = current == null ? "unknown user" : hasKeys(current, mechanism) ? "wrong password for user " + name
                 : "user " + name + " has no credential for this mechanism. Set its password";
         return new Step.Refusal("Authentication failed: Invalid username or password", reason);

@@ -16,12 +16,12 @@ import org.milena.common.retry.Backoff;
  */
 final class LoginThrottle {
 
-    static final long LONGEST_MS = 60_000;
+    static final long MAX_BACKOFF_MS = 60_000;
     /** The number of failures for one user name at which the backoff begins. */
-    static final int FREE = 5;
+    static final int NAME_THRESHOLD = 5;
     /** The number of failures from one address at which the backoff begins. It is higher because many users may share an address. */
-    static final int FREE_BY_ADDRESS = 50;
-    private static final Backoff BACKOFF = new Backoff(1_000, LONGEST_MS);
+    static final int ADDRESS_THRESHOLD = 50;
+    private static final Backoff BACKOFF = new Backoff(1_000, MAX_BACKOFF_MS);
     private static final long FAILURE_EXPIRY_MS = 3_600_000;
     /** Above this size, the least recently used entries are evicted. */
     private static final int MAX_ENTRIES = 10_000;
@@ -71,7 +71,7 @@ final class LoginThrottle {
     }
 
     /** Kafka clients retry a wrong password indefinitely, so each user name counts against the address only once. */
-    synchronized void kafkaFailed(String name, String address) {
+    synchronized void recordKafkaFailure(String name, String address) {
         String network = network(address);
         if (recentFailures(new Key(name, network)).count == 0) {
             addFailure(new Key(null, network));
@@ -83,16 +83,16 @@ final class LoginThrottle {
     private long waitMs(String name, String network, Failures ofNetwork) {
         Failures ofNameAndNetwork = recentFailures(new Key(name, network));
         int nameFailures = ofNameAndNetwork.count == 0 ? 0 : Math.max(ofNameAndNetwork.count, recentFailures(new Key(name, null)).count);
-        return Math.max(0, Math.max(ofNameAndNetwork.lastMs + backoffMs(nameFailures - FREE),
-                ofNetwork.lastMs + backoffMs(ofNetwork.count - FREE_BY_ADDRESS)) - clock.monotonicMillis());
+        return Math.max(0, Math.max(ofNameAndNetwork.lastMs + backoffMs(nameFailures - NAME_THRESHOLD),
+                ofNetwork.lastMs + backoffMs(ofNetwork.count - ADDRESS_THRESHOLD)) - clock.monotonicMillis());
     }
 
-    void failed(String name, String address) {
-        failed(List.of(name), address);
+    void recordFailure(String name, String address) {
+        recordFailure(List.of(name), address);
     }
 
     /** Counts one attempt that was checked against several user names: once for each name, and once for the address. */
-    synchronized void failed(List<String> names, String address) {
+    synchronized void recordFailure(List<String> names, String address) {
         String network = network(address);
         for (String name : names) {
             addFailure(new Key(name, network));
@@ -109,7 +109,7 @@ final class LoginThrottle {
      * Clears the failures for this name from this address. The address's total is kept; otherwise an attacker with a valid account could reset it by
      * logging in between guesses.
      */
-    synchronized void succeeded(String name, String address) {
+    synchronized void recordSuccess(String name, String address) {
         Key key = new Key(name, network(address));
         failures.remove(key);
         knownLogins.add(key);
@@ -121,7 +121,7 @@ final class LoginThrottle {
     }
 
     private Failures noFailures() {
-        return new Failures(0, clock.monotonicMillis() - LONGEST_MS);
+        return new Failures(0, clock.monotonicMillis() - MAX_BACKOFF_MS);
     }
 
     /** The backoff doubles with each further failure. */
@@ -131,7 +131,7 @@ final class LoginThrottle {
 
     /** Returns the key under which an address is counted: the whole IPv4 address, or the /64 prefix of an IPv6 address, which one customer owns. */
     static String network(String address) {
-        byte[] bytes = address == null ? null : AddressRange.host(address);
+        byte[] bytes = address == null ? null : AddressRange.parseHost(address);
         return bytes == null ? "" : Arrays.toString(bytes.length == 4 ? bytes : Arrays.copyOf(bytes, IPV6_NETWORK_BYTES));
     }
 }

@@ -43,19 +43,19 @@ final class PasswordChanges {
 
     static void checkLogin(Instant loginExpiry) {
         if (loginExpiry != null) {
-            throw Refusals.refused(Errors.CLUSTER_AUTHORIZATION_FAILED, EXPIRING_TOKEN);
+            throw AccessErrors.refused(Errors.CLUSTER_AUTHORIZATION_FAILED, EXPIRING_TOKEN);
         }
     }
 
     static void checkLocal(User user) {
         if (user.company()) {
-            throw Refusals.invalid(user.name() + " logs in through single sign-on and has no password in Milena");
+            throw AccessErrors.invalid(user.name() + " logs in through single sign-on and has no password in Milena");
         }
     }
 
     static void checkLength(String password) {
         if (password.length() < SHORTEST || password.length() > LONGEST) {
-            throw Refusals.refused(Errors.UNACCEPTABLE_CREDENTIAL, "A password must have " + SHORTEST + " to " + LONGEST + " characters");
+            throw AccessErrors.refused(Errors.UNACCEPTABLE_CREDENTIAL, "A password must have " + SHORTEST + " to " + LONGEST + " characters");
         }
     }
 
@@ -84,7 +84,7 @@ final class PasswordChanges {
             StoredUser created = password.storeIn(changes.newUser(user), changes.now());
             accounts.update(name, stored -> {
                 if (stored != null) {
-                    throw Refusals.refused(Errors.DUPLICATE_RESOURCE, "User " + name + " already exists. Choose another name");
+                    throw AccessErrors.refused(Errors.DUPLICATE_RESOURCE, "User " + name + " already exists. Choose another name");
                 }
                 return created;
             });

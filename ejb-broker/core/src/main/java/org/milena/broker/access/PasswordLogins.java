@@ -55,10 +55,10 @@ final class PasswordLogins {
             Optional<Account> account = match(names, password);
             if (account.isPresent()) {
                 names.stream().filter(each -> each.equals(account.get().name()) || accounts.get(each) == null)
-                        .forEach(each -> throttle.succeeded(each, address));
+                        .forEach(each -> throttle.recordSuccess(each, address));
                 return account.get().user();
             }
-            throttle.failed(names, address);
+            throttle.recordFailure(names, address);
             LOG.log(Level.WARNING, "A login as {0} from {1} was refused: wrong password", known ? name : "an unknown user",
                     String.valueOf(address));
             throw new LoginRefusedException("The user name or the password is wrong", Duration.ZERO);

@@ -57,11 +57,11 @@ public final class RoleAuthorizer implements Roles {
     public Decision authorize(Principal principal, Operation operation, Resource resource) {
         User user = userOf(principal);
         if (user == null) {
-            return Decision.denied(Resource.CLUSTER, Refusals.unknown(principal.name()));
+            return Decision.denied(Resource.CLUSTER, AccessErrors.unknownUserMessage(principal.name()));
         }
         Role required = requiredRole(operation, resource.type());
         if (!user.role().includes(required)) {
-            return Decision.denied(Resource.CLUSTER, Refusals.needs(user, required));
+            return Decision.denied(Resource.CLUSTER, AccessErrors.missingRoleMessage(user, required));
         }
         return authorizeByLimits(user, operation, resource);
     }

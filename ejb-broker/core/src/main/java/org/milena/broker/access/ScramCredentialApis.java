@@ -149,7 +149,7 @@ public final class ScramCredentialApis {
     private AlterUserScramCredentialsResponseData alter(Principal principal, AlterUserScramCredentialsRequestData request) {
         boolean byAdministrator = isAdministrator(principal);
         Runnable repeated = () -> {
-            throw Refusals.refused(Errors.DUPLICATE_RESOURCE, "A user credential cannot be altered twice in the same request");
+            throw AccessErrors.refused(Errors.DUPLICATE_RESOURCE, "A user credential cannot be altered twice in the same request");
         };
         Map<String, Runnable> changes = new LinkedHashMap<>();
         request.deletions().forEach(each -> changes.merge(each.name(), () -> credentials.delete(each, byAdministrator), (a, b) -> repeated));

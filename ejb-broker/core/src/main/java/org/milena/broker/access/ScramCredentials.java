@@ -54,7 +54,7 @@ final class ScramCredentials {
         alter(name, byAdministrator, stored -> {
             Password before = stored == null ? null : Account.of(stored).password();
             if (before == null || before.keys(mechanism).isEmpty()) {
-                throw Refusals.refused(Errors.RESOURCE_NOT_FOUND, "Attempt to delete a user credential that does not exist");
+                throw AccessErrors.refused(Errors.RESOURCE_NOT_FOUND, "Attempt to delete a user credential that does not exist");
             }
             Optional<Password> rest = before.without(mechanism);
             if (rest.isPresent()) {
@@ -71,7 +71,7 @@ final class ScramCredentials {
         changes.checkLevel("Altering SCRAM credentials");
         changes.unaudited("Altering the SCRAM credentials of " + name, () -> accounts.update(name, stored -> {
             if (stored != null && stored.user().role() != Role.NONE && !byAdministrator) {
-                throw Refusals.refused(Errors.CLUSTER_AUTHORIZATION_FAILED, "User " + name
+                throw AccessErrors.refused(Errors.CLUSTER_AUTHORIZATION_FAILED, "User " + name
                         + " has a role, so only a user with the role administrator may change its credentials");
             }
             return change.apply(stored);
@@ -82,7 +82,7 @@ final class ScramCredentials {
     private static ScramMechanism validate(String name, byte mechanismType) {
         require(!name.isEmpty(), "Username must not be empty");
         require(UserChanges.isUserName(name), UserChanges.USER_NAMES);
-        return mechanism(mechanismType).orElseThrow(() -> Refusals.refused(Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism"));
+        return mechanism(mechanismType).orElseThrow(() -> AccessErrors.refused(Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism"));
     }
 
     static Optional<ScramMechanism> mechanism(byte type) {
@@ -91,7 +91,7 @@ final class ScramCredentials {
 
     private static void require(boolean condition, String otherwise) {
         if (!condition) {
-            throw Refusals.refused(Errors.UNACCEPTABLE_CREDENTIAL, otherwise);
+            throw AccessErrors.refused(Errors.UNACCEPTABLE_CREDENTIAL, otherwise);
         }
     }
 }

@@ -111,7 +111,8 @@ final class SingleSignOn {
         Caller caller = new Caller(name, Caller.Origin.CONSOLE, address);
         changes.run(caller, known == null ? "CreateUser" : "AlterUser", name, describe(known), describe(next), () -> {
             if (!admits(base, identity)) {
-                throw Refusals.invalid("The user " + name + " is bound to another identity. An administrator can bind this or a new user to yours: "
+                throw AccessErrors.invalid("The user " + name
+                        + " is bound to another identity. An administrator can bind this or a new user to yours: "
                         + describe(identity));
             }
             if (raisesTokens) {
@@ -158,7 +159,7 @@ final class SingleSignOn {
         String name = next.user().name();
         accounts.update(name, stored -> {
             if (!Objects.equals(stored, expected)) {
-                throw Refusals.invalid("The user " + name + " was changed at the same time on another broker. Try again");
+                throw AccessErrors.invalid("The user " + name + " was changed at the same time on another broker. Try again");
             }
             return next;
         });
@@ -174,7 +175,7 @@ final class SingleSignOn {
         changes.precheck(caller, "AlterUser", name, () -> {
             changes.checkAdministrator(caller);
             if (loginExpiry != null) {
-                throw Refusals.refused(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                throw AccessErrors.refused(Errors.CLUSTER_AUTHORIZATION_FAILED,
                         "A token that expires cannot change a user's identity, because that login would outlive it. Use another login");
             }
             if (identity != null) {
@@ -190,10 +191,10 @@ final class SingleSignOn {
                 return;
             }
             if (known.password() != null || known.scram() != null) {
-                throw Refusals.invalid(name + " has a password and cannot be bound. Create a user without a password, and bind that");
+                throw AccessErrors.invalid(name + " has a password and cannot be bound. Create a user without a password, and bind that");
             }
             Optional.ofNullable(identity).flatMap(this::boundTo).ifPresent(other -> {
-                throw Refusals.invalid("The user " + other.name() + " is already bound to this identity. Unbind or delete that user first");
+                throw AccessErrors.invalid("The user " + other.name() + " is already bound to this identity. Unbind or delete that user first");
             });
             replace(known, known.withUser(UserChanges.companyUser(name, known.user().role(), known.user())).withSessionsEnded(changes.now())
                     .withBinding(identity == null ? null : new Binding(identity, tokenCeiling(known))));
@@ -203,7 +204,7 @@ final class SingleSignOn {
     private static void checkClaims(OidcIdentity identity) {
         for (String claim : List.of(identity.issuer(), identity.subject())) {
             if (claim.isBlank() || claim.length() > LONGEST_CLAIM || !UserChanges.isPlain(claim)) {
-                throw Refusals.invalid("An issuer and a subject must each have 1 to " + LONGEST_CLAIM + " characters, and no control characters");
+                throw AccessErrors.invalid("An issuer and a subject must each have 1 to " + LONGEST_CLAIM + " characters, and no control characters");
             }
         }
     }

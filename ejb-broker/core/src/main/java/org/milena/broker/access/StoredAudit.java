@@ -30,7 +30,7 @@ import org.milena.broker.handler.audit.AuditedChange;
  */
 final class StoredAudit implements AuditTrail {
 
-    static final int MOST_WAITING = 20_000;
+    static final int MAX_QUEUED = 20_000;
     private static final int MAX_BATCH_SIZE = 1_000;
     private static final int MAX_RESULTS = 1_000;
     private static final Logger LOG = System.getLogger(StoredAudit.class.getName());
@@ -38,7 +38,7 @@ final class StoredAudit implements AuditTrail {
     private final AccessStore store;
     private final Authorizer authorizer;
     private final Executor writer;
-    private final BlockingQueue<AuditedChange> queue = new LinkedBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<AuditedChange> queue = new LinkedBlockingQueue<>(MAX_QUEUED);
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicBoolean writeScheduled = new AtomicBoolean();
     /** The entries that were taken from the queue and are not written yet. Guarded by this. */
@@ -95,7 +95,7 @@ final class StoredAudit implements AuditTrail {
             batch.clear();
             cachedLatest = null;
         } catch (RuntimeException e) {
-            store.lastAudited(); // throws during an outage
+            store.lastAuditId(); // throws during an outage
             while (!batch.isEmpty()) {
                 appendSingle(batch.get(0));
                 batch.remove(0);
@@ -133,10 +133,11 @@ final class StoredAudit implements AuditTrail {
     public List<Entry> search(Caller caller, Query query) {
         Decision decision = asUser(caller).authorize(Operation.DESCRIBE, Resource.CLUSTER);
         if (!decision.isAllowed()) {
-            throw Refusals.refused(decision.error(), decision.reason());
+            throw AccessErrors.refused(decision.error(), decision.reason());
         }
         write();
-        return store.audit(new Query(query.text(), query.from(), query.until(), query.before(), Math.max(1, Math.min(query.limit(), MAX_RESULTS))));
+        return store.searchAudit(new Query(query.text(), query.from(), query.until(), query.before(),
+                Math.max(1, Math.min(query.limit(), MAX_RESULTS))));
     }
 
     @Override
@@ -158,7 +159,7 @@ final class StoredAudit implements AuditTrail {
     private synchronized List<AuditedChange> latest() {
         write();
         if (cachedLatest == null) {
-            cachedLatest = store.latest(MAX_RESULTS);
+            cachedLatest = store.latestAuditEntries(MAX_RESULTS);
         }
         return cachedLatest;
     }
@@ -171,7 +172,7 @@ final class StoredAudit implements AuditTrail {
         return (change.topic() == null || limits.topics().test(change.topic())) && (change.group() == null || limits.groups().test(change.group()));
     }
 
-    void forget(Instant before, long maxEntries) {
-        store.forgetAudit(before, maxEntries);
+    void prune(Instant before, long maxEntries) {
+        store.pruneAudit(before, maxEntries);
     }
 }

@@ -45,7 +45,7 @@ final class Tokens {
         changes.run(caller, "CreateToken", name + " of " + user, null, expiresAt == null ? null : "expires=" + expiresAt, () -> {
             changes.checkSelfOrAdministrator(caller, user);
             if (loginExpiry != null && (expiresAt == null || expiresAt.isAfter(loginExpiry))) {
-                throw Refusals.refused(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                throw AccessErrors.refused(Errors.CLUSTER_AUTHORIZATION_FAILED,
                         "A token cannot create a token that outlives it. Set expiresAt to " + loginExpiry + " or earlier");
             }
             accounts.reloadIfChanged();
@@ -53,11 +53,11 @@ final class Tokens {
             UserChanges.checkTokenName(name);
             List<Users.Token> others = list(caller, user);
             if (others.stream().anyMatch(token -> token.name().equals(name))) {
-                throw Refusals.refused(Errors.DUPLICATE_RESOURCE, user + " already has a token named " + name + ". Revoke it first, or choose "
+                throw AccessErrors.refused(Errors.DUPLICATE_RESOURCE, user + " already has a token named " + name + ". Revoke it first, or choose "
                         + "another name");
             }
             if (others.size() >= MOST_TOKENS) {
-                throw Refusals.invalid(user + " already has the maximum of " + MOST_TOKENS + " tokens. Revoke those that are not in use");
+                throw AccessErrors.invalid(user + " already has the maximum of " + MOST_TOKENS + " tokens. Revoke those that are not in use");
             }
             accounts.add(new StoredToken(user, Secrets.hash(secret), new Users.Token(name, changes.now(), expiresAt, null)));
         });

@@ -75,7 +75,7 @@ final class UserChanges {
             throw e;
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, action + " failed", e);
-            throw Refusals.refused(Errors.UNKNOWN_SERVER_ERROR,
+            throw AccessErrors.refused(Errors.UNKNOWN_SERVER_ERROR,
                     "Nothing was changed, because the metadata database failed. Try again, or see the server log for the cause");
         }
     }
@@ -94,10 +94,10 @@ final class UserChanges {
     StoredUser newUser(User user) {
         checkUserName(user.name());
         if (isMisleading(user.name()) && accounts.get(user.name()) == null) {
-            throw Refusals.invalidUserName(MISLEADING_NAMES);
+            throw AccessErrors.invalidUserName(MISLEADING_NAMES);
         }
         if (ServiceLogins.isLoginName(user.name())) {
-            throw Refusals.invalidUserName("User names that begin with _milena-connect or _milena-sql are reserved for these services");
+            throw AccessErrors.invalidUserName("User names that begin with _milena-connect or _milena-sql are reserved for these services");
         }
         checkRole(user.role());
         return new StoredUser(user, null, now(), Secrets.randomId(), false, null);
@@ -108,7 +108,7 @@ final class UserChanges {
     }
 
     void checkAdministrator(Caller caller) {
-        Refusals.checkAdministrator(accounts.user(caller.name()), caller);
+        AccessErrors.checkAdministrator(accounts.user(caller.name()), caller);
     }
 
     void checkSelfOrAdministrator(Caller caller, String user) {
@@ -120,7 +120,7 @@ final class UserChanges {
     /** Returns {@code found} unless it is null. */
     static <T> T existing(String name, T found) {
         if (found == null) {
-            throw Refusals.refused(Errors.RESOURCE_NOT_FOUND, "There is no user " + name);
+            throw AccessErrors.refused(Errors.RESOURCE_NOT_FOUND, "There is no user " + name);
         }
         return found;
     }
@@ -132,13 +132,14 @@ final class UserChanges {
 
     static void checkCompanyUser(User known) {
         if (known != null && !known.company()) {
-            throw Refusals.invalid("A local user named " + known.name() + " already exists. An administrator must delete that user first");
+            throw AccessErrors.invalid("A local user named " + known.name() + " already exists. An administrator must delete that user first");
         }
     }
 
     void checkNotTheLastAdministrator(String name) {
         if (accounts.all().filter(Account::canAdminister).map(Account::name).toList().equals(List.of(name))) {
-            throw Refusals.refused(Errors.POLICY_VIOLATION, name + " is the last administrator who can log in. Create another administrator first");
+            throw AccessErrors.refused(Errors.POLICY_VIOLATION,
+                    name + " is the last administrator who can log in. Create another administrator first");
         }
     }
 
@@ -151,7 +152,7 @@ final class UserChanges {
         try {
             gate.require(action);
         } catch (ApiException e) {
-            throw Refusals.refused(Errors.forException(e), e.getMessage());
+            throw AccessErrors.refused(Errors.forException(e), e.getMessage());
         }
     }
 
@@ -163,11 +164,11 @@ final class UserChanges {
 
     void checkUserName(String name) {
         if (!isUserName(name)) {
-            throw Refusals.invalidUserName(USER_NAMES);
+            throw AccessErrors.invalidUserName(USER_NAMES);
         }
         if (!AccessStore.isSimpleName(name)) {
             try {
-                checkLevel("A user name with a colon or more than " + AccessStore.LONGEST_SIMPLE_NAME + " characters");
+                checkLevel("A user name with a colon or more than " + AccessStore.MAX_SIMPLE_NAME_LENGTH + " characters");
             } catch (OperationException e) {
                 throw new InvalidUserNameException(e);
             }
@@ -185,7 +186,8 @@ final class UserChanges {
 
     static void checkTokenName(String name) {
         if (!isUserName(name) || !AccessStore.isSimpleName(name)) {
-            throw Refusals.invalid("A name must have 1 to " + AccessStore.LONGEST_SIMPLE_NAME + " characters, no colon, no control characters and no "
+            throw AccessErrors.invalid("A name must have 1 to " + AccessStore.MAX_SIMPLE_NAME_LENGTH
+                    + " characters, no colon, no control characters and no "
                     + "leading or trailing space");
         }
     }
@@ -194,7 +196,7 @@ final class UserChanges {
         for (List<String> prefixes : List.of(user.topics(), user.groups())) {
             if (prefixes.stream().anyMatch(prefix -> prefix.isEmpty() || !isPlain(prefix))
                     || prefixes.stream().mapToInt(String::length).sum() > LONGEST_LIMITS) {
-                throw Refusals.invalid("A prefix must not be empty or contain control characters");
+                throw AccessErrors.invalid("A prefix must not be empty or contain control characters");
             }
         }
     }

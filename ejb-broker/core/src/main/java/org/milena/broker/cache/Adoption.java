@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
-import org.milena.broker.log.BatchPlace;
+import org.milena.broker.log.BatchLocation;
 import org.milena.broker.log.PartitionLog;
 
 /**
@@ -32,7 +32,7 @@ final class Adoption {
     }
 
     /** Adopts the chunks that match this broker's logs and returns them, newest first. May block on disk reads. */
-    static List<Adopted> of(Collection<ChunkKey> keys, ChunkStore store, SegmentCache.Logs logs) {
+    static List<Adopted> adoptAll(Collection<ChunkKey> keys, ChunkStore store, SegmentCache.LogLookup logs) {
         Map<Partition, List<ChunkKey>> byPartition = new LinkedHashMap<>();
         keys.stream().sorted(Comparator.comparingLong(ChunkKey::firstOffset)).forEach(key ->
                 byPartition.computeIfAbsent(new Partition(key.topicId(), key.partition()), any -> new ArrayList<>()).add(key));
@@ -49,14 +49,14 @@ final class Adoption {
         for (ChunkKey key : keys) {
             ForeignChunk.of(key, store.get(key), log).ifPresent(chunk -> {
                 if (!run.isEmpty() && run.get(run.size() - 1).nextOffset() != key.firstOffset()) {
-                    place(run, log);
+                    locateAndAdopt(run, log);
                     run.clear();
                 }
                 run.add(chunk);
             });
         }
         if (!run.isEmpty()) {
-            place(run, log);
+            locateAndAdopt(run, log);
         }
     }
 
@@ -64,11 +64,11 @@ final class Adoption {
      * Adopts a run of chunks if its bytes are contiguous in one segment file. Otherwise each half of the run is tried separately, and a single chunk
      * that does not match is skipped.
      */
-    private void place(List<ForeignChunk> run, PartitionLog log) {
+    private void locateAndAdopt(List<ForeignChunk> run, PartitionLog log) {
         ForeignChunk last = run.get(run.size() - 1);
-        long span = run.stream().mapToLong(chunk -> chunk.key().length()).sum() - last.key().length() + last.lastAt();
-        BatchPlace firstBatch = log.locate(run.get(0).firstHeader()).orElse(null);
-        BatchPlace lastBatch = firstBatch == null ? null : log.locate(last.lastHeader()).orElse(null);
+        long span = run.stream().mapToLong(chunk -> chunk.key().length()).sum() - last.key().length() + last.lastBatchPosition();
+        BatchLocation firstBatch = log.locate(run.get(0).firstHeader()).orElse(null);
+        BatchLocation lastBatch = firstBatch == null ? null : log.locate(last.lastHeader()).orElse(null);
         if (lastBatch != null && lastBatch.segment() == firstBatch.segment() && lastBatch.position() - firstBatch.position() == span
                 && firstBatch.segment() instanceof SegmentChunks segment) {
             int position = firstBatch.position();
@@ -80,8 +80,8 @@ final class Adoption {
                 position += source.key().length();
             }
         } else if (run.size() > 1) {
-            place(run.subList(0, run.size() / 2), log);
-            place(run.subList(run.size() / 2, run.size()), log);
+            locateAndAdopt(run.subList(0, run.size() / 2), log);
+            locateAndAdopt(run.subList(run.size() / 2, run.size()), log);
         }
     }
 }

@@ -10,7 +10,7 @@ public final class CacheCounters {
 
     private final Map<Use, LongAdder> hits = new EnumMap<>(Use.class);
     private final Map<Use, LongAdder> misses = new EnumMap<>(Use.class);
-    private final LongAdder leftOut = new LongAdder();
+    private final LongAdder skipped = new LongAdder();
     private final LongAdder adopted = new LongAdder();
 
     CacheCounters() {
@@ -28,8 +28,8 @@ public final class CacheCounters {
         misses.get(use).add(bytes);
     }
 
-    void leftOut(long bytes) {
-        leftOut.add(bytes);
+    void skipped(long bytes) {
+        skipped.add(bytes);
     }
 
     void adopted(long bytes) {
@@ -52,8 +52,8 @@ public final class CacheCounters {
     }
 
     /** Returns the bytes that were appended to a log but not cached, because the cache was behind or a batch was too large. */
-    public long leftOutBytes() {
-        return leftOut.sum();
+    public long skippedBytes() {
+        return skipped.sum();
     }
 
     /** Returns the bytes that were adopted from the caches of other replicas. */

@@ -11,10 +11,10 @@ import org.apache.kafka.common.Uuid;
 final class Chunk {
 
     /** A chunk counts for at least this many bytes, so that the cache's size limit also bounds the heap used by the index of chunks. */
-    private static final int LEAST_WEIGHT = 4096;
-    private static final int EPOCH_AT = 12;
-    private static final int CRC_AT = 17;
-    private static final long MIX = 0x9E3779B97F4A7C15L;
+    private static final int MIN_WEIGHT = 4096;
+    private static final int LEADER_EPOCH_OFFSET = 12;
+    private static final int CRC_OFFSET = 17;
+    private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final SegmentChunks segment;
     private final int position;
@@ -26,9 +26,9 @@ final class Chunk {
     /** Null until the chunk is sealed. */
     private volatile ChunkKey key;
     private volatile ChunkStore store;
-    private volatile boolean isForgotten;
+    private volatile boolean isUnindexed;
     /** The eviction order: the chunk with the lowest value is evicted first. Used only by the cache's worker thread. */
-    private long age;
+    private long evictionOrder;
     /** The size of the value in the store, including padding. Used only by the cache's worker thread. */
     private int storedBytes;
 
@@ -51,8 +51,8 @@ final class Chunk {
 
     /** Extends a fingerprint with the leader epoch and the CRC of the batch at {@code batchPosition}. */
     static long fingerprint(long previous, ByteBuffer batches, int batchPosition) {
-        return (previous ^ ((long) batches.getInt(batchPosition + EPOCH_AT) << Integer.SIZE
-                | batches.getInt(batchPosition + CRC_AT) & 0xffffffffL)) * MIX + 1;
+        return (previous ^ ((long) batches.getInt(batchPosition + LEADER_EPOCH_OFFSET) << Integer.SIZE
+                | batches.getInt(batchPosition + CRC_OFFSET) & 0xffffffffL)) * HASH_MULTIPLIER + 1;
     }
 
     /** Copies the content into a larger array, and returns the previous array. */
@@ -73,22 +73,22 @@ final class Chunk {
         key = new ChunkKey(topicId, partition, firstOffset, length, fingerprint);
     }
 
-    void movedTo(ChunkStore newStore, int bytes) {
+    void setStore(ChunkStore newStore, int bytes) {
         store = newStore;
         storedBytes = bytes;
     }
 
-    void leaveHeap() {
+    void clearHeap() {
         heap = null;
     }
 
     /** Records that the chunk has been removed from its segment's index. */
-    void forgotten() {
-        isForgotten = true;
+    void markUnindexed() {
+        isUnindexed = true;
     }
 
-    boolean isForgotten() {
-        return isForgotten;
+    boolean isUnindexed() {
+        return isUnindexed;
     }
 
     SegmentChunks segment() {
@@ -121,14 +121,14 @@ final class Chunk {
     }
 
     int weight() {
-        return Math.max(LEAST_WEIGHT, storedBytes);
+        return Math.max(MIN_WEIGHT, storedBytes);
     }
 
-    long age() {
-        return age;
+    long evictionOrder() {
+        return evictionOrder;
     }
 
-    void setAge(long age) {
-        this.age = age;
+    void setEvictionOrder(long age) {
+        this.evictionOrder = age;
     }
 }

@@ -16,11 +16,12 @@ import org.milena.broker.log.PartitionLog;
  * @param valueBytes  the size of the chunk's value in the store
  * @param firstHeader the header of the first batch
  * @param lastHeader  the header of the last batch
- * @param lastAt      the position of the last batch within the chunk
+ * @param lastBatchPosition      the position of the last batch within the chunk
  * @param nextOffset  the offset after the last record
  * @param timestamp   the largest timestamp of the last batch
  */
-record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBuffer lastHeader, int lastAt, long nextOffset, long timestamp) {
+record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBuffer lastHeader, int lastBatchPosition, long nextOffset,
+                    long timestamp) {
 
     /**
      * Parses and validates a received chunk. Returns empty unless every batch is valid and matches {@code log} in its offsets and leader epoch
@@ -37,7 +38,8 @@ record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBu
         RecordBatch last = null;
         try {
             for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
-                if (batch.magic() != RecordBatch.MAGIC_VALUE_V2 || batch.baseOffset() != next || !isAsWritten(batch) || !agrees(batch, log)) {
+                if (batch.magic() != RecordBatch.MAGIC_VALUE_V2 || batch.baseOffset() != next || !isValidAndUncompacted(batch)
+                        || !matchesLog(batch, log)) {
                     return Optional.empty();
                 }
                 fingerprint = Chunk.fingerprint(fingerprint, bytes, end);
@@ -55,11 +57,11 @@ record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBu
         return Optional.of(new ForeignChunk(key, value.length, header(value, 0), header(value, lastAt), lastAt, next, last.maxTimestamp()));
     }
 
-    private static boolean isAsWritten(RecordBatch batch) {
+    private static boolean isValidAndUncompacted(RecordBatch batch) {
         return batch.isValid() && batch.countOrNull() == batch.nextOffset() - batch.baseOffset() && batch.deleteHorizonMs().isEmpty();
     }
 
-    private static boolean agrees(RecordBatch batch, PartitionLog log) {
+    private static boolean matchesLog(RecordBatch batch, PartitionLog log) {
         return batch.baseOffset() >= log.logStartOffset()
                 && log.epochForOffset(batch.lastOffset()).equals(OptionalInt.of(batch.partitionLeaderEpoch()));
     }

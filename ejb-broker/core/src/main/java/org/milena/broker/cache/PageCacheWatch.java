@@ -42,7 +42,7 @@ final class PageCacheWatch {
     }
 
     /** @param isRecent whether a full segment cache would have had these bytes */
-    void readFromFile(long bytes, boolean isRecent) {
+    void recordFileRead(long bytes, boolean isRecent) {
         (isRecent ? fileBytes : oldFileBytes).add(bytes);
     }
 
@@ -64,7 +64,7 @@ final class PageCacheWatch {
      *
      * @param hitBytes the bytes that the cache has served so far
      */
-    void stored(long bytes, long hitBytes, long limit) {
+    void recordStored(long bytes, long hitBytes, long limit) {
         unreadBytes = cold && hitBytes == lastHitBytes ? unreadBytes + bytes : 0;
         lastHitBytes = hitBytes;
         if (unreadBytes > limit) {

@@ -38,26 +38,26 @@ public final class SegmentCache implements LogCache {
     private static final Logger LOG = System.getLogger(SegmentCache.class.getName());
 
     /** The limit for chunks that are not in a store yet. The cache's size limit applies instead if it is lower. */
-    private static final long MOST_HEAP_BYTES = 32 << 20;
+    private static final long MAX_HEAP_BYTES = 32 << 20;
     /** Large enough that a store's overhead per entry is small compared with the copying, and small enough to copy a chunk for one header. */
-    private static final int LARGEST_CHUNK = 256 << 10;
+    private static final int MAX_CHUNK_BYTES = 256 << 10;
     /** The worker is woken once per this many sealed bytes, not for every chunk. */
     private static final long WAKE_BYTES = 1 << 20;
     /** A chunk's array is trimmed before it is stored if its unused part exceeds its length divided by this number. */
-    private static final int MOST_PADDING = 8;
+    private static final int MAX_PADDING_DIVISOR = 8;
     private static final int RECENT_CHUNKS = 16;
 
     /** Selects the store that currently takes the chunks of a partition. */
-    public interface Stores {
-        ChunkStore of(Uuid topicId, int partition);
+    public interface StoreSelector {
+        ChunkStore storeFor(Uuid topicId, int partition);
     }
 
     /** Finds this broker's log of a partition. */
-    public interface Logs {
+    public interface LogLookup {
         Optional<PartitionLog> find(Uuid topicId, int partition);
     }
 
-    private record Recent(Chunk chunk, byte[] bytes) {
+    private record RecentRead(Chunk chunk, byte[] bytes) {
     }
 
     private final LongSupplier configuredLimit;
@@ -65,7 +65,7 @@ public final class SegmentCache implements LogCache {
     private final Executor worker;
     private final PageCacheWatch pageCache;
     private final CacheCounters counters = new CacheCounters();
-    private final AtomicBoolean hasComplained = new AtomicBoolean();
+    private final AtomicBoolean hasLoggedFailure = new AtomicBoolean();
     private final AtomicLong appendedBytes = new AtomicLong();
     private final AtomicLong heapBytes = new AtomicLong();
     private final AtomicInteger openChunks = new AtomicInteger();
@@ -74,13 +74,13 @@ public final class SegmentCache implements LogCache {
     private final Queue<Chunk> sealed = new ConcurrentLinkedQueue<>();
     private final Queue<Chunk> dropped = new ConcurrentLinkedQueue<>();
     /** The chunks that were last read from a store. A fetch reads one chunk several times, and a store would copy the whole chunk each time. */
-    private final AtomicReferenceArray<Recent> recent = new AtomicReferenceArray<>(RECENT_CHUNKS);
+    private final AtomicReferenceArray<RecentRead> recent = new AtomicReferenceArray<>(RECENT_CHUNKS);
     private final StoredChunks stored = new StoredChunks();
     /** The chunks that were opened before the last tick, and that the next tick seals. Only the worker uses it. */
-    private List<Chunk> ageing = new ArrayList<>();
+    private List<Chunk> sealAtNextTick = new ArrayList<>();
     /** Whether the cache was in use when its state was last logged. Only the worker uses it. */
     private boolean wasInUse;
-    private volatile Stores stores;
+    private volatile StoreSelector stores;
     private volatile long limit;
     private volatile boolean always;
 
@@ -102,7 +102,7 @@ public final class SegmentCache implements LogCache {
     }
 
     /** Switches to cluster mode, in which {@code placement} selects the store of each chunk. */
-    public void replicate(Stores placement) {
+    public void replicate(StoreSelector placement) {
         stores = placement;
     }
 
@@ -114,7 +114,7 @@ public final class SegmentCache implements LogCache {
     }
 
     @Override
-    public boolean takesAppends() {
+    public boolean isCachingAppends() {
         return limit > 0 && readsStores();
     }
 
@@ -133,8 +133,8 @@ public final class SegmentCache implements LogCache {
     }
 
     @Override
-    public void readFromFile(Use use, long bytes, long appendedAt) {
-        pageCache.readFromFile(bytes, appendedAt >= 0 && appendedBytes.get() - appendedAt <= limit);
+    public void recordFileRead(Use use, long bytes, long appendedAt) {
+        pageCache.recordFileRead(bytes, appendedAt >= 0 && appendedBytes.get() - appendedAt <= limit);
         if (use == Use.SEND ? servesSockets() : limit > 0 && readsStores()) {
             counters.miss(use, bytes);
         }
@@ -142,11 +142,11 @@ public final class SegmentCache implements LogCache {
 
     // ---- called by SegmentChunks
 
-    /** Allocates an array for a chunk, or returns null if that would exceed the heap limit. The array counts until {@link #giveBack} is called. */
-    byte[] takeHeap(int bytes) {
+    /** Allocates an array for a chunk, or returns null if that would exceed the heap limit. The array counts until {@link #releaseHeap} is called. */
+    byte[] allocateHeap(int bytes) {
         byte[] array = null;
         try {
-            array = heapBytes.addAndGet(bytes) <= Math.min(MOST_HEAP_BYTES, limit) ? new byte[bytes] : null;
+            array = heapBytes.addAndGet(bytes) <= Math.min(MAX_HEAP_BYTES, limit) ? new byte[bytes] : null;
             return array;
         } finally {
             if (array == null) {
@@ -155,13 +155,13 @@ public final class SegmentCache implements LogCache {
         }
     }
 
-    void giveBack(byte[] array) {
+    void releaseHeap(byte[] array) {
         heapBytes.addAndGet(-array.length);
     }
 
     /** Logs the first failure as a warning. */
-    void failed(Throwable error) {
-        LOG.log(hasComplained.getAndSet(true) ? Level.DEBUG : Level.WARNING, "The segment cache failed to store some records. "
+    void logFailure(Throwable error) {
+        LOG.log(hasLoggedFailure.getAndSet(true) ? Level.DEBUG : Level.WARNING, "The segment cache failed to store some records. "
                 + "They are read from the segment files instead, so no data is lost. Further failures are logged at level DEBUG", error);
     }
 
@@ -169,16 +169,16 @@ public final class SegmentCache implements LogCache {
      * Returns the current maximum size of a chunk. It shrinks as more partitions are written to, so that all open chunks together use at most half of
      * the heap limit.
      */
-    int chunkBytes() {
-        return (int) Math.min(LARGEST_CHUNK, Math.min(MOST_HEAP_BYTES, limit) / 2 / (1 + openChunks.get()));
+    int maxChunkBytes() {
+        return (int) Math.min(MAX_CHUNK_BYTES, Math.min(MAX_HEAP_BYTES, limit) / 2 / (1 + openChunks.get()));
     }
 
-    void opened(Chunk chunk) {
+    void onChunkOpened(Chunk chunk) {
         openChunks.incrementAndGet();
         opened.add(chunk);
     }
 
-    void sealed(Chunk chunk) {
+    void onChunkSealed(Chunk chunk) {
         openChunks.decrementAndGet();
         int bytes = chunk.heap().length; // read before the chunk is queued, because the worker clears the array reference
         sealed.add(chunk);
@@ -188,7 +188,7 @@ public final class SegmentCache implements LogCache {
         }
     }
 
-    void dropped(Chunk chunk) {
+    void onChunkDropped(Chunk chunk) {
         dropped.add(chunk);
     }
 
@@ -199,14 +199,14 @@ public final class SegmentCache implements LogCache {
             return bytes;
         }
         int slot = Math.floorMod(chunk.key().hashCode(), RECENT_CHUNKS);
-        Recent last = recent.get(slot);
+        RecentRead last = recent.get(slot);
         if (last != null && last.chunk() == chunk) {
             return last.bytes();
         }
         ChunkStore store = chunk.store();
         bytes = store == null ? null : store.get(chunk.key());
         if (bytes != null) {
-            recent.set(slot, new Recent(chunk, bytes));
+            recent.set(slot, new RecentRead(chunk, bytes));
         }
         return bytes;
     }
@@ -222,10 +222,10 @@ public final class SegmentCache implements LogCache {
             pageCache.tick();
             limit = configuredLimit.getAsLong();
             logIfSwitched();
-            ageing.forEach(chunk -> chunk.segment().seal(chunk));
-            ageing = new ArrayList<>();
+            sealAtNextTick.forEach(chunk -> chunk.segment().seal(chunk));
+            sealAtNextTick = new ArrayList<>();
             for (Chunk chunk = opened.poll(); chunk != null; chunk = opened.poll()) {
-                ageing.add(chunk);
+                sealAtNextTick.add(chunk);
             }
             drain();
             if (!readsStores()) {
@@ -238,7 +238,7 @@ public final class SegmentCache implements LogCache {
     }
 
     private void logIfSwitched() {
-        if (takesAppends() == wasInUse) {
+        if (isCachingAppends() == wasInUse) {
             return;
         }
         wasInUse = !wasInUse;
@@ -263,28 +263,28 @@ public final class SegmentCache implements LogCache {
     private void store(Chunk chunk) {
         byte[] heap = chunk.heap();
         try {
-            if (!chunk.isForgotten()) {
-                byte[] value = heap.length - chunk.length() > heap.length / MOST_PADDING ? Arrays.copyOf(heap, chunk.length()) : heap;
+            if (!chunk.isUnindexed()) {
+                byte[] value = heap.length - chunk.length() > heap.length / MAX_PADDING_DIVISOR ? Arrays.copyOf(heap, chunk.length()) : heap;
                 stored.evictDownTo(Math.max(0, limit - value.length));
-                if (!stored.putNew(chunk, stores.of(chunk.key().topicId(), chunk.key().partition()), value)) {
-                    counters.leftOut(chunk.length());
+                if (!stored.putNew(chunk, stores.storeFor(chunk.key().topicId(), chunk.key().partition()), value)) {
+                    counters.skipped(chunk.length());
                 }
-                pageCache.stored(value.length, counters.hitBytes(), limit);
+                pageCache.recordStored(value.length, counters.hitBytes(), limit);
             }
         } finally {
             if (chunk.store() == null) {
-                chunk.segment().forget(chunk);
+                chunk.segment().removeFromIndex(chunk);
             }
-            chunk.leaveHeap();
-            giveBack(heap);
+            chunk.clearHeap();
+            releaseHeap(heap);
         }
     }
 
-    /** Moves each chunk to the store that {@link Stores} currently selects. Once the future completes, no other store is in use. */
+    /** Moves each chunk to the store that {@link StoreSelector} currently selects. Once the future completes, no other store is in use. */
     public CompletableFuture<Void> rearrange() {
         return submit(() -> {
             for (Chunk chunk : stored.all()) {
-                ChunkStore target = stores.of(chunk.key().topicId(), chunk.key().partition());
+                ChunkStore target = stores.storeFor(chunk.key().topicId(), chunk.key().partition());
                 if (chunk.store() != null && chunk.store() != target) {
                     stored.move(chunk, target);
                 }
@@ -296,16 +296,16 @@ public final class SegmentCache implements LogCache {
      * Must be called after a store's content has changed outside of this cache. Drops the chunks that the store has lost from the index, adopts those
      * that it received from other replicas, and removes those that cannot be adopted.
      */
-    public CompletableFuture<Void> reconcile(ChunkStore store, Logs logs) {
+    public CompletableFuture<Void> reconcile(ChunkStore store, LogLookup logs) {
         return submit(() -> {
             drain();
             Set<ChunkKey> foreign = new LinkedHashSet<>(store.keys());
-            for (Chunk chunk : stored.in(store)) {
+            for (Chunk chunk : stored.chunksIn(store)) {
                 if (!foreign.remove(chunk.key())) {
                     stored.evict(chunk);
                 }
             }
-            for (Adoption.Adopted each : Adoption.of(foreign, store, logs)) {
+            for (Adoption.Adopted each : Adoption.adoptAll(foreign, store, logs)) {
                 foreign.remove(each.chunk().key());
                 stored.adopt(each.chunk(), store, each.source().valueBytes());
                 counters.adopted(each.chunk().length());
@@ -327,7 +327,7 @@ public final class SegmentCache implements LogCache {
     private CompletableFuture<Void> submit(Runnable task) {
         try {
             return CompletableFuture.runAsync(task, worker).exceptionally(error -> {
-                failed(error);
+                logFailure(error);
                 return null;
             });
         } catch (RejectedExecutionException e) {

@@ -16,15 +16,15 @@ import org.milena.broker.log.LogCache.Use;
 final class SegmentChunks implements CachedSegment {
 
     /** Larger batches are not cached. */
-    private static final int LARGEST_BATCH = 2 << 20;
-    private static final int SMALLEST_CAPACITY = 512;
+    private static final int MAX_BATCH_BYTES = 2 << 20;
+    private static final int MIN_CAPACITY = 512;
 
     private final SegmentCache cache;
     private final Uuid topicId;
     private final int partition;
     private final ConcurrentSkipListMap<Integer, Chunk> chunks = new ConcurrentSkipListMap<>();
     /** The chunk that takes appends and that most readers need, or null. */
-    private volatile Chunk open;
+    private volatile Chunk openChunk;
     /** The length of the previous chunk, which determines the initial capacity of the next one. */
     private int lastLength;
     private volatile long truncations;
@@ -41,63 +41,63 @@ final class SegmentChunks implements CachedSegment {
         try {
             add(batches, position);
         } catch (RuntimeException | OutOfMemoryError e) { // The log would treat it as a failed append and take its directory offline.
-            cache.failed(e);
+            cache.logFailure(e);
         }
     }
 
     private synchronized void add(ByteBuffer batches, int position) {
-        int chunkBytes = cache.chunkBytes();
+        int chunkBytes = cache.maxChunkBytes();
         for (int at = batches.position(); at < batches.limit() && !closed;) {
             int size = Records.LOG_OVERHEAD + batches.getInt(at + Records.SIZE_OFFSET);
             if (makeRoom(position + at - batches.position(), batches.getLong(at), size, chunkBytes)) {
-                open.add(batches, at, size);
-                if (open.length() + size > chunkBytes) { // another batch of this size would not fit
-                    seal(open);
+                openChunk.add(batches, at, size);
+                if (openChunk.length() + size > chunkBytes) { // another batch of this size would not fit
+                    seal(openChunk);
                 }
             } else {
-                cache.counters().leftOut(size);
+                cache.counters().skipped(size);
             }
             at += size;
         }
     }
 
-    /** Ensures that {@link #open} ends at {@code position} and has room for the batch. Returns false if the batch cannot be cached. */
+    /** Ensures that {@link #openChunk} ends at {@code position} and has room for the batch. Returns false if the batch cannot be cached. */
     private boolean makeRoom(int position, long offset, int size, int chunkBytes) {
-        if (open != null && (open.end() != position || (long) open.length() + size > chunkBytes)) {
-            seal(open);
+        if (openChunk != null && (openChunk.end() != position || (long) openChunk.length() + size > chunkBytes)) {
+            seal(openChunk);
         }
-        if (open == null) {
-            int capacity = Math.max(size, Math.min(chunkBytes, Math.max(SMALLEST_CAPACITY, 2 * lastLength)));
-            byte[] heap = size > LARGEST_BATCH ? null : cache.takeHeap(capacity);
+        if (openChunk == null) {
+            int capacity = Math.max(size, Math.min(chunkBytes, Math.max(MIN_CAPACITY, 2 * lastLength)));
+            byte[] heap = size > MAX_BATCH_BYTES ? null : cache.allocateHeap(capacity);
             if (heap == null) {
                 return false;
             }
-            open = new Chunk(this, position, offset, heap);
-            chunks.put(position, open);
-            cache.opened(open);
-        } else if (open.length() + size > open.heap().length) {
-            byte[] larger = cache.takeHeap(Math.min(chunkBytes, 2 * (open.length() + size)));
+            openChunk = new Chunk(this, position, offset, heap);
+            chunks.put(position, openChunk);
+            cache.onChunkOpened(openChunk);
+        } else if (openChunk.length() + size > openChunk.heap().length) {
+            byte[] larger = cache.allocateHeap(Math.min(chunkBytes, 2 * (openChunk.length() + size)));
             if (larger == null) {
                 return false;
             }
-            cache.giveBack(open.growInto(larger));
+            cache.releaseHeap(openChunk.growInto(larger));
         }
         return true;
     }
 
     /** Seals the chunk and hands it to the cache's worker. Does nothing if the chunk is already sealed. */
     synchronized void seal(Chunk chunk) {
-        if (chunk == open) {
-            open = null;
+        if (chunk == openChunk) {
+            openChunk = null;
             lastLength = chunk.length();
             chunk.seal(topicId, partition);
-            cache.sealed(chunk);
+            cache.onChunkSealed(chunk);
         }
     }
 
     @Override
     public ByteBuffer bytesAt(int position) {
-        Chunk chunk = open;
+        Chunk chunk = openChunk;
         if (chunk == null || chunk.position() > position) {
             Map.Entry<Integer, Chunk> floor = chunks.floorEntry(position);
             if (floor == null) {
@@ -112,19 +112,19 @@ final class SegmentChunks implements CachedSegment {
     }
 
     @Override
-    public void served(Use use, int bytes) {
+    public void recordHit(Use use, int bytes) {
         cache.counters().hit(use, bytes);
     }
 
     @Override
     public synchronized void truncated(int end) {
         truncations++;
-        if (open != null) {
-            seal(open);
+        if (openChunk != null) {
+            seal(openChunk);
         }
         for (Map.Entry<Integer, Chunk> last = chunks.lastEntry(); last != null && last.getValue().end() > end; last = chunks.lastEntry()) {
-            forget(last.getValue());
-            cache.dropped(last.getValue());
+            removeFromIndex(last.getValue());
+            cache.onChunkDropped(last.getValue());
         }
     }
 
@@ -155,8 +155,8 @@ final class SegmentChunks implements CachedSegment {
         return chunk;
     }
 
-    void forget(Chunk chunk) {
-        chunk.forgotten();
+    void removeFromIndex(Chunk chunk) {
+        chunk.markUnindexed();
         chunks.remove(chunk.position(), chunk);
     }
 }

@@ -15,11 +15,11 @@ import java.util.TreeSet;
  */
 final class StoredChunks {
 
-    private static final Comparator<Chunk> OLDEST_FIRST = Comparator.comparingLong(Chunk::age);
+    private static final Comparator<Chunk> OLDEST_FIRST = Comparator.comparingLong(Chunk::evictionOrder);
 
     private final Map<ChunkStore, NavigableSet<Chunk>> byStore = new IdentityHashMap<>();
-    private long youngest;
-    private long oldest;
+    private long newestOrder;
+    private long oldestOrder;
     private volatile long bytes;
 
     long bytes() {
@@ -28,7 +28,7 @@ final class StoredChunks {
 
     /** Stores a chunk as the newest. Returns false if the store has no room even after all its other chunks have been evicted. */
     boolean putNew(Chunk chunk, ChunkStore store, byte[] value) {
-        chunk.setAge(++youngest);
+        chunk.setEvictionOrder(++newestOrder);
         return put(chunk, store, value);
     }
 
@@ -39,18 +39,18 @@ final class StoredChunks {
             }
             evict(byStore.get(store).first());
         }
-        account(chunk, store, value.length);
+        track(chunk, store, value.length);
         return true;
     }
 
     /** Registers a chunk that the store already holds, as the oldest. */
     void adopt(Chunk chunk, ChunkStore store, int valueBytes) {
-        chunk.setAge(--oldest);
-        account(chunk, store, valueBytes);
+        chunk.setEvictionOrder(--oldestOrder);
+        track(chunk, store, valueBytes);
     }
 
-    private void account(Chunk chunk, ChunkStore store, int valueBytes) {
-        chunk.movedTo(store, valueBytes);
+    private void track(Chunk chunk, ChunkStore store, int valueBytes) {
+        chunk.setStore(store, valueBytes);
         byStore.computeIfAbsent(store, any -> new TreeSet<>(OLDEST_FIRST)).add(chunk);
         bytes += chunk.weight();
     }
@@ -60,7 +60,7 @@ final class StoredChunks {
         byte[] value = chunk.store().get(chunk.key());
         remove(chunk);
         if (value == null || !put(chunk, target, value)) {
-            chunk.segment().forget(chunk);
+            chunk.segment().removeFromIndex(chunk);
         }
     }
 
@@ -72,7 +72,7 @@ final class StoredChunks {
 
     /** Removes a chunk from its segment's index, and from its store if it is in one. */
     void evict(Chunk chunk) {
-        chunk.segment().forget(chunk);
+        chunk.segment().removeFromIndex(chunk);
         if (chunk.store() != null) {
             remove(chunk);
         }
@@ -86,11 +86,11 @@ final class StoredChunks {
             byStore.remove(store);
         }
         bytes -= chunk.weight();
-        chunk.movedTo(null, 0);
+        chunk.setStore(null, 0);
         store.remove(chunk.key());
     }
 
-    List<Chunk> in(ChunkStore store) {
+    List<Chunk> chunksIn(ChunkStore store) {
         return byStore.containsKey(store) ? List.copyOf(byStore.get(store)) : List.of();
     }
 

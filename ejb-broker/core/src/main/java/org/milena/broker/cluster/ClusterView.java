@@ -13,7 +13,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  *                        {@link Membership#LEVEL}
  * @param members         the registered brokers, sorted by id
  */
-public record ClusterView(int controller, long controllerEpoch, long changes, int level, List<Member> members) {
+public record ClusterView(int controller, long controllerEpoch, long changeNumber, int level, List<Member> members) {
 
     /**
      * Checks that a broker may join the cluster. Must be called before the broker touches anything that other brokers have written.
@@ -21,7 +21,7 @@ public record ClusterView(int controller, long controllerEpoch, long changes, in
      * @param supportedLevel the feature level of the broker's build
      * @throws UnsupportedVersionException if the cluster already uses a higher level; the message gives the remedy
      */
-    public void admit(int supportedLevel) {
+    public void ensureLevelSupported(int supportedLevel) {
         if (supportedLevel < level) {
             throw new UnsupportedVersionException("This release is too old to join the cluster: the cluster uses feature level " + level
                     + ", and this release supports level " + supportedLevel + ". Install the release that the other brokers run");

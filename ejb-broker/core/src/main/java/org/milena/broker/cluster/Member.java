@@ -14,7 +14,7 @@ import org.milena.broker.metadata.MetadataImage.Address;
  * @param level       the {@linkplain Membership#LEVEL feature level} of the broker's build
  * @param security    is stored only if there are addresses
  */
-public record Member(int id, long incarnation, long beats, State state, List<Address> addresses, String rack, int level,
+public record Member(int id, long incarnation, long heartbeats, State state, List<Address> addresses, String rack, int level,
                      BrokerSecurity security) {
 
     public Member(int id, long incarnation, long beats, State state, List<Address> addresses, String rack, int level) {

@@ -16,7 +16,7 @@ public interface MemberStore {
     boolean shared();
 
     /** Reserves and returns an id that no broker has ever had, for a broker that has no id yet. */
-    int newBroker();
+    int allocateBrokerId();
 
     /** Reserves the id of a broker that already has one but may never have used this store, so that the id is not allocated to another broker. */
     void reserve(int broker);
@@ -29,7 +29,7 @@ public interface MemberStore {
      * ceases to be the controller if it was. The member's heartbeat count is ignored, because the store maintains it.
      *
      * @throws StaleBrokerEpochException if a later incarnation has registered with the broker's id
-     * @throws org.apache.kafka.common.errors.UnsupportedVersionException see {@link ClusterView#admit}
+     * @throws org.apache.kafka.common.errors.UnsupportedVersionException see {@link ClusterView#ensureLevelSupported}
      */
     void register(Member member);
 
@@ -38,14 +38,14 @@ public interface MemberStore {
      *
      * @throws StaleBrokerEpochException if a later incarnation has registered with the broker's id, or the broker was unregistered
      */
-    ClusterView beat(int broker, long incarnation);
+    ClusterView heartbeat(int broker, long incarnation);
 
     /**
      * Makes a broker the controller, unless another broker has become the controller since {@code expectedEpoch}.
      *
      * @param expectedEpoch the controller epoch that the broker last read
      * @return the new controller epoch; 0 if another broker was faster
-     * @throws StaleBrokerEpochException as for {@link #beat}
+     * @throws StaleBrokerEpochException as for {@link #heartbeat}
      */
     long takeControl(int broker, long incarnation, long expectedEpoch);
 

@@ -18,10 +18,10 @@ import org.milena.broker.time.BrokerClock;
  * This broker's membership in the cluster. It writes heartbeats to the metadata store, determines which other brokers are alive, and claims the
  * controller role when no live broker has it.
  *
- * <p>A broker is considered dead when its heartbeat count has not advanced for {@link #SESSION_MS}, or when its port refuses connections, which
- * happens when its process has ended. Wrongly considering a broker dead causes leader elections, but never loses a record.
+ * <p>A broker is considered dead when its heartbeat count has not advanced for {@link #SESSION_TIMEOUT_MS}, or when its port refuses connections,
+ * which happens when its process has ended. Wrongly considering a broker dead causes leader elections, but never loses a record.
  *
- * <p>Threading: {@link #beat} blocks on the metadata store and must be called by one thread. Any thread may call {@link #refused}.
+ * <p>Threading: {@link #heartbeat} blocks on the metadata store and must be called by one thread. Any thread may call {@link #onConnectionRefused}.
  */
 public final class Membership {
 
@@ -35,22 +35,22 @@ public final class Membership {
      */
     public static final int LEVEL = 5;
 
-    public static final long INTERVAL_MS = 500;
+    public static final long HEARTBEAT_INTERVAL_MS = 500;
 
     /** A broker whose heartbeat count has not advanced for this long is considered dead: it hangs, or cannot reach the database. */
-    public static final long SESSION_MS = 3_000;
+    public static final long SESSION_TIMEOUT_MS = 3_000;
 
     /**
      * The set of running brokers must be unchanged for this long before the level is raised. Otherwise an older broker that only seemed dead
      * could not rejoin.
      */
-    static final long SETTLED_MS = 30_000;
+    static final long LEVEL_RAISE_DELAY_MS = 30_000;
 
     private static final System.Logger LOG = System.getLogger(Membership.class.getName());
 
-    /** Reacts to the results of this broker's heartbeats. All methods are called by {@link #beat}. */
+    /** Reacts to the results of this broker's heartbeats. All methods are called by {@link #heartbeat}. */
     @FunctionalInterface
-    public interface Part {
+    public interface Listener {
 
         /**
          * Called after each successful heartbeat.
@@ -58,7 +58,7 @@ public final class Membership {
          * @param live               the brokers that can lead and follow, by id
          * @param ownControllerEpoch the controller epoch if this broker is the controller; otherwise 0
          */
-        void play(ClusterView view, Map<Integer, Member> live, long ownControllerEpoch);
+        void onHeartbeat(ClusterView view, Map<Integer, Member> live, long ownControllerEpoch);
 
         /** The last controller epoch that this broker has given up. The broker may claim a new one. */
         default long endedEpoch() {
@@ -69,16 +69,16 @@ public final class Membership {
          * Whether this broker must replace a live controller, because it knows changes that the metadata store has lost and that controller has not
          * restored.
          */
-        default boolean takesOver() {
+        default boolean mustTakeOver() {
             return false;
         }
 
         /** The metadata store has lost this incarnation's registration. The listener must ensure that its number is not issued again. */
-        default void startForgotten() {
+        default void onRegistrationLost() {
         }
 
         /** The running process was restored from a snapshot of its virtual machine, so its logs lack records that it had acknowledged. */
-        default void rolledBack() {
+        default void onProcessRolledBack() {
         }
 
         /** Completes normally when the other broker has responded. */
@@ -92,7 +92,7 @@ public final class Membership {
      *
      * @param isAlive whether the broker is running and reaches the metadata store
      */
-    public record Seen(Member member, boolean beats) {
+    public record MemberStatus(Member member, boolean isAlive) {
     }
 
     private static final class MemberTracker {
@@ -103,9 +103,9 @@ public final class Membership {
 
         /** Returns whether the broker has sent a heartbeat or restarted since the previous call. */
         private boolean update(Member member) {
-            boolean hasAdvanced = incarnation != member.incarnation() || this.heartbeats != member.beats();
+            boolean hasAdvanced = incarnation != member.incarnation() || this.heartbeats != member.heartbeats();
             incarnation = member.incarnation();
-            this.heartbeats = member.beats();
+            this.heartbeats = member.heartbeats();
             return hasAdvanced;
         }
     }
@@ -114,7 +114,7 @@ public final class Membership {
     private final int self;
     private final long incarnation;
     private final BrokerClock clock;
-    private final Part listener;
+    private final Listener listener;
     private final Reachability reachability;
     private final Map<Integer, MemberTracker> trackers = new HashMap<>();
     /** The brokers whose port has refused a connection since the last heartbeat. */
@@ -124,14 +124,14 @@ public final class Membership {
     /** Null before {@link #register}. */
     private volatile Member ownRegistration;
     private final Set<Long> deadIncarnations = new HashSet<>();
-    private volatile List<Seen> statuses = List.of();
+    private volatile List<MemberStatus> statuses = List.of();
     private Set<Long> stableIncarnations = Set.of();
     private long stableSinceNanos;
     private long lastCheckNanos;
     private long controllerEpoch;
     private final HeartbeatCount sentHeartbeats = new HeartbeatCount();
 
-    public Membership(MemberStore store, int self, long incarnation, BrokerClock clock, Part listener) {
+    public Membership(MemberStore store, int self, long incarnation, BrokerClock clock, Listener listener) {
         this.store = store;
         this.self = self;
         this.incarnation = incarnation;
@@ -150,7 +150,7 @@ public final class Membership {
 
     private ClusterView heartbeatOrRegister() {
         try {
-            return store.beat(self, incarnation);
+            return store.heartbeat(self, incarnation);
         } catch (StaleBrokerEpochException e) {
             ClusterView view = store.view();
             boolean isReplaced = view.members().stream().anyMatch(member -> member.id() == self && member.incarnation() >= incarnation);
@@ -160,9 +160,9 @@ public final class Membership {
             }
             LOG.log(Level.WARNING, "This broker is no longer registered and registers again. The metadata database was restored to a state before "
                     + "the broker's start, or the broker was unregistered while it was unresponsive");
-            listener.startForgotten();
+            listener.onRegistrationLost();
             store.register(ownRegistration);
-            return store.beat(self, incarnation);
+            return store.heartbeat(self, incarnation);
         }
     }
 
@@ -172,24 +172,24 @@ public final class Membership {
      * @throws StaleBrokerEpochException if this incarnation must stop, for example because another one has registered with its id
      * @throws RuntimeException if the metadata store cannot be reached; the broker continues whatever does not need the store
      */
-    public void beat() {
+    public void heartbeat() {
         Set<Integer> unregisteredBefore = Set.copyOf(unregistered);
         sentHeartbeats.attempt();
         ClusterView view = heartbeatOrRegister();
-        view.members().stream().filter(member -> member.id() == self && !sentHeartbeats.explains(member.beats())).forEach(this::fence);
+        view.members().stream().filter(member -> member.id() == self && !sentHeartbeats.explains(member.heartbeats())).forEach(this::fence);
         Map<Integer, Member> live = findLiveMembers(view);
         unregistered.removeAll(unregisteredBefore);
         if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == listener.endedEpoch()) {
             controllerEpoch = 0;
         }
         if (controllerEpoch == 0 && live.containsKey(self) && (view.controller() == self || !live.containsKey(view.controller())
-                || listener.takesOver())) {
+                || listener.mustTakeOver())) {
             controllerEpoch = store.takeControl(self, incarnation, view.controllerEpoch());
             if (controllerEpoch > 0) {
-                view = new ClusterView(self, controllerEpoch, view.changes(), view.level(), view.members());
+                view = new ClusterView(self, controllerEpoch, view.changeNumber(), view.level(), view.members());
             }
         }
-        listener.play(view, live, controllerEpoch);
+        listener.onHeartbeat(view, live, controllerEpoch);
         if (controllerEpoch > 0) {
             raiseLevel(view);
         }
@@ -198,7 +198,7 @@ public final class Membership {
     }
 
     private void fence(Member own) {
-        listener.rolledBack();
+        listener.onProcessRolledBack();
         register(new Member(self, incarnation, 0, Member.State.STOPPED, List.of(), own.rack(), own.level()));
         throw new RolledBackException("Broker " + self + " has left the cluster: the metadata database has heartbeats that this process did "
                 + "not send, so its virtual machine was restored from a snapshot or cloned. Restart it, and its replicas catch up");
@@ -234,7 +234,7 @@ public final class Membership {
             stableSinceNanos = clock.nanoTime();
         }
         int commonLevel = running.stream().mapToInt(Member::level).min().orElse(view.level());
-        if (commonLevel > view.level() && clock.nanoTime() - stableSinceNanos >= TimeUnit.MILLISECONDS.toNanos(SETTLED_MS)) {
+        if (commonLevel > view.level() && clock.nanoTime() - stableSinceNanos >= TimeUnit.MILLISECONDS.toNanos(LEVEL_RAISE_DELAY_MS)) {
             store.raiseLevel(commonLevel, deadIncarnations);
             LOG.log(Level.INFO, "The cluster now uses feature level {0}, which all brokers support. Brokers of an earlier release can no longer join",
                     String.valueOf(commonLevel));
@@ -244,7 +244,7 @@ public final class Membership {
     private Map<Integer, Member> findLiveMembers(ClusterView view) {
         long now = clock.nanoTime();
         // A long gap between two checks counts as two intervals at most: the other brokers may have been unable to reach the database as well.
-        long elapsedNanos = Math.min(now - lastCheckNanos, TimeUnit.MILLISECONDS.toNanos(2 * INTERVAL_MS));
+        long elapsedNanos = Math.min(now - lastCheckNanos, TimeUnit.MILLISECONDS.toNanos(2 * HEARTBEAT_INTERVAL_MS));
         lastCheckNanos = now;
         Map<Integer, Member> live = new TreeMap<>();
         deadIncarnations.clear();
@@ -254,7 +254,7 @@ public final class Membership {
             tracker.silentNanos = hasAdvanced ? 0 : tracker.silentNanos + elapsedNanos;
             // A new refusal counts even if the heartbeat count has advanced, because that heartbeat may have been sent before the refusal.
             tracker.connectionRefused = refusedBrokers.remove(member.id()) || tracker.connectionRefused && !hasAdvanced;
-            boolean isAlive = !tracker.connectionRefused && tracker.silentNanos <= TimeUnit.MILLISECONDS.toNanos(SESSION_MS)
+            boolean isAlive = !tracker.connectionRefused && tracker.silentNanos <= TimeUnit.MILLISECONDS.toNanos(SESSION_TIMEOUT_MS)
                     || member.id() == self;
             if (!isAlive) {
                 deadIncarnations.add(member.incarnation());
@@ -263,24 +263,24 @@ public final class Membership {
             }
         }
         statuses = view.members().stream()
-                .map(member -> new Seen(member, member.state() != Member.State.STOPPED && !deadIncarnations.contains(member.incarnation())))
+                .map(member -> new MemberStatus(member, member.state() != Member.State.STOPPED && !deadIncarnations.contains(member.incarnation())))
                 .toList();
         return live;
     }
 
     /** All registered brokers, including offline ones, sorted by id. */
-    public List<Seen> members() {
+    public List<MemberStatus> members() {
         Set<Integer> hidden = Set.copyOf(unregistered); // Read first: a heartbeat updates the statuses before it removes ids from this set.
         return statuses.stream().filter(status -> !hidden.contains(status.member().id())).toList();
     }
 
     /** This broker has unregistered another one. {@link #members} omits it at once, even if a concurrent heartbeat has just read it. */
-    public void removed(int broker) {
+    public void onUnregistered(int broker) {
         unregistered.add(broker);
     }
 
     /** A broker's port has refused a connection. That broker is considered dead until its heartbeat count advances again. */
-    public void refused(int broker) {
+    public void onConnectionRefused(int broker) {
         refusedBrokers.add(broker);
     }
 }

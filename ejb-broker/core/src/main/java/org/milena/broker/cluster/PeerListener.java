@@ -8,9 +8,9 @@ package org.milena.broker.cluster;
 public interface PeerListener {
 
     /** Nothing listens on the broker's port: its process has ended, or it has closed its listeners. */
-    void refused(int broker);
+    void onConnectionRefused(int broker);
 
     /** An established connection to the broker has broken. The client reconnects at once, which shows whether the broker is still running. */
-    default void lost(int broker) {
+    default void onConnectionLost(int broker) {
     }
 }

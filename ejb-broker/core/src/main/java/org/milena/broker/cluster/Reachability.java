@@ -18,9 +18,9 @@ import org.milena.broker.time.BrokerClock;
 final class Reachability {
 
     /** The default of Apache Kafka's {@code broker.session.timeout.ms}. */
-    static final long SILENCE_MS = 9_000;
+    static final long CUT_OFF_TIMEOUT_MS = 9_000;
 
-    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.INTERVAL_MS);
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.HEARTBEAT_INTERVAL_MS);
 
     private final BrokerClock clock;
     private final IntFunction<CompletableFuture<?>> ping;
@@ -45,6 +45,6 @@ final class Reachability {
             lastPingNanos = clock.nanoTime();
             ping.apply(others.get(unansweredPings.getAndIncrement() % others.size())).thenRun(() -> unansweredPings.set(0));
         }
-        return unansweredPings.get() > Math.max(others.size(), SILENCE_MS / Membership.INTERVAL_MS);
+        return unansweredPings.get() > Math.max(others.size(), CUT_OFF_TIMEOUT_MS / Membership.HEARTBEAT_INTERVAL_MS);
     }
 }

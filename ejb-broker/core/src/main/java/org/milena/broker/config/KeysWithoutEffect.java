@@ -47,7 +47,7 @@ public final class KeysWithoutEffect {
     }
 
     /** Returns one line for the operator that lists the ignored keys in {@code values}; empty if there are none. */
-    public static Optional<String> notice(Map<String, String> values) {
+    public static Optional<String> ignoredKeysMessage(Map<String, String> values) {
         Set<String> found = new TreeSet<>();
         values.forEach((name, value) -> {
             if (!BrokerKeys.KEYS.contains(name) && contains(name, value)) {

@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.partition.Reassignments;
 import org.milena.broker.controller.recovery.LostPartitions;
 import org.milena.broker.controller.topic.TopicChanges;
@@ -28,7 +28,7 @@ final class StandaloneMode implements ControllerMode {
     private final LostPartitions lost;
     private final Reassignments reassignments;
 
-    StandaloneMode(AdminContext context, TopicChanges changes, PartitionChanges partitions) {
+    StandaloneMode(AdminContext context, TopicChanges changes, PendingPartitions partitions) {
         this.context = context;
         this.lost = new LostPartitions(context, changes, partitions);
         this.reassignments = new Reassignments(context, null, partitions.registered());

@@ -63,8 +63,8 @@ import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.controller.logdir.LogDirs;
 import org.milena.broker.controller.logdir.ReplicaLogDirs;
-import org.milena.broker.controller.partition.Elections;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.InitialElections;
+import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.partition.Reassignments;
 import org.milena.broker.controller.placement.InternalTopics;
 import org.milena.broker.controller.placement.Placement;
@@ -80,7 +80,7 @@ import org.milena.broker.controller.topic.RecordDeletion;
 import org.milena.broker.controller.topic.TopicChanges;
 import org.milena.broker.controller.topic.TopicCreation;
 import org.milena.broker.controller.topic.TopicDeletion;
-import org.milena.broker.log.LastStop;
+import org.milena.broker.log.LastShutdown;
 import org.milena.broker.log.LogManager.FoundTopic;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -109,9 +109,9 @@ public final class TopicAdministration {
 
     private final AdminContext context;
     private final BrokerClock clock;
-    private final Elections elections;
+    private final InitialElections elections;
     private final RegisteredBrokers registered;
-    private final PartitionChanges partitions;
+    private final PendingPartitions partitions;
     private final TopicCreation creation;
     private final PartitionCreation partitionCreation;
     private final TopicDeletion deletion;
@@ -132,9 +132,9 @@ public final class TopicAdministration {
         this.context = context;
         this.clock = clock;
         TopicChanges changes = new TopicChanges(context.serial());
-        elections = new Elections(context.store(), context.config().get().nodeId());
+        elections = new InitialElections(context.store(), context.config().get().nodeId());
         registered = new RegisteredBrokers(context.config().get().nodeId());
-        partitions = new PartitionChanges(context, elections, registered);
+        partitions = new PendingPartitions(context, elections, registered);
         context.broker().reportTo(partitions);
         context.cache().addFollower(context.broker());
         creation = new TopicCreation(context, changes, partitions);
@@ -161,11 +161,11 @@ public final class TopicAdministration {
         StartupReconciliation reconciliation = reconciliation(snapshot);
         MetadataImage found = reconciliation.run(snapshot, clusterId, brokers);
         context.cache().publish(found);
-        context.cache().publish(MetadataImages.with(found, elections.elect(reconciliation.stored(), context.broker().open(found),
+        context.cache().publish(MetadataImages.with(found, elections.elect(reconciliation.stored(), context.broker().openAtStartup(found),
                 settings.databaseIsOlder() ? StartupReconciliation.EPOCHS_WITHOUT_RECORDS : 1)));
         StartupReconciliation.warn(context.image(), context.logs());
         incarnation = settings.begun(false);
-        lastStart.remember();
+        lastStart.save();
         context.cache().publish(withBrokers(brokers));
         return incarnation;
     }
@@ -186,7 +186,7 @@ public final class TopicAdministration {
      * @param joined           the registered brokers; if there is none, this broker was standalone and brings its topics into the cluster
      * @param requestHeartbeat causes a heartbeat now, ahead of its schedule
      */
-    public Controllership join(String clusterId, List<Member> joined, LastStop lastStop, ReplicaManager replicas, Peers peers, Timer timer,
+    public Controllership join(String clusterId, List<Member> joined, LastShutdown lastStop, ReplicaManager replicas, Peers peers, Timer timer,
                                Runnable requestHeartbeat) {
         registered.join();
         LogDirsOfLastStart directories = new LogDirsOfLastStart(context);
@@ -199,7 +199,7 @@ public final class TopicAdministration {
         } else {
             checkForgotten(snapshot, joined);
             if (settings.databaseIsOlder()) {
-                RestoredMetadata.doubt(context, snapshot, settings.changesForgotten());
+                RestoredMetadata.resetPartitions(context, snapshot, settings.changesForgotten());
                 snapshot = context.store().load();
             }
         }
@@ -215,14 +215,14 @@ public final class TopicAdministration {
         }
         incarnation = settings.begun(true);
         restored.begin(incarnation);
-        directories.remember();
+        directories.save();
         Controllership controllership = new Controllership(context, partitions,
                 new BrokerStart(self, incarnation, lastStop, replicas::held, former, restored), peers, timer, clock,
                 refused -> Optional.ofNullable(replicas.led(refused.partition().topic(), refused.partition().partition()))
                         .ifPresent(partition -> partition.refused(refused.version())), requestHeartbeat);
         mode = new ClusteredMode(controllership, settings);
         context.broker().reportTo(controllership.reports());
-        context.broker().beside(!settings.databaseIsOlder(), retry -> timer.schedule(RETRY_MS, () -> context.submit(() -> {
+        context.broker().enableClusterMode(!settings.databaseIsOlder(), retry -> timer.schedule(RETRY_MS, () -> context.submit(() -> {
             retry.run();
             return null;
         })));
@@ -328,8 +328,8 @@ public final class TopicAdministration {
                     .forEach(name -> wanted.topics().add(InternalTopics.creatable(name, context.config().get(), placement)));
             return wanted;
         };
-        return controller.areHere() ? begin(0, inTime -> creation.create(request.get(), inTime))
-                : controller.send(ApiKeys.CREATE_TOPICS, ApiKeys.CREATE_TOPICS.latestVersion(), request.get(), ControllerRequests.PATIENCE_MS)
+        return controller.isLocalController() ? begin(0, inTime -> creation.create(request.get(), inTime))
+                : controller.send(ApiKeys.CREATE_TOPICS, ApiKeys.CREATE_TOPICS.latestVersion(), request.get(), ControllerRequests.MAX_WAIT_MS)
                 .thenApply(CreateTopicsResponseData.class::cast);
     }
 

@@ -336,7 +336,7 @@ public final class GroupCoordinator {
      * @param reset its partitions exist
      * @return exceptionally: why not, and that nothing has changed; UnstableOffsetCommit while an offset is in doubt
      */
-    public CompletableFuture<OffsetReset.Done> resetOffsets(OffsetReset reset) {
+    public CompletableFuture<OffsetReset.ResetResult> resetOffsets(OffsetReset reset) {
         return new PatientWrite<>(runtime, partitionFor(reset.groupId()), Scope.members(reset.groupId()), null, shard -> shard.reset(reset)).run();
     }
 

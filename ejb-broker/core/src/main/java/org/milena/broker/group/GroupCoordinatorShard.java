@@ -262,12 +262,12 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
      *
      * @throws ApiException why not; nothing has changed then
      */
-    public Result<OffsetReset.Done> reset(OffsetReset reset) {
+    public Result<OffsetReset.ResetResult> reset(OffsetReset reset) {
         Group group = context.groups().get(reset.groupId());
-        if (group != null && reset.members() == OffsetReset.Members.NEW_GROUP) {
+        if (group != null && reset.memberHandling() == OffsetReset.MemberHandling.NEW_GROUP) {
             throw new InvalidRequestException("Group " + reset.groupId() + " already exists");
         }
-        if (group == null && reset.members() != OffsetReset.Members.NEW_GROUP) {
+        if (group == null && reset.memberHandling() != OffsetReset.MemberHandling.NEW_GROUP) {
             throw new GroupIdNotFoundException("Group " + reset.groupId() + " not found.");
         }
         if (isShareGroup(group)) {
@@ -275,12 +275,12 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         }
         int members = group == null ? 0 : group.memberCount();
         boolean empty = group == null || group.isEmpty();
-        if (!empty && reset.members() != OffsetReset.Members.REJOIN) {
+        if (!empty && reset.memberHandling() != OffsetReset.MemberHandling.REJOIN) {
             throw new GroupNotEmptyException("Group " + reset.groupId() + " has " + members + " active members. Stop them first, or remove them as "
                     + "part of the reset");
         }
         List<GroupRecord> records = new ArrayList<>();
-        OffsetReset.Done done = new OffsetReset.Done(members, commits.reset(reset, records));
+        OffsetReset.ResetResult done = new OffsetReset.ResetResult(members, commits.reset(reset, records));
         if (empty) {
             return Result.of(done, records);
         }

@@ -8,12 +8,12 @@ import java.util.Map;
  * @param state    Kafka's name of the group state, such as {@code Stable}
  * @param absentMs how long the group has had no members; 0 while it has members, {@link #NEVER} if it never had any
  */
-public record GroupLag(String groupId, Group.Type type, String state, int members, long absentMs, Unread unread) {
+public record GroupLag(String groupId, Group.Type type, String state, int members, long absentMs, UnreadRecords unread) {
 
     public static final long NEVER = Long.MAX_VALUE;
 
     /** Returns the lag in records for each topic in which the group has committed offsets. */
-    public Map<String, Long> byTopic() {
-        return unread.byTopic();
+    public Map<String, Long> lagByTopic() {
+        return unread.lagByTopic();
     }
 }

@@ -9,10 +9,10 @@ import org.apache.kafka.common.Uuid;
  *
  * @param offsets the new offset of each partition; not empty
  */
-public record OffsetReset(String groupId, Members members, Map<TopicPartition, Place> offsets) {
+public record OffsetReset(String groupId, MemberHandling memberHandling, Map<TopicPartition, TargetOffset> offsets) {
 
     /** How the reset treats the group's members. The ordinal is sent in the ResetGroupOffsets request. */
-    public enum Members {
+    public enum MemberHandling {
         /** The group must not exist. It is created without members. */
         NEW_GROUP,
         /** The group must exist and have no members. */
@@ -26,7 +26,7 @@ public record OffsetReset(String groupId, Members members, Map<TopicPartition, P
      *
      * @param offset the offset of the next record to consume
      */
-    public record Place(Uuid topicId, long offset) {
+    public record TargetOffset(Uuid topicId, long offset) {
     }
 
     /**
@@ -35,10 +35,10 @@ public record OffsetReset(String groupId, Members members, Map<TopicPartition, P
      * @param removedMembers  the number of members that were removed
      * @param previousOffsets the previous committed offsets, for the partitions that had one
      */
-    public record Done(int removed, Map<TopicPartition, Long> before) {
+    public record ResetResult(int removedMembers, Map<TopicPartition, Long> previousOffsets) {
 
-        public Done {
-            before = Map.copyOf(before);
+        public ResetResult {
+            previousOffsets = Map.copyOf(previousOffsets);
         }
     }
 

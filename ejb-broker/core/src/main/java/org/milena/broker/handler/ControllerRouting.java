@@ -26,7 +26,7 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
 
     @Override
     public void dispatch(RequestContext context, T request, RequestHandler<T> handler) {
-        if (controller.areHere()) {
+        if (controller.isLocalController()) {
             handler.handle(context, request);
         } else if (context.member() >= 0) { // already forwarded by another broker, which retries; this prevents forwarding loops
             throw new NotControllerException("This broker is not the controller");
@@ -53,7 +53,7 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
             timeoutTask.cancel();
             if (error == null) {
                 context.reply(response);
-            } else if (Errors.maybeUnwrapException(error) instanceof NotControllerException && controller.areHere()) {
+            } else if (Errors.maybeUnwrapException(error) instanceof NotControllerException && controller.isLocalController()) {
                 context.executor().execute(() -> handleLocally(context, request, handler));
             } else {
                 context.fail(Errors.maybeUnwrapException(error));

@@ -17,14 +17,14 @@ public final class NewLeaders {
 
     /** Adds the current leader of one partition to the response. */
     @FunctionalInterface
-    public interface Leader {
-        void tell(int broker, int epoch);
+    public interface LeaderCallback {
+        void accept(int broker, int epoch);
     }
 
     /** Adds the endpoint of one leader to the response. */
     @FunctionalInterface
-    public interface Endpoint {
-        void tell(int broker, String host, int port, String rack);
+    public interface EndpointCallback {
+        void accept(int broker, String host, int port, String rack);
     }
 
     private final MetadataImage image;
@@ -41,7 +41,7 @@ public final class NewLeaders {
      *
      * @param topicName null or empty if the request identifies the topic by id
      */
-    public void find(String topicName, Uuid topicId, int partition, Leader callback) {
+    public void reportLeader(String topicName, Uuid topicId, int partition, LeaderCallback callback) {
         TopicImage topic = topicName == null || topicName.isEmpty() ? image.topic(topicId) : image.topic(topicName);
         if (topic == null || partition >= topic.partitions().size()) {
             return;
@@ -49,7 +49,7 @@ public final class NewLeaders {
         PartitionImage state = topic.partitions().get(partition);
         advertised.live().stream().filter(broker -> broker.id() == state.leader()).findAny().ifPresent(broker -> {
             reportedLeaders.put(broker.id(), broker);
-            callback.tell(broker.id(), state.leaderEpoch());
+            callback.accept(broker.id(), state.leaderEpoch());
         });
     }
 
@@ -57,11 +57,11 @@ public final class NewLeaders {
         return reportedLeaders.isEmpty();
     }
 
-    /** Passes the endpoint of each reported leader to the callback. Must be called after the last call of {@link #find}. */
-    public void endpoints(Endpoint callback) {
+    /** Passes the endpoint of each reported leader to the callback. Must be called after the last call of {@link #reportLeader}. */
+    public void reportEndpoints(EndpointCallback callback) {
         reportedLeaders.values().forEach(broker -> {
             Address address = advertised.addressOf(broker);
-            callback.tell(broker.id(), address.host(), address.port(), broker.rack());
+            callback.accept(broker.id(), address.host(), address.port(), broker.rack());
         });
     }
 }

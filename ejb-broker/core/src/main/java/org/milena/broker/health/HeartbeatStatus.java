@@ -40,7 +40,7 @@ public final class HeartbeatStatus {
     Optional<String> failure() {
         String known = failure;
         long silentMs = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - succeededNanos);
-        if (superseded || known == null && silentMs <= Membership.SESSION_MS) {
+        if (superseded || known == null && silentMs <= Membership.SESSION_TIMEOUT_MS) {
             return Optional.empty();
         }
         return Optional.of(known != null ? known : "No response to a heartbeat for " + silentMs / 1000 + " s");

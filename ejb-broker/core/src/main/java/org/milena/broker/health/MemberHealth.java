@@ -41,7 +41,7 @@ public final class MemberHealth implements ClusterHealth {
 
     @Override
     public boolean isOnlyReplica(PartitionImage partition) {
-        return partition.reassignment().before(partition.replicas()).equals(List.of(replicas.broker()));
+        return partition.reassignment().originalReplicas(partition.replicas()).equals(List.of(replicas.broker()));
     }
 
     @Override

@@ -14,7 +14,7 @@ final class CompactionPermits extends Semaphore {
     }
 
     /** Sets the number of permits. If more than that are held, no permit is granted until enough have been released. */
-    synchronized void change(int newTotal) {
+    synchronized void resize(int newTotal) {
         if (newTotal > total) {
             release(newTotal - total);
         } else {

@@ -83,8 +83,8 @@ public final class Housekeeping implements AutoCloseable {
             return;
         }
         CompactionPermits permits = new CompactionPermits();
-        permits.change(compactionsAtATime());
-        everySecond(() -> permits.change(compactionsAtATime()));
+        permits.resize(compactionsAtATime());
+        everySecond(() -> permits.resize(compactionsAtATime()));
         logs.compactWith(this::cleanerSettings, TimeUnit.MILLISECONDS::sleep);
         int number = 0;
         for (LogDirectory directory : logs.directories()) {
@@ -166,7 +166,7 @@ public final class Housekeeping implements AutoCloseable {
         for (Partition partition : replicas.partitions()) {
             if (partition.log().directory() == directory) {
                 gone.add(partition.topicPartition());
-                partition.changed();
+                partition.wakeWaiters();
             }
         }
         LOG.log(Level.ERROR, "Log directory {0} is offline ({1}), so this broker no longer serves its {2} partitions there. "

@@ -10,9 +10,9 @@ import java.util.List;
  * Detects an unclean shutdown of the machine by storing its boot id in each log directory. If the boot id is unchanged at the next start, everything
  * that the previous process wrote is on disk or still in the page cache, regardless of how that process ended.
  */
-public final class BootMark implements LastStop {
+public final class BootMark implements LastShutdown {
 
-    static final String NAME = "boot-id";
+    static final String FILE_NAME = "boot-id";
 
     /**
      * Replaces the boot id from the time that a start detects possible data loss until a controller has learned of it. Otherwise a clean shutdown in
@@ -21,41 +21,42 @@ public final class BootMark implements LastStop {
     private static final String UNREPORTED = "unreported";
 
     /** Exists only on Linux. On other systems, every unclean shutdown of the process counts as a crash of the machine. */
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Path BOOT_ID_PATH = Path.of("/proc/sys/kernel/random/boot_id");
 
     private static final System.Logger LOG = System.getLogger(BootMark.class.getName());
 
     private final Disk disk;
     private final List<Path> directories;
-    private final String boot;
+    private final String bootId;
     private final IncarnationMarks incarnations;
     private volatile boolean intact;
 
     private BootMark(Disk disk, List<Path> directories, String boot) {
         this.disk = disk;
         this.directories = directories;
-        this.boot = boot;
+        this.bootId = boot;
         this.incarnations = new IncarnationMarks(disk, directories, boot);
         this.intact = directories.stream().allMatch(this::isIntact);
     }
 
     /** Must be called before the logs are opened, because opening them removes the clean shutdown file. */
     public static BootMark read(Disk disk, List<Path> directories) {
-        return read(disk, directories, boot());
+        return read(disk, directories, readBootId());
     }
 
     /** @param boot the id of the machine's current boot, or an empty string if it is unknown */
     public static BootMark read(Disk disk, List<Path> directories, String boot) {
         BootMark mark = new BootMark(disk, directories, boot);
         if (!mark.intact) { // A broker that has always been standalone has no boot id file, and no controller to notify.
-            directories.stream().filter(directory -> disk.exists(directory.resolve(NAME))).forEach(directory -> mark.note(directory, UNREPORTED));
+            directories.stream().filter(directory -> disk.exists(directory.resolve(FILE_NAME)))
+            .forEach(directory -> mark.writeMark(directory, UNREPORTED));
         }
         return mark;
     }
 
-    private static String boot() {
+    private static String readBootId() {
         try {
-            return Files.readString(BOOT).trim();
+            return Files.readString(BOOT_ID_PATH).trim();
         } catch (IOException e) {
             return "";
         }
@@ -67,10 +68,10 @@ public final class BootMark implements LastStop {
             if (!disk.exists(directory) || disk.list(directory).stream().allMatch(path -> LogNames.partition(path).isEmpty())) {
                 return true;
             }
-            Path mark = directory.resolve(NAME);
+            Path mark = directory.resolve(FILE_NAME);
             String storedBootId = disk.exists(mark) ? new String(disk.readAll(mark), StandardCharsets.UTF_8) : "";
             return !storedBootId.equals(UNREPORTED)
-                    && (disk.exists(directory.resolve(LogNames.CLEAN_SHUTDOWN)) || !boot.isEmpty() && storedBootId.equals(boot));
+                    && (disk.exists(directory.resolve(LogNames.CLEAN_SHUTDOWN)) || !bootId.isEmpty() && storedBootId.equals(bootId));
         } catch (IOException e) {
             return true;
         }
@@ -82,9 +83,9 @@ public final class BootMark implements LastStop {
     }
 
     @Override
-    public void reckonedWith() {
+    public void markReported() {
         intact = true;
-        directories.forEach(directory -> note(directory, boot));
+        directories.forEach(directory -> writeMark(directory, bootId));
     }
 
     @Override
@@ -92,9 +93,9 @@ public final class BootMark implements LastStop {
         return incarnations;
     }
 
-    private void note(Path directory, String text) {
+    private void writeMark(Path directory, String text) {
         try {
-            disk.replace(directory.resolve(NAME), text.getBytes(StandardCharsets.UTF_8), true);
+            disk.replace(directory.resolve(FILE_NAME), text.getBytes(StandardCharsets.UTF_8), true);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "The boot id could not be written to " + directory + ", so the next start is treated as one after a "
                     + "power failure. Check the disk", e);

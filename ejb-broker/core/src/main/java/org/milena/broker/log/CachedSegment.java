@@ -21,7 +21,7 @@ public interface CachedSegment {
         }
 
         @Override
-        public void served(LogCache.Use use, int bytes) {
+        public void recordHit(LogCache.Use use, int bytes) {
             throw new IllegalStateException("The cached segment has no bytes to serve");
         }
 
@@ -50,7 +50,7 @@ public interface CachedSegment {
     ByteBuffer bytesAt(int position);
 
     /** Counts the bytes that a reader has consumed from the result of {@link #bytesAt}. */
-    void served(LogCache.Use use, int bytes);
+    void recordHit(LogCache.Use use, int bytes);
 
     /** Reports that the file has been truncated to {@code end}. Different bytes may later be written after that position. */
     void truncated(int end);

@@ -19,36 +19,36 @@ final class DeletedLogSequences {
     /** This many entries take a few MB. Above the limit, the entries of the oldest deletions are evicted. */
     static final int MAX_PRODUCERS = 50_000;
 
-    private record Reached(short epoch, int sequence) {
+    private record LastSequence(short epoch, int sequence) {
     }
 
-    private final Map<TopicPartition, Map<Long, Reached>> partitions = new LinkedHashMap<>();
-    private int producers;
+    private final Map<TopicPartition, Map<Long, LastSequence>> partitions = new LinkedHashMap<>();
+    private int entryCount;
 
     /** Records the producers of a log that is being deleted. Entries from earlier deleted logs of the same partition are retained. */
     synchronized void remember(TopicPartition partition, Collection<ProducerEntry> entries) {
-        Map<Long, Reached> lastSequences = partitions.remove(partition);
+        Map<Long, LastSequence> lastSequences = partitions.remove(partition);
         if (lastSequences == null) {
             lastSequences = new HashMap<>();
         }
-        producers -= lastSequences.size();
+        entryCount -= lastSequences.size();
         for (ProducerEntry entry : entries) {
             if (entry.hasBatches()) {
-                lastSequences.put(entry.producerId, new Reached(entry.epoch, entry.lastSequence()));
+                lastSequences.put(entry.producerId, new LastSequence(entry.epoch, entry.lastSequence()));
             }
         }
         if (!lastSequences.isEmpty()) {
             partitions.put(partition, lastSequences);
         }
-        producers += lastSequences.size();
-        for (Iterator<Map<Long, Reached>> oldest = partitions.values().iterator(); producers > MAX_PRODUCERS; oldest.remove()) {
-            producers -= oldest.next().size();
+        entryCount += lastSequences.size();
+        for (Iterator<Map<Long, LastSequence>> oldest = partitions.values().iterator(); entryCount > MAX_PRODUCERS; oldest.remove()) {
+            entryCount -= oldest.next().size();
         }
     }
 
     /** Returns whether the producer had written all sequence numbers below {@code sequence} to a deleted log of this partition. */
-    synchronized boolean holdAllBefore(int sequence, TopicPartition partition, long producerId, short epoch) {
-        Reached last = partitions.getOrDefault(partition, Map.of()).get(producerId);
+    synchronized boolean hadWrittenAllBefore(int sequence, TopicPartition partition, long producerId, short epoch) {
+        LastSequence last = partitions.getOrDefault(partition, Map.of()).get(producerId);
         return last != null && last.epoch == epoch && sequence <= last.sequence + 1L;
     }
 }

@@ -124,7 +124,7 @@ public interface Disk {
             }
             rename(temporary, file);
         } catch (IOException e) {
-            IOException told = SpaceErrors.recognize(e); // of the fsync, too: what it was for is thrown away
+            IOException told = SpaceErrors.translate(e); // of the fsync, too: what it was for is thrown away
             if (told instanceof FullException) {
                 delete(temporary);
             }

@@ -23,7 +23,7 @@ final class FileLogDirectory implements LogDirectory {
     private final DirectoryExecutor executor;
     private final DirectoryFlusher flusher = new DirectoryFlusher(this);
     private final DirectoryCheckpoints checkpoints = new DirectoryCheckpoints(this);
-    private final LateWrites lateWrites = new LateWrites(this);
+    private final DeferredWrites lateWrites = new DeferredWrites(this);
     private final Trash trash;
     private final long producerExpirationMs;
     private final DeletedLogSequences deletedSequences;
@@ -64,7 +64,7 @@ final class FileLogDirectory implements LogDirectory {
         return checkpoints.recoveryPoint(partition);
     }
 
-    LateWrites lateWrites() {
+    DeferredWrites lateWrites() {
         return lateWrites;
     }
 
@@ -232,7 +232,7 @@ final class FileLogDirectory implements LogDirectory {
             return fail(doing, cause);
         }
         try {
-            reserve.giveUp(cause.getMessage());
+            reserve.release(cause.getMessage());
         } catch (IOException e) {
             return fail("releasing its reserved space", e);
         }

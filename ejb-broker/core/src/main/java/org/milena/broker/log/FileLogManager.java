@@ -319,14 +319,14 @@ public final class FileLogManager implements LogManager {
         if (directory.full()) {
             throw new NoSpaceException("Log directory " + directory.path() + " is full: the log of " + partition + " can't be created until there is space", null);
         }
-        directory.lateWrites().repeat(); // one of this name may still have to go
+        directory.lateWrites().retryPending(); // one of this name may still have to go
         Path path = LogNames.directory(directory.path(), partition);
         boolean isNew = !disk.exists(path);
         try {
             directory.checkpoints().forget(partition);
             directory.deleted(partition);
             directory.disk().createDirectories(path);
-            Map<String, String> configs = topicConfigs.of(topicId);
+            Map<String, String> configs = topicConfigs.get(topicId);
             if (configs != null) {
                 TopicConfigsFile.put(directory.disk(), path, configs);
             }

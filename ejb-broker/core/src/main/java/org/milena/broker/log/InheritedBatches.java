@@ -18,28 +18,28 @@ final class InheritedBatches {
      * Covers three leader epochs, because the epoch may change again before the first leader responds: a reassignment bumps it when it starts, when
      * it ends and at the election.
      */
-    private static final int MOST = 3 * ProducerEntry.BATCHES;
+    private static final int MAX_BATCHES = 3 * ProducerEntry.BATCHES;
 
-    private record Written(int firstSequence, int lastSequence, ProducerEntry.Batch batch) {
+    private record SequencedBatch(int firstSequence, int lastSequence, ProducerEntry.Batch batch) {
     }
 
-    private final Deque<Written> batches = new ArrayDeque<>(ProducerEntry.BATCHES);
+    private final Deque<SequencedBatch> batches = new ArrayDeque<>(ProducerEntry.BATCHES);
 
     /** Adds a batch. Must be called in offset order; a batch that is already known is ignored. */
     void add(int lastSequence, long lastOffset, int offsetDelta, long timestamp) {
         if (!batches.isEmpty() && batches.getLast().batch().lastOffset() >= lastOffset) {
             return;
         }
-        if (batches.size() == MOST) {
+        if (batches.size() == MAX_BATCHES) {
             batches.removeFirst();
         }
-        batches.addLast(new Written(DefaultRecordBatch.decrementSequence(lastSequence, offsetDelta), lastSequence,
+        batches.addLast(new SequencedBatch(DefaultRecordBatch.decrementSequence(lastSequence, offsetDelta), lastSequence,
                 new ProducerEntry.Batch(lastOffset - offsetDelta, lastOffset, timestamp)));
     }
 
     /** Returns the batch with these sequence numbers, or null if there is none. */
     ProducerEntry.Batch find(int firstSequence, int lastSequence) {
-        for (Written written : batches) {
+        for (SequencedBatch written : batches) {
             if (written.firstSequence() == firstSequence && written.lastSequence() == lastSequence) {
                 return written.batch();
             }

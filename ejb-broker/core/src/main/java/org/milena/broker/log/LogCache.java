@@ -17,7 +17,7 @@ public interface LogCache {
         }
 
         @Override
-        public boolean takesAppends() {
+        public boolean isCachingAppends() {
             return false;
         }
 
@@ -27,7 +27,7 @@ public interface LogCache {
         }
 
         @Override
-        public void readFromFile(Use use, long bytes, long appendedAt) {
+        public void recordFileRead(Use use, long bytes, long appendedAt) {
             // not counted
         }
     };
@@ -46,7 +46,7 @@ public interface LogCache {
     CachedSegment open(Uuid topicId, TopicPartition partition);
 
     /** Returns whether the cache currently stores appends. If not, the log need not pass them to it. */
-    boolean takesAppends();
+    boolean isCachingAppends();
 
     /** Counts an append, whether it is cached or not. Returns the bytes that were appended to all logs before it. */
     default long countAppend(int bytes) {
@@ -61,5 +61,5 @@ public interface LogCache {
      *
      * @param appendedAt approximately what {@link #countAppend} returned for these bytes; -1 if they were appended before the broker started
      */
-    void readFromFile(Use use, long bytes, long appendedAt);
+    void recordFileRead(Use use, long bytes, long appendedAt);
 }

@@ -63,7 +63,7 @@ final class LogFlushes {
                     }
                 }
                 if (!finished) {
-                    directory.reserve().giveUp("no space for an index of " + partition);
+                    directory.reserve().release("no space for an index of " + partition);
                 }
             } catch (IOException e) {
                 throw directory.fail("a flush of " + partition, e);

@@ -79,7 +79,7 @@ final class LogReader {
         return log.directory().fail("a read of " + log.topicPartition() + " at offset " + offset, e);
     }
 
-    Optional<BatchPlace> locate(ByteBuffer header) {
+    Optional<BatchLocation> locate(ByteBuffer header) {
         long offset = BatchHeader.baseOffset(header, 0);
         Map.Entry<Long, LogSegment> entry = segments.floorEntry(offset);
         if (entry == null || !log.isOpen()) {
@@ -91,7 +91,7 @@ final class LogReader {
         try {
             BatchPosition batch = segment.walkTo(segment.floorPosition(offset), offset, segment.size());
             boolean same = batch != null && TimestampLookup.header(segment, batch).clear().equals(header);
-            return same ? Optional.of(new BatchPlace(cached, truncations, batch.position())) : Optional.empty();
+            return same ? Optional.of(new BatchLocation(cached, truncations, batch.position())) : Optional.empty();
         } catch (IOException | CorruptRecordException e) {
             return Optional.empty(); // whoever needs these records finds the cause, and tells it
         }

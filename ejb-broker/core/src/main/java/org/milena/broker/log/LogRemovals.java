@@ -74,7 +74,7 @@ final class LogRemovals {
                 return 0;
             }
             if (due.contains(log.active())) {
-                log.directory().reserve().spend(() -> {
+                log.directory().reserve().runWithReserve(() -> {
                     log.roll(log.logEndOffset(), nowMs);
                     return null;
                 });

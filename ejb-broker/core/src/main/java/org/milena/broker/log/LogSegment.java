@@ -272,12 +272,12 @@ final class LogSegment {
 
     /** As {@link #walkTo}, for a reader who goes on to the records. */
     BatchPosition walkToFetch(int from, long offset, int limit) throws IOException {
-        return walk(from, limit, offset, Integer.MAX_VALUE, content.headersOfFetch());
+        return walk(from, limit, offset, Integer.MAX_VALUE, content.fetchHeaderUse());
     }
 
     /** The end of the last whole batch that ends at or before {@code target}, walking from the batch at {@code from}. */
     int lastBoundary(int from, int target, int limit) throws IOException {
-        BatchPosition crossing = walk(from, limit, Long.MAX_VALUE, target, content.headersOfFetch());
+        BatchPosition crossing = walk(from, limit, Long.MAX_VALUE, target, content.fetchHeaderUse());
         return crossing == null ? limit : crossing.position();
     }
 

@@ -17,18 +17,18 @@ final class LogTruncation {
 
     private final SegmentedLog log;
     private final ConcurrentSkipListMap<Long, LogSegment> segments;
-    private final Object maintenance;
+    private final Object maintenanceLock;
     private final Object lock;
 
     LogTruncation(SegmentedLog log, ConcurrentSkipListMap<Long, LogSegment> segments, Object maintenance, Object lock) {
         this.log = log;
         this.segments = segments;
-        this.maintenance = maintenance;
+        this.maintenanceLock = maintenance;
         this.lock = lock;
     }
 
     void truncateTo(long offset) {
-        synchronized (maintenance) {
+        synchronized (maintenanceLock) {
             synchronized (lock) {
                 log.ensureOpen();
                 if (offset >= log.logEndOffset()) {
@@ -37,9 +37,9 @@ final class LogTruncation {
                 long end = endAfterTruncation(offset);
                 long start = Math.min(log.logStartOffset(), offset);
                 if (end < start) {
-                    change(0, () -> restart(start));
+                    runTruncation(0, () -> restart(start));
                 } else {
-                    change(end, () -> truncate(offset, end));
+                    runTruncation(end, () -> truncate(offset, end));
                 }
             }
         }
@@ -59,15 +59,15 @@ final class LogTruncation {
     }
 
     void restartAt(long offset) {
-        synchronized (maintenance) {
+        synchronized (maintenanceLock) {
             synchronized (lock) {
                 log.ensureOpen();
-                change(0, () -> restart(offset));
+                runTruncation(0, () -> restart(offset));
             }
         }
     }
 
-    private void change(long retainedEnd, Step step) {
+    private void runTruncation(long retainedEnd, Step step) {
         FileLogDirectory directory = log.directory();
         log.flushes().truncating(retainedEnd);
         directory.checkpoints().lowerRecoveryPoint(log); // must come first, or the next start would find records missing below the recovery point
@@ -82,7 +82,7 @@ final class LogTruncation {
     private void truncate(long offset, long end) throws IOException {
         Long floor = segments.lowerKey(offset);
         if (floor == null) {
-            begin(offset);
+            replaceAllSegments(offset);
             log.endAt(Math.min(log.logStartOffset(), offset), offset);
             return;
         }
@@ -94,7 +94,7 @@ final class LogTruncation {
     }
 
     private void restart(long offset) throws IOException {
-        begin(offset);
+        replaceAllSegments(offset);
         Disk disk = log.directory().disk();
         for (long snapshot : ProducerLoader.snapshots(disk, log.path())) {
             disk.delete(ProducerSnapshots.file(log.path(), snapshot));
@@ -104,7 +104,7 @@ final class LogTruncation {
     }
 
     /** Replaces all segments with one empty segment that starts at {@code offset}. */
-    private void begin(long offset) throws IOException {
+    private void replaceAllSegments(long offset) throws IOException {
         List<LogSegment> removed = new ArrayList<>(segments.values());
         segments.clear();
         LogSegment first = new LogSegment(log.directory().files(), log.path(), offset, true, log.nowMs());

@@ -31,9 +31,9 @@ final class LogUpkeep {
         directory.trash().empty(isScarce ? Long.MAX_VALUE : nowMs);
         boolean wasFull = directory.full();
         try {
-            directory.reserve().tend(directory.usableSpace());
+            directory.reserve().maintain(directory.usableSpace());
             if (wasFull && !directory.full()) {
-                directory.lateWrites().repeat();
+                directory.lateWrites().retryPending();
             }
         } catch (NoSpaceException e) {
             LOG.log(System.Logger.Level.DEBUG, "The log directory is full again: {0}", e.getMessage());

@@ -63,7 +63,7 @@ public final class NioDisk implements Disk {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
-            throw SpaceErrors.recognize(e);
+            throw SpaceErrors.translate(e);
         }
     }
 
@@ -72,7 +72,7 @@ public final class NioDisk implements Disk {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw SpaceErrors.recognize(e);
+            throw SpaceErrors.translate(e);
         }
     }
 
@@ -81,7 +81,7 @@ public final class NioDisk implements Disk {
         try {
             Files.deleteIfExists(path);
         } catch (IOException e) { // some file systems write anew what names a file
-            throw SpaceErrors.recognize(e);
+            throw SpaceErrors.translate(e);
         }
     }
 
@@ -184,7 +184,7 @@ public final class NioDisk implements Disk {
             } catch (NoSuchFileException e) {
                 throw (FileNotFoundException) new FileNotFoundException(file.toString()).initCause(e);
             } catch (IOException e) {
-                throw how == Mode.CREATE ? SpaceErrors.recognize(e) : e;
+                throw how == Mode.CREATE ? SpaceErrors.translate(e) : e;
             }
         }
 
@@ -254,7 +254,7 @@ public final class NioDisk implements Disk {
                     return 0;
                 });
             } catch (IOException e) {
-                throw SpaceErrors.recognize(e);
+                throw SpaceErrors.translate(e);
             }
         }
 

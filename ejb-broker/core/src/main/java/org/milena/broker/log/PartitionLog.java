@@ -114,7 +114,7 @@ public interface PartitionLog {
      *
      * @return empty when the log has none or another at that offset, or can't be read
      */
-    default Optional<BatchPlace> locate(ByteBuffer header) {
+    default Optional<BatchLocation> locate(ByteBuffer header) {
         return Optional.empty();
     }
 

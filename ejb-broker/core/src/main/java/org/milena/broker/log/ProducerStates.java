@@ -204,7 +204,7 @@ final class ProducerStates {
      * overtaken batches again in their order, but librdkafka's producer ends if there are none; UNKNOWN_PRODUCER_ID it takes for a loss.
      */
     private void checkFirstOfLog(long producerId, short epoch, int sequence, int leaderEpoch) {
-        if (deleted.holdAllBefore(sequence, partition, producerId, epoch)) {
+        if (deleted.hadWrittenAllBefore(sequence, partition, producerId, epoch)) {
             return;
         }
         String what = "Producer " + producerId + " starts with sequence number " + sequence + " in the empty partition " + partition

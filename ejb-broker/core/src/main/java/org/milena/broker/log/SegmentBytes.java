@@ -28,7 +28,7 @@ final class SegmentBytes {
     /** Called under the log's lock, after the batches have been written to the file. */
     void appended(Uuid topicId, TopicPartition partition, ByteBuffer batches, int position) {
         history.add(position, cache.countAppend(batches.remaining()));
-        if (cache.takesAppends()) {
+        if (cache.isCachingAppends()) {
             CachedSegment current = cached;
             (current == CachedSegment.NONE ? open(topicId, partition) : current).appended(batches, position);
         }
@@ -45,14 +45,14 @@ final class SegmentBytes {
      * Returns the {@link Use} for the header reads by which a fetch locates its batches. If the last records were sent from the file, the fetch most
      * likely comes from the same reader, which needs this page of the file anyway. The cache would copy a whole chunk for one header.
      */
-    Use headersOfFetch() {
+    Use fetchHeaderUse() {
         return isSentFromFile ? Use.SEND : Use.LOOKUP;
     }
 
     /** Like {@link Disk.Handle#read} on {@code file}, but uses the cache where possible. */
     int read(Disk.Handle file, ByteBuffer into, int position, Use use) throws IOException {
         if (use == Use.COPY) {
-            sentFromFile(false);
+            setSentFromFile(false);
         }
         CachedSegment cachedSegment = use == Use.SEND && !cache.servesSockets() ? CachedSegment.NONE : cached;
         int copied = 0;
@@ -60,12 +60,12 @@ final class SegmentBytes {
             ByteBuffer bytes = cachedSegment.bytesAt(position + copied);
             if (bytes == null) {
                 int read = file.read(into, (long) position + copied);
-                cache.readFromFile(use, read, history.countAt(position + copied));
+                cache.recordFileRead(use, read, history.countAt(position + copied));
                 return copied + read;
             }
             int length = Math.min(into.remaining(), bytes.remaining());
             into.put(bytes.limit(bytes.position() + length));
-            cachedSegment.served(use, length);
+            cachedSegment.recordHit(use, length);
             copied += length;
         }
         return copied;
@@ -75,18 +75,18 @@ final class SegmentBytes {
     long transferTo(Disk.Handle file, int position, long length, WritableByteChannel target) throws IOException {
         CachedSegment cachedSegment = cached;
         ByteBuffer bytes = cache.servesSockets() ? cachedSegment.bytesAt(position) : null;
-        sentFromFile(bytes == null && cachedSegment != CachedSegment.NONE);
+        setSentFromFile(bytes == null && cachedSegment != CachedSegment.NONE);
         if (bytes == null) {
             long sent = file.transferTo(position, length, target);
-            cache.readFromFile(Use.SEND, sent, history.countAt(position));
+            cache.recordFileRead(Use.SEND, sent, history.countAt(position));
             return sent;
         }
         int sent = target.write(bytes.limit(bytes.position() + (int) Math.min(length, bytes.remaining())));
-        cachedSegment.served(Use.SEND, sent);
+        cachedSegment.recordHit(Use.SEND, sent);
         return sent;
     }
 
-    private void sentFromFile(boolean value) {
+    private void setSentFromFile(boolean value) {
         if (isSentFromFile != value) { // avoids contended writes to this field by readers on several cores
             isSentFromFile = value;
         }

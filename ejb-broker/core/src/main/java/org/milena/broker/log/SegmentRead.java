@@ -69,7 +69,7 @@ final class SegmentRead implements LogRead {
         }
         ensureHeld();
         ByteBuffer next = ByteBuffer.allocate(BatchHeader.SIZE);
-        content.read(handle, next, from + length, content.headersOfFetch());
+        content.read(handle, next, from + length, content.fetchHeaderUse());
         // The base offset of a batch of magic 2; of an older one, which has no transactions, its last.
         return Math.min(bound, BatchHeader.baseOffset(next, 0));
     }

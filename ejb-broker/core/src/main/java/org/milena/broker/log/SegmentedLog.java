@@ -197,7 +197,7 @@ final class SegmentedLog implements PartitionLog {
         try {
             int start = bytes.position();
             long base = origin == AppendOrigin.REPLICATION ? gaps.beforeReplication(bytes, logEndOffset) : logEndOffset;
-            LogSegment segment = ending ? directory.reserve().spend(() -> write(valid, base, nowMs, now)) : write(valid, base, nowMs, now);
+            LogSegment segment = ending ? directory.reserve().runWithReserve(() -> write(valid, base, nowMs, now)) : write(valid, base, nowMs, now);
             int position = segment.size();
             bytes.position(start);
             account(segment, bytes, position, now.indexIntervalBytes());
@@ -283,7 +283,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public Optional<BatchPlace> locate(ByteBuffer header) {
+    public Optional<BatchLocation> locate(ByteBuffer header) {
         return reader.locate(header);
     }
 

@@ -14,19 +14,20 @@ final class SpaceErrors {
 
     private static final String NO_SPACE = "No space left on device";
     /** The English messages of ENOSPC and EDQUOT, and the message of ENOSPC in the locale of this process. */
-    private static final List<String> TEXTS = List.of(NO_SPACE, "Disk quota exceeded", localText());
+    private static final List<String> MESSAGES = List.of(NO_SPACE, "Disk quota exceeded", localizedMessage());
 
     private SpaceErrors() {
     }
 
     /** Returns a {@link Disk.FullException} if the error means that the disk is full, and the error itself otherwise. */
-    static IOException recognize(IOException error) {
+    static IOException translate(IOException error) {
         String message = String.valueOf(error.getMessage());
-        return !(error instanceof Disk.FullException) && TEXTS.stream().anyMatch(message::contains) ? new Disk.FullException(message, error) : error;
+        return !(error instanceof Disk.FullException) && MESSAGES.stream().anyMatch(message::contains) ? new Disk.FullException(message, error)
+                : error;
     }
 
     /** Obtains the localized message of ENOSPC by writing to {@code /dev/full}, a Linux device that is always full. */
-    private static String localText() {
+    private static String localizedMessage() {
         try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
             full.write(ByteBuffer.allocate(1));
         } catch (IOException | RuntimeException e) {

@@ -18,22 +18,22 @@ final class SpaceReserve {
     /** The checkpoints of ten thousand partitions need less than one MiB, and so does deleting those partitions in the metadata database. */
     static final int BYTES = 4 << 20;
     /** Below this much free space, the reserve is released without waiting for a write to fail. */
-    static final int LOW = 1 << 20;
+    static final int LOW_SPACE_BYTES = 1 << 20;
     /** The free space that is required to create the reserve, so that the reserve itself does not nearly fill the disk. */
-    static final int ENOUGH = 2 * BYTES;
+    static final int REQUIRED_FREE_BYTES = 2 * BYTES;
 
     private static final System.Logger LOG = System.getLogger(SpaceReserve.class.getName());
     /**
-     * The number of calls that {@link #tend} skips after a failed attempt to create the reserve. Under a quota the reported free space is
+     * The number of calls that {@link #maintain} skips after a failed attempt to create the reserve. Under a quota the reported free space is
      * meaningless, and only an attempt shows whether there is space.
      */
-    private static final int REST = 30;
+    private static final int BACKOFF_CALLS = 30;
 
     private final Path directory;
     private final Path file;
     private final Disk disk;
-    private boolean made;
-    private int rest;
+    private boolean exists;
+    private int callsToSkip;
     private volatile boolean full;
 
     SpaceReserve(Path directory, Disk disk) {
@@ -49,18 +49,18 @@ final class SpaceReserve {
 
     /** Finds the reserve of an earlier run. Releases it immediately if the disk is full, because opening the logs may need space. */
     synchronized void open() throws IOException {
-        made = disk.exists(file) && disk.size(file) == BYTES;
-        if (disk.usableSpace(directory) < LOW) {
-            giveUp("at startup");
+        exists = disk.exists(file) && disk.size(file) == BYTES;
+        if (disk.usableSpace(directory) < LOW_SPACE_BYTES) {
+            release("at startup");
         }
     }
 
     /** Runs a write that must not fail for lack of space. If the disk is full and there is a reserve, releases it and retries the write once. */
-    <T> T spend(FilePool.Opening<T> write) throws IOException {
+    <T> T runWithReserve(FilePool.Opening<T> write) throws IOException {
         try {
             return write.open();
         } catch (Disk.FullException e) {
-            if (!giveUp(e.getMessage())) {
+            if (!release(e.getMessage())) {
                 throw e;
             }
             return write.open();
@@ -72,32 +72,32 @@ final class SpaceReserve {
      *
      * @return whether there was a reserve, so that space has been freed
      */
-    synchronized boolean giveUp(String reason) throws IOException {
-        boolean freed = made;
-        if (made) {
-            made = false;
+    synchronized boolean release(String reason) throws IOException {
+        boolean freed = exists;
+        if (exists) {
+            exists = false;
             disk.delete(file);
         }
         if (!full) {
             full = true;
-            rest = 0;
+            callsToSkip = 0;
             LOG.log(System.Logger.Level.WARNING, "Log directory {0} is full ({1}). Produce requests and topic creation are refused; fetches and "
                     + "deletions still work. Delete topics, records or other files. The broker recovers automatically once {2} MiB are free",
-                    directory, reason, String.valueOf(ENOUGH >> 20));
+                    directory, reason, String.valueOf(REQUIRED_FREE_BYTES >> 20));
         }
         return freed;
     }
 
     /** Creates or releases the reserve, depending on the free space. Must be called about once a second. */
-    synchronized void tend(long usableBytes) throws IOException {
-        if (usableBytes < LOW) {
-            if (made || !full) {
-                giveUp(usableBytes + " bytes are free");
+    synchronized void maintain(long usableBytes) throws IOException {
+        if (usableBytes < LOW_SPACE_BYTES) {
+            if (exists || !full) {
+                release(usableBytes + " bytes are free");
             }
-        } else if (usableBytes >= ENOUGH && !made && rest-- <= 0) {
-            rest = REST;
-            made = make();
-            if (made && full) {
+        } else if (usableBytes >= REQUIRED_FREE_BYTES && !exists && callsToSkip-- <= 0) {
+            callsToSkip = BACKOFF_CALLS;
+            exists = create();
+            if (exists && full) {
                 full = false;
                 LOG.log(System.Logger.Level.INFO, "Log directory {0} has free space again: produce requests and topic creation are accepted",
                         directory);
@@ -109,11 +109,11 @@ final class SpaceReserve {
      * Writes twice the reserve's size and then truncates the file. Otherwise the space freed by the previous reserve would suffice, with no room left
      * for anything else.
      */
-    private boolean make() throws IOException {
-        byte[] bytes = new byte[LOW];
+    private boolean create() throws IOException {
+        byte[] bytes = new byte[LOW_SPACE_BYTES];
         SplittableRandom random = new SplittableRandom(); // zeros take no space on a file system that compresses
         try (Disk.Handle handle = disk.open(file, Disk.Mode.CREATE)) {
-            for (long position = 0; position < ENOUGH; position += bytes.length) {
+            for (long position = 0; position < REQUIRED_FREE_BYTES; position += bytes.length) {
                 random.nextBytes(bytes);
                 handle.write(ByteBuffer.wrap(bytes), position);
             }

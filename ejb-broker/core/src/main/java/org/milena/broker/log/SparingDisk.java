@@ -22,7 +22,7 @@ final class SparingDisk extends DelegatingDisk {
 
     @Override
     public void put(Path file, byte[] bytes, boolean durable) throws IOException {
-        reserve.spend(() -> {
+        reserve.runWithReserve(() -> {
             super.put(file, bytes, durable);
             return null;
         });
@@ -30,7 +30,7 @@ final class SparingDisk extends DelegatingDisk {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        reserve.spend(() -> {
+        reserve.runWithReserve(() -> {
             super.createDirectories(directory);
             return null;
         });
@@ -38,7 +38,7 @@ final class SparingDisk extends DelegatingDisk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        reserve.spend(() -> {
+        reserve.runWithReserve(() -> {
             super.rename(from, to);
             return null;
         });
@@ -46,7 +46,7 @@ final class SparingDisk extends DelegatingDisk {
 
     @Override
     public void delete(Path path) throws IOException {
-        reserve.spend(() -> {
+        reserve.runWithReserve(() -> {
             super.delete(path);
             return null;
         });

@@ -39,11 +39,11 @@ final class TopicConfigs {
     }
 
     /** Returns the configs of a topic, or null if they are unknown. */
-    Map<String, String> of(Uuid topicId) {
+    Map<String, String> get(Uuid topicId) {
         return configs.get(topicId);
     }
 
-    void found(Uuid topicId, Map<String, String> topicConfigs) {
+    void remember(Uuid topicId, Map<String, String> topicConfigs) {
         configs.put(topicId, topicConfigs);
     }
 
@@ -87,7 +87,7 @@ final class TopicConfigs {
                 configs = configs.or(() -> read(log));
             }
             Uuid id = topicLogs.stream().map(SegmentedLog::topicId).filter(each -> !each.equals(Uuid.ZERO_UUID)).findFirst().orElse(Uuid.ZERO_UUID);
-            configs.ifPresent(topicConfigs -> found(id, topicConfigs)); // for logs of this topic that are created later
+            configs.ifPresent(topicConfigs -> remember(id, topicConfigs)); // for logs of this topic that are created later
             found.add(new FoundTopic(topic, id, topicLogs.stream().map(l -> l.topicPartition().partition()).sorted().toList(), configs));
         });
         return found;

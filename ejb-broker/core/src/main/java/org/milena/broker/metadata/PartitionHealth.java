@@ -16,7 +16,7 @@ public record PartitionHealth(PartitionImage state, int minInsyncReplicas) {
 
     /** The same, for callers that do not know the topic's minimum ISR. */
     public static boolean isUnderReplicated(PartitionImage state) {
-        return state.isr().size() < state.reassignment().before(state.replicas()).size();
+        return state.isr().size() < state.reassignment().originalReplicas(state.replicas()).size();
     }
 
     public boolean isUnderMinIsr() {

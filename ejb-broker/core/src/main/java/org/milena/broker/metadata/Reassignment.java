@@ -22,7 +22,7 @@ public record Reassignment(List<Integer> adding, List<Integer> removing) {
      *
      * @param complete the replicas that have all committed records
      */
-    public Reassignment turnTo(List<Integer> target, List<Integer> replicas, Collection<Integer> complete) {
+    public Reassignment withTarget(List<Integer> target, List<Integer> replicas, Collection<Integer> complete) {
         return new Reassignment(target.stream().filter(replica -> !replicas.contains(replica) || adding.contains(replica)).toList(),
                 replicas.stream().filter(replica -> !target.contains(replica) && (!adding.contains(replica) || complete.contains(replica))).toList());
     }
@@ -32,17 +32,17 @@ public record Reassignment(List<Integer> adding, List<Integer> removing) {
     }
 
     /** Returns the partition's replica list while this reassignment to {@code target} is in progress. */
-    public List<Integer> until(List<Integer> target) {
+    public List<Integer> interimReplicas(List<Integer> target) {
         return Stream.concat(target.stream(), removing.stream()).toList();
     }
 
     /** Returns the replicas that remain when this reassignment completes. */
-    public List<Integer> after(List<Integer> replicas) {
+    public List<Integer> targetReplicas(List<Integer> replicas) {
         return without(replicas, removing);
     }
 
     /** Returns the replicas that remain if this reassignment is cancelled. */
-    public List<Integer> before(List<Integer> replicas) {
+    public List<Integer> originalReplicas(List<Integer> replicas) {
         return without(replicas, adding);
     }
 
@@ -50,8 +50,8 @@ public record Reassignment(List<Integer> adding, List<Integer> removing) {
      * Whether the old replicas may be removed. All new replicas must be in the ISR, and so must {@code minIsr} of the target replicas, so that no
      * record ends up on fewer brokers than it was acknowledged for. If the replication factor decreases, all target replicas must be in the ISR.
      */
-    public boolean canEnd(List<Integer> replicas, List<Integer> isr, int minIsr) {
-        List<Integer> remaining = after(replicas);
+    public boolean canComplete(List<Integer> replicas, List<Integer> isr, int minIsr) {
+        List<Integer> remaining = targetReplicas(replicas);
         long remainingInIsr = remaining.stream().filter(isr::contains).count();
         return isUnderway() && isr.containsAll(adding) && remainingInIsr >= Math.max(1, Math.min(minIsr, remaining.size()))
                 && (adding.size() >= removing.size() || remainingInIsr == remaining.size());

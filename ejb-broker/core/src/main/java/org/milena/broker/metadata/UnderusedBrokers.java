@@ -12,7 +12,7 @@ public final class UnderusedBrokers {
     }
 
     /** Returns their ids in ascending order. The result is empty if there are fewer than two partitions per broker. */
-    public static List<Integer> in(MetadataImage image) {
+    public static List<Integer> find(MetadataImage image) {
         if (image.brokers().size() < 2) {
             return List.of();
         }

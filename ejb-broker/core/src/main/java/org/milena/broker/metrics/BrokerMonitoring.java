@@ -23,7 +23,7 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.broker.metadata.SingleCopies;
+import org.milena.broker.metadata.SingleReplicaTopics;
 import org.milena.broker.metadata.UnderusedBrokers;
 import org.milena.broker.network.DirectMemory;
 import org.milena.broker.network.Server;
@@ -42,7 +42,7 @@ public final class BrokerMonitoring implements Monitoring {
 
     /** The broker components that the metrics are read from. */
     public record Parts(MetadataCache metadata, LogManager logs, ReplicaManager replicas, DiskSpaceGuard space, DescriptorBudget descriptors,
-                        LatestRequests requests, Server server, Supplier<List<Certificate>> certificates, LongSupplier listenerChanges) {
+                        RecentRequestTimes requests, Server server, Supplier<List<Certificate>> certificates, LongSupplier listenerChanges) {
     }
 
     private final Parts parts;
@@ -67,7 +67,7 @@ public final class BrokerMonitoring implements Monitoring {
         if (clock.nanoTime() - minuteStartNanos >= MINUTE_NANOS) {
             minuteStartNanos = clock.nanoTime();
             parts.requests.nextMinute();
-            disks.askForSizes();
+            disks.refreshCapacities();
         }
     }
 
@@ -78,7 +78,7 @@ public final class BrokerMonitoring implements Monitoring {
         for (Partition partition : parts.replicas.partitions()) {
             offsetsHash += partition.log().logEndOffset() + partition.log().logStartOffset() * 31 + partition.highWatermark() * 17;
         }
-        return Objects.hash(offsetsHash, parts.metadata.image().version(), history.changes(), parts.server.connectionsSoFar(),
+        return Objects.hash(offsetsHash, parts.metadata.image().version(), history.trafficHash(), parts.server.connectionsSoFar(),
                 parts.server.connectionCount(), parts.space.states().stream().map(DiskSpaceGuard.State::clientsMayWrite).toList(),
                 parts.listenerChanges.getAsLong());
     }
@@ -100,12 +100,12 @@ public final class BrokerMonitoring implements Monitoring {
 
     @Override
     public List<String> singleCopies() {
-        return SingleCopies.in(parts.metadata.image());
+        return SingleReplicaTopics.userTopics(parts.metadata.image());
     }
 
     @Override
     public List<Integer> underusedBrokers() {
-        return UnderusedBrokers.in(parts.metadata.image());
+        return UnderusedBrokers.find(parts.metadata.image());
     }
 
     @Override

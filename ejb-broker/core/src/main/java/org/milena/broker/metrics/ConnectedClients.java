@@ -75,8 +75,8 @@ final class ConnectedClients {
                 usedVersions.put(key, highest);
             }
         }
-        ClientGuess.Software guess = ClientGuess.of(usedVersions);
-        return new Software(guess.name(), guess.version(), true, guess != ClientGuess.Software.UNKNOWN ? ""
+        ClientLibraryGuess.Software guess = ClientLibraryGuess.of(usedVersions);
+        return new Software(guess.name(), guess.version(), true, guess != ClientLibraryGuess.Software.UNKNOWN ? ""
                 : usedVersions.entrySet().stream().map(each -> each.getKey().name + " " + each.getValue()).collect(Collectors.joining(", ")));
     }
 

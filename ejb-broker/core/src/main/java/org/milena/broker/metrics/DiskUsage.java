@@ -34,11 +34,11 @@ final class DiskUsage {
     DiskUsage(LogManager logs, DiskSpaceGuard space) {
         this.logs = logs;
         this.space = space;
-        askForSizes();
+        refreshCapacities();
     }
 
     /** Must be called periodically, because a file system can be resized. */
-    void askForSizes() {
+    void refreshCapacities() {
         for (LogDirectory directory : logs.directories()) {
             if (directory.online()) {
                 directory.executor().forReads(PROBE).execute(() -> {

@@ -57,7 +57,7 @@ public interface LeaderOffsets {
         for (int i = 0; i < responses.size(); i++) {
             Backlog backlog = responses.get(i);
             if (backlog.error() == Errors.NONE) {
-                offsets.put(requested.get(i).partition(), new Readable(backlog.start(), backlog.end()));
+                offsets.put(requested.get(i).partition(), new Readable(backlog.logStartOffset(), backlog.highWatermark()));
             }
         }
         return offsets;

@@ -88,7 +88,7 @@ public final class ReadableLag implements GroupSource {
     /** False if the probe has failed, or has found only records of an open transaction. */
     private boolean isSettled(Gap gap) {
         Backlog backlog = result(gap);
-        return backlog != null && (isConsumed(gap) || gap.position().offset() < backlog.stable());
+        return backlog != null && (isConsumed(gap) || gap.position().offset() < backlog.stableOffset());
     }
 
     /** Null unless a probe has succeeded. */

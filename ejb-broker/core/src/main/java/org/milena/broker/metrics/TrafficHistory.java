@@ -85,7 +85,7 @@ public final class TrafficHistory {
     }
 
     /** Returns a hash of the latest sample's traffic, which changes when that traffic differs from the previous sample's. */
-    public synchronized long changes() {
+    public synchronized long trafficHash() {
         if (snapshotCount < 2) {
             return 0;
         }

@@ -21,7 +21,7 @@ final class ClientInformation {
     private final byte[] versions = new byte[TRACKED_KEYS];
 
     /** Must be called for every request of the connection. */
-    void saw(Request request) {
+    void onRequest(Request request) {
         if (hasSoftwareName || request.apiKey() == null) { // a relayed connection begins with the private requests of the relaying broker
             return;
         }

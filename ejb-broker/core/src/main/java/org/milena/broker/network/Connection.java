@@ -176,7 +176,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         EventLoop loop = ctx.channel().eventLoop();
         if (!loop.inEventLoop()) {
             loop.execute(() -> abort(rejection));
-        } else if (!state.ended()) {
+        } else if (!state.hasEnded()) {
             if (rejection != null) {
                 server.metrics().connectionRejected(rejection);
             }
@@ -241,7 +241,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         EventLoop loop = ctx.channel().eventLoop();
         if (!loop.inEventLoop()) {
             loop.execute(() -> onClose(request, action));
-        } else if (state.ended()) {
+        } else if (state.hasEnded()) {
             action.run();
         } else if (!request.done()) {
             closeActions.put(request, action);
@@ -288,14 +288,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /** The only way from one state to another, and what each change does. What has ended ends but once. */
     private void enter(ConnectionState next) {
-        if (next == ConnectionState.CLOSING && state.serves()) {
+        if (next == ConnectionState.CLOSING && state.isServing()) {
             flushNow(); // what has been answered; when that fails, this is called from there, too
         }
-        if (state.ended() && next.compareTo(state) <= 0) {
+        if (state.hasEnded() && next.compareTo(state) <= 0) {
             return;
         }
         ConnectionState before = state;
-        state = before.to(next);
+        state = before.transitionTo(next);
         switch (next) {
             case ON_CONTROL_LOOP -> {
                 ctx.read();
@@ -349,7 +349,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         Frame frame = (Frame) message;
-        if (state.ended()) {
+        if (state.hasEnded()) {
             release(frame);
             return;
         }
@@ -396,7 +396,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         processing = true;
         try {
-            while (state.serves() && !received.isEmpty() && inOrder.size() < server.config().maxPipelinedRequests()
+            while (state.isServing() && !received.isEmpty() && inOrder.size() < server.config().maxPipelinedRequests()
                     && ctx.channel().isWritable() && login.isReadyForFrame(inOrder.isEmpty()) && throttle.admits(received.peek())) {
                 if (state == ConnectionState.ON_CONTROL_LOOP && login.isAdmitted() && moveFor(received.peek())) {
                     break;
@@ -429,7 +429,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             enter(ConnectionState.CLOSING);
             return;
         }
-        client.saw(request);
+        client.onRequest(request);
         inOrder.add(request);
         if (!login.intercept(request)) {
             server.dispatcher().dispatch(request, throttle);
@@ -441,8 +441,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void answerHere(Request request, ApiMessage response, short version) {
         closeActions.remove(request);
-        if (state.ended() || request.done()) {
-            boolean twice = request.done() && !state.ended();
+        if (state.hasEnded() || request.done()) {
+            boolean twice = request.done() && !state.hasEnded();
             request.complete(null);
             Responses.discard(response);
             if (twice) {
@@ -469,7 +469,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /** Sends a SASL token as a frame without a header, and continues with the next frame. Null sends nothing. */
     void sendBare(byte[] token) {
-        if (token != null && state.serves()) {
+        if (token != null && state.isServing()) {
             ctx.write(ctx.alloc().directBuffer(4 + token.length).writeInt(token.length).writeBytes(token), ctx.voidPromise());
             unflushed = true;
         }
@@ -524,7 +524,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (held != heldUpByClient) {
             heldUpByClient = held;
         }
-        boolean read = throttle.allowsReading(received, decoder.partialBytes()) && state.serves() && !decoder.waitsForMemory();
+        boolean read = throttle.allowsReading(received, decoder.partialBytes()) && state.isServing() && !decoder.waitsForMemory();
         if (ctx.channel().config().isAutoRead() != read) {
             ctx.channel().config().setAutoRead(read);
         }
@@ -543,7 +543,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return false;
         }
         flushNow();
-        if (state.serves()) { // else that failed
+        if (state.isServing()) { // else that failed
             enter(ConnectionState.MOVING);
             move(ctx.channel(), target);
         }

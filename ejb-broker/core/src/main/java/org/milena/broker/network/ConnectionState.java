@@ -21,22 +21,22 @@ enum ConnectionState {
     CLOSED;
 
     /** True when requests are read, handled and answered. */
-    boolean serves() {
+    boolean isServing() {
         return this == ON_CONTROL_LOOP || this == ON_DATA_LOOP;
     }
 
     /** True when no request will be served any more. */
-    boolean ended() {
+    boolean hasEnded() {
         return this == CLOSING || this == CLOSED;
     }
 
     /** @throws IllegalStateException if the transition to {@code next} is not allowed */
-    ConnectionState to(ConnectionState next) {
+    ConnectionState transitionTo(ConnectionState next) {
         boolean allowed = switch (this) {
-            case OPENED -> next == ON_CONTROL_LOOP || next.ended();
-            case ON_CONTROL_LOOP -> next == MOVING || next == ON_DATA_LOOP || next.ended();
-            case MOVING -> next == ON_DATA_LOOP || next.ended();
-            case ON_DATA_LOOP -> next.ended();
+            case OPENED -> next == ON_CONTROL_LOOP || next.hasEnded();
+            case ON_CONTROL_LOOP -> next == MOVING || next == ON_DATA_LOOP || next.hasEnded();
+            case MOVING -> next == ON_DATA_LOOP || next.hasEnded();
+            case ON_DATA_LOOP -> next.hasEnded();
             case CLOSING -> next == CLOSED;
             case CLOSED -> false;
         };

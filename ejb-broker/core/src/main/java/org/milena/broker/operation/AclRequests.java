@@ -59,12 +59,12 @@ final class AclRequests implements AclOperations {
             .thenComparing(Acl::resourceName).thenComparing(Acl::patternType).thenComparing(Acl::operation).thenComparing(Acl::permission)
             .thenComparing(Acl::host);
 
-    private final Addresses cluster;
+    private final RequestRouter cluster;
     private final int nodeId;
     private final AclAuthorizer authorizer;
-    private final ClusterNumbers others;
+    private final PeerStatistics others;
 
-    AclRequests(Addresses cluster, int nodeId, AclAuthorizer authorizer, ClusterNumbers others) {
+    AclRequests(RequestRouter cluster, int nodeId, AclAuthorizer authorizer, PeerStatistics others) {
         this.cluster = cluster;
         this.nodeId = nodeId;
         this.authorizer = authorizer;
@@ -73,7 +73,7 @@ final class AclRequests implements AclOperations {
 
     @Override
     public CompletionStage<Page<Acl>> list(Caller caller, ListQuery query) {
-        return Failures.told("The ACLs could not be listed", () -> cluster.ask(caller, new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build()
+        return Failures.wrap("The ACLs could not be listed", () -> cluster.send(caller, new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build()
                 .data(), DescribeAclsResponseData.class).thenApply(response -> {
                     Failures.check(response.errorCode(), response.errorMessage());
                     String search = query.search().toLowerCase(Locale.ROOT);
@@ -85,7 +85,7 @@ final class AclRequests implements AclOperations {
 
     @Override
     public CompletionStage<Void> create(Caller caller, List<Acl> acls) {
-        return Failures.told("The ACLs were not created", () -> {
+        return Failures.wrap("The ACLs were not created", () -> {
             CreateAclsRequestData request = new CreateAclsRequestData()
                     .setCreations(acls.stream().map(acl -> CreateAclsRequest.aclCreation(AclBindings.toBinding(acl))).toList());
             return send(caller, acls, request, CreateAclsResponseData.class)
@@ -95,7 +95,7 @@ final class AclRequests implements AclOperations {
 
     @Override
     public CompletionStage<Integer> delete(Caller caller, List<Acl> acls) {
-        return Failures.told("The ACLs were not deleted", () -> {
+        return Failures.wrap("The ACLs were not deleted", () -> {
             DeleteAclsRequestData request = new DeleteAclsRequestData().setFilters(
                     acls.stream().distinct().map(acl -> DeleteAclsRequest.deleteAclsFilter(AclBindings.toBinding(acl).toFilter())).toList());
             return send(caller, acls, request, DeleteAclsResponseData.class).thenApply(response -> {
@@ -110,14 +110,14 @@ final class AclRequests implements AclOperations {
         try {
             acls.forEach(AclBindings::validate);
         } catch (InvalidRequestException e) {
-            return cluster.broker(nodeId).refuse(caller, request, response, e);
+            return cluster.broker(nodeId).reject(caller, request, response, e);
         }
-        return cluster.ask(caller, request, response);
+        return cluster.send(caller, request, response);
     }
 
     @Override
     public CompletionStage<Void> setMode(Caller caller, AclMode mode) {
-        return Failures.told("The ACL mode was not changed", () -> SettingRequests.alter(cluster, caller, ConfigResource.Type.BROKER, "",
+        return Failures.wrap("The ACL mode was not changed", () -> ConfigRequests.alter(cluster, caller, ConfigResource.Type.BROKER, "",
                 Map.of(AuthorizerKeys.MODE, mode.name().toLowerCase(Locale.ROOT))));
     }
 
@@ -132,7 +132,7 @@ final class AclRequests implements AclOperations {
 
     @Override
     public CompletionStage<RecentDenials> denials(Caller caller) {
-        return inspect(caller, "The denials could not be listed", () -> others.ask(PrivateApiKey.LIST_DENIALS).thenApply(this::merge));
+        return inspect(caller, "The denials could not be listed", () -> others.sendToAll(PrivateApiKey.LIST_DENIALS).thenApply(this::merge));
     }
 
     private RecentDenials merge(List<Struct> responses) {
@@ -186,7 +186,7 @@ final class AclRequests implements AclOperations {
     }
 
     private <T> CompletionStage<T> inspect(Caller caller, String failure, Supplier<CompletableFuture<T>> operation) {
-        return Failures.told(failure, () -> {
+        return Failures.wrap(failure, () -> {
             new Authorization(authorizer, Principal.of(caller)).require(Operation.DESCRIBE, Resource.CLUSTER);
             return operation.get();
         });

@@ -16,9 +16,9 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
-import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 
@@ -49,7 +49,7 @@ final class BatchReader implements AutoCloseable {
     }
 
     /** The size of the record that {@link #next} returned last, after truncation. */
-    int bytes() {
+    int lastRecordBytes() {
         return lastRecordBytes;
     }
 
@@ -58,7 +58,7 @@ final class BatchReader implements AutoCloseable {
         try {
             while (remainingRecords > 0) {
                 remainingRecords--;
-                StoredRecord record = read();
+                StoredRecord record = readRecord();
                 if (record != null) {
                     return record;
                 }
@@ -66,7 +66,7 @@ final class BatchReader implements AutoCloseable {
             while (legacyRecords != null && legacyRecords.hasNext()) {
                 Record record = legacyRecords.next();
                 if (record.offset() >= startOffset) {
-                    return stored(record);
+                    return convertLegacyRecord(record);
                 }
             }
             return null;
@@ -76,8 +76,8 @@ final class BatchReader implements AutoCloseable {
     }
 
     /** Parses one v2 record. Returns null if it lies before the start offset. */
-    private StoredRecord read() throws IOException {
-        Field record = new Field(in, ByteUtils.readVarint(in));
+    private StoredRecord readRecord() throws IOException {
+        RecordInputStream record = new RecordInputStream(in, ByteUtils.readVarint(in));
         record.read(); // the attributes, which the format does not use
         long createTime = ((DefaultRecordBatch) batch).baseTimestamp() + ByteUtils.readVarlong(record);
         long offset = batch.baseOffset() + ByteUtils.readVarint(record);
@@ -87,20 +87,20 @@ final class BatchReader implements AutoCloseable {
         }
         lastRecordBytes = 0;
         int keyBytes = ByteUtils.readVarint(record);
-        byte[] key = field(record, keyBytes, maxFieldBytes);
+        byte[] key = readField(record, keyBytes, maxFieldBytes);
         int valueBytes = ByteUtils.readVarint(record);
-        byte[] value = field(record, valueBytes, maxFieldBytes);
+        byte[] value = readField(record, valueBytes, maxFieldBytes);
         List<Header> headers = new ArrayList<>();
         for (int count = ByteUtils.readVarint(record); count > 0 && headers.size() < MAX_HEADERS; count--) {
-            byte[] name = field(record, ByteUtils.readVarint(record), MAX_HEADER_BYTES);
-            headers.add(new Header(new String(name, StandardCharsets.UTF_8), field(record, ByteUtils.readVarint(record), MAX_HEADER_BYTES)));
+            byte[] name = readField(record, ByteUtils.readVarint(record), MAX_HEADER_BYTES);
+            headers.add(new Header(new String(name, StandardCharsets.UTF_8), readField(record, ByteUtils.readVarint(record), MAX_HEADER_BYTES)));
         }
         record.skipRest();
         long timestamp = batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : createTime;
         return new StoredRecord(offset, Instant.ofEpochMilli(timestamp), key, keyBytes, value, valueBytes, headers);
     }
 
-    private byte[] field(Field record, int length, int maxBytes) throws IOException {
+    private byte[] readField(RecordInputStream record, int length, int maxBytes) throws IOException {
         if (length < 0) {
             return null;
         }
@@ -110,7 +110,7 @@ final class BatchReader implements AutoCloseable {
         return prefix;
     }
 
-    private StoredRecord stored(Record record) {
+    private StoredRecord convertLegacyRecord(Record record) {
         byte[] key = record.hasKey() ? Utils.toArray(record.key()) : null;
         byte[] value = record.hasValue() ? Utils.toArray(record.value()) : null;
         lastRecordBytes = record.sizeInBytes();
@@ -124,12 +124,12 @@ final class BatchReader implements AutoCloseable {
     }
 
     /** Limits a stream to the bytes of one record. */
-    private static final class Field extends InputStream {
+    private static final class RecordInputStream extends InputStream {
 
         private final InputStream in;
         private int remaining;
 
-        Field(InputStream in, int length) {
+        RecordInputStream(InputStream in, int length) {
             this.in = in;
             this.remaining = length;
         }

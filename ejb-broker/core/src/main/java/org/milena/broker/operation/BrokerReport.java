@@ -26,7 +26,7 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.broker.metadata.SingleCopies;
+import org.milena.broker.metadata.SingleReplicaTopics;
 import org.milena.broker.resource.DiskSpaceGuard;
 
 /**
@@ -113,12 +113,13 @@ public final class BrokerReport {
             details.put("remote records are missing", TieredHistory.WARNING);
             warnings.add(new HealthWarning(Code.REMOTE_RECORDS_MISSING, TieredHistory.METADATA_TOPIC));
         }
-        List<String> single = SingleCopies.in(metadata.image());
+        List<String> single = SingleReplicaTopics.userTopics(metadata.image());
         if (!single.isEmpty()) {
-            details.put("replication factor 1, so one disk failure loses their records", SingleCopies.named(single) + ". " + SingleCopies.ADVICE);
-            warnings.add(new HealthWarning(Code.SINGLE_REPLICA, SingleCopies.named(single)));
+            details.put("replication factor 1, so one disk failure loses their records", SingleReplicaTopics.summarize(single) + ". "
+                    + SingleReplicaTopics.ADVICE);
+            warnings.add(new HealthWarning(Code.SINGLE_REPLICA, SingleReplicaTopics.summarize(single)));
         }
-        List<String> own = SingleCopies.ofOwnTopics(metadata.image());
+        List<String> own = SingleReplicaTopics.internalTopics(metadata.image());
         if (!own.isEmpty()) {
             details.put("internal topics on one broker until they are replicated", String.join(", ", own));
             warnings.add(new HealthWarning(Code.INTERNAL_SINGLE_REPLICA, String.join(", ", own)));

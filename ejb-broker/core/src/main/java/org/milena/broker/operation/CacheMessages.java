@@ -17,16 +17,16 @@ final class CacheMessages {
     private CacheMessages() {
     }
 
-    static Struct answer(int broker, CacheUse use) {
+    static Struct response(int broker, CacheUse use) {
         return new Struct(STATISTICS_RESPONSE).set(BROKER.name, broker).set(BYTES.name, use.bytes()).set(LIMIT.name, use.limitBytes())
                 .set(HIT.name, use.hitBytes()).set(MISSED.name, use.missedBytes()).set(ADOPTED.name, use.adoptedBytes());
     }
 
-    static int broker(Struct response) {
+    static int brokerId(Struct response) {
         return response.getInt(BROKER.name);
     }
 
-    static CacheUse use(Struct response) {
+    static CacheUse cacheUse(Struct response) {
         return new CacheUse(response.getLong(BYTES.name), response.getLong(LIMIT.name), response.getLong(HIT.name), response.getLong(MISSED.name),
                 response.getLong(ADOPTED.name));
     }

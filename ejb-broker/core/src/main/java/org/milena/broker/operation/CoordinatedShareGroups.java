@@ -17,7 +17,7 @@ import org.milena.broker.group.GroupLag;
 import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.group.ShareProgress;
 import org.milena.broker.group.ShareProgress.Position;
-import org.milena.broker.group.Unread;
+import org.milena.broker.group.UnreadRecords;
 
 /** The share groups that this broker coordinates, in the forms that the group list and the lag history use for consumer groups. */
 final class CoordinatedShareGroups {
@@ -63,7 +63,7 @@ final class CoordinatedShareGroups {
                 }
             }
         }
-        return new GroupLag(group.groupId(), Group.Type.SHARE, group.state(), group.members(), absentMs(group), new Unread(lag, missed, -1));
+        return new GroupLag(group.groupId(), Group.Type.SHARE, group.state(), group.members(), absentMs(group), new UnreadRecords(lag, missed, -1));
     }
 
     /** The groups that have start offsets. */

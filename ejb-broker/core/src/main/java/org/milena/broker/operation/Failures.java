@@ -31,7 +31,7 @@ final class Failures {
      *
      * @param summary the start of the exception's message, to which the reason is appended
      */
-    static <T> CompletionStage<T> told(String summary, Supplier<CompletableFuture<T>> operation) {
+    static <T> CompletionStage<T> wrap(String summary, Supplier<CompletableFuture<T>> operation) {
         CompletableFuture<T> future;
         try {
             future = operation.get();
@@ -43,13 +43,13 @@ final class Failures {
             if (error == null) {
                 translated.complete(result);
             } else {
-                translated.completeExceptionally(exception(summary, Errors.maybeUnwrapException(error)));
+                translated.completeExceptionally(toOperationException(summary, Errors.maybeUnwrapException(error)));
             }
         });
         return translated;
     }
 
-    private static OperationException exception(String summary, Throwable error) {
+    private static OperationException toOperationException(String summary, Throwable error) {
         Errors code = Errors.forException(error);
         boolean expected = error instanceof ApiException;
         if (!expected) {

@@ -16,7 +16,7 @@ final class FetchedRecords {
     }
 
     /** Replaces the records with copies on the heap, and releases all originals even if copying fails. May block on a disk. */
-    static void toMemory(FetchResponseData response) {
+    static void copyToHeap(FetchResponseData response) {
         try {
             forEach(response, partition -> partition.setRecords(copy((LogRead) partition.records())));
         } finally {

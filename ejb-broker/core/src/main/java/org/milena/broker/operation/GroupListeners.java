@@ -29,14 +29,14 @@ import org.milena.protocol.PrivateApiKey;
  * @param local   the listeners that report to this broker
  * @param answers runs what callers do with the responses of other brokers
  */
-record GroupListeners(Addresses addresses, Coordinators coordinators, int nodeId, ListenerRegistry local, Peers peers, Authorizer authorizer,
+record GroupListeners(RequestRouter addresses, CoordinatorClient coordinators, int nodeId, ListenerRegistry local, Peers peers, Authorizer authorizer,
                       Executor answers) {
 
     /** @param topics looks up all topics of the group, including those that the caller may not see */
     CompletableFuture<List<GroupListener>> of(Caller caller, String group, Supplier<CompletableFuture<Set<String>>> topics) {
         Authorization authorization = new Authorization(authorizer, Principal.of(caller));
         authorization.require(Operation.DESCRIBE, Resource.group(group));
-        return coordinators.ask(any -> addresses.coordinatorId(caller, CoordinatorType.GROUP, group).thenCompose(id -> request(id, group)))
+        return coordinators.call(any -> addresses.coordinatorId(caller, CoordinatorType.GROUP, group).thenCompose(id -> request(id, group)))
                 .thenCompose(listeners -> redact(listeners, authorization, topics));
     }
 

@@ -44,26 +44,26 @@ final class GroupOffsets {
     private static final long NONE = -1;
     private static final long UNKNOWN = -1;
 
-    private final Addresses router;
-    private final Coordinators coordinators;
-    private final Backlogs backlogs;
+    private final RequestRouter router;
+    private final CoordinatorClient coordinators;
+    private final BacklogLookup backlogs;
     private final OffsetsByTime offsetsByTime;
 
-    GroupOffsets(Addresses router, Coordinators coordinators) {
+    GroupOffsets(RequestRouter router, CoordinatorClient coordinators) {
         this.router = router;
         this.coordinators = coordinators;
-        this.backlogs = new Backlogs(router);
+        this.backlogs = new BacklogLookup(router);
         this.offsetsByTime = new OffsetsByTime(router);
     }
 
     CompletableFuture<Boolean> isShareGroup(String group) {
         return group == null || !router.mayHaveShareGroups() ? CompletableFuture.completedFuture(false)
-                : coordinators.ask(coordinator -> ShareGroupMessages.isShareGroup(coordinator, group));
+                : coordinators.call(coordinator -> ShareGroupMessages.isShareGroup(coordinator, group));
     }
 
     CompletionStage<List<Progress>> progress(Caller caller, String group) {
-        return Failures.told("The lag of group " + group + " can't be read", () -> positions(caller, group).thenCompose(positions ->
-                backlogs.of(caller, offsets(positions)).thenApply(partitionBacklogs -> positions.entrySet().stream()
+        return Failures.wrap("The lag of group " + group + " can't be read", () -> positions(caller, group).thenCompose(positions ->
+                backlogs.describe(caller, offsets(positions)).thenApply(partitionBacklogs -> positions.entrySet().stream()
                         .map(position -> progress(position.getKey(), position.getValue(), partitionBacklogs.get(position.getKey())))
                         .sorted(Comparator.comparing(Progress::topic).thenComparing(Progress::partition)).toList())));
     }
@@ -75,15 +75,16 @@ final class GroupOffsets {
             return new Progress(partition.topic(), partition.partition(), offset, UNKNOWN, UNKNOWN, null);
         }
         if (backlog.isConsumed(offset)) {
-            return new Progress(partition.topic(), partition.partition(), offset, backlog.start(), backlog.end(), Duration.ZERO);
+            return new Progress(partition.topic(), partition.partition(), offset, backlog.logStartOffset(), backlog.highWatermark(), Duration.ZERO);
         }
-        long finished = position.lag() < 0 ? 0 : Math.max(0, backlog.end() - Math.max(backlog.start(), offset) - position.lag());
-        return new Progress(partition.topic(), partition.partition(), offset, backlog.start(), backlog.end(),
-                backlog.ageMs() == BacklogMessages.UNKNOWN ? null : Duration.ofMillis(Math.max(1, backlog.ageMs())), offset >= backlog.stable(),
+        long finished = position.lag() < 0 ? 0 : Math.max(0, backlog.highWatermark() - Math.max(backlog.logStartOffset(), offset) - position.lag());
+        return new Progress(partition.topic(), partition.partition(), offset, backlog.logStartOffset(), backlog.highWatermark(),
+                backlog.ageMs() == BacklogMessages.UNKNOWN_AGE ? null : Duration.ofMillis(Math.max(1, backlog.ageMs())),
+                offset >= backlog.stableOffset(),
                 finished);
     }
 
-    private CompletableFuture<Map<TopicPartition, Long>> committed(Caller caller, String group) {
+    private CompletableFuture<Map<TopicPartition, Long>> currentOffsets(Caller caller, String group) {
         return positions(caller, group).thenApply(GroupOffsets::offsets);
     }
 
@@ -93,16 +94,16 @@ final class GroupOffsets {
 
     /** Returns the committed offsets of a consumer group, or the start offsets of a share group. Committed offsets take only one request. */
     CompletableFuture<Map<TopicPartition, StartOffset>> positions(Caller caller, String group) {
-        return Answers.orElse(consumerOffsets(caller, group), GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Map.of()))
+        return FutureUtils.recover(consumerOffsets(caller, group), GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Map.of()))
                 .thenCompose(offsets -> !offsets.isEmpty() ? CompletableFuture.completedFuture(offsets) : isShareGroup(group).thenCompose(isShare ->
-                        isShare ? coordinators.ask(coordinator -> ShareGroupMessages.startOffsets(coordinator, caller, group))
+                        isShare ? coordinators.call(coordinator -> ShareGroupMessages.startOffsets(coordinator, caller, group))
                                 : CompletableFuture.completedFuture(offsets)));
     }
 
     private CompletableFuture<Map<TopicPartition, StartOffset>> consumerOffsets(Caller caller, String group) {
         OffsetFetchRequestData request = new OffsetFetchRequestData()
                 .setGroups(List.of(new OffsetFetchRequestGroup().setGroupId(group).setTopics(null)));
-        return coordinators.ask(coordinator -> coordinator.ask(caller, request, OffsetFetchResponseData.class).thenApply(response -> {
+        return coordinators.call(coordinator -> coordinator.send(caller, request, OffsetFetchResponseData.class).thenApply(response -> {
             OffsetFetchResponseGroup groupResponse = response.groups().get(0);
             Failures.check(groupResponse.errorCode(), null);
             Map<TopicPartition, StartOffset> offsets = new HashMap<>();
@@ -116,17 +117,18 @@ final class GroupOffsets {
     // ---- previewing a reset
 
     CompletionStage<List<PlannedOffset>> plan(Caller caller, String group, List<PartitionName> names, OffsetTarget target) {
-        return Failures.told("The offset reset of group " + group + " can't be previewed", () -> {
+        return Failures.wrap("The offset reset of group " + group + " can't be previewed", () -> {
             Map<TopicPartition, Long> lookups = new LinkedHashMap<>();
-            names.forEach(name -> lookups.put(existing(name), BacklogMessages.NO_OFFSET));
-            return committed(caller, group).thenCompose(current -> references(caller, lookups.keySet(), current, target).thenCompose(references ->
-                    backlogs.of(caller, lookups).thenApply(bounds -> lookups.keySet().stream().map(partition ->
-                            planned(partition, current.getOrDefault(partition, NONE), references.get(partition), bounds.get(partition), target))
+            names.forEach(name -> lookups.put(existingPartition(name), BacklogMessages.NO_OFFSET));
+            return currentOffsets(caller, group)
+                    .thenCompose(current -> referenceOffsets(caller, lookups.keySet(), current, target).thenCompose(references ->
+                    backlogs.describe(caller, lookups).thenApply(bounds -> lookups.keySet().stream().map(partition ->
+                            planPartition(partition, current.getOrDefault(partition, NONE), references.get(partition), bounds.get(partition), target))
                                     .toList())));
         });
     }
 
-    private TopicPartition existing(PartitionName name) {
+    private TopicPartition existingPartition(PartitionName name) {
         int partitions = router.topic(name.topic()).partitions().size();
         if (name.partition() < 0 || name.partition() >= partitions) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception("Topic " + name.topic() + " has no partition " + name.partition() + ": it has "
@@ -139,45 +141,47 @@ final class GroupOffsets {
      * Returns the offsets from which the target is computed: those at the target's timestamp, those of another group, or the group's current ones. A
      * partition without such an offset is omitted.
      */
-    private CompletableFuture<Map<TopicPartition, Long>> references(Caller caller, Set<TopicPartition> partitions, Map<TopicPartition, Long> current,
+    private CompletableFuture<Map<TopicPartition, Long>> referenceOffsets(Caller caller, Set<TopicPartition> partitions,
+                                                                          Map<TopicPartition, Long> current,
                                                                     OffsetTarget target) {
         if (target instanceof OffsetTarget.AtTime at) {
-            return offsetsByTime.of(caller, partitions, at.time());
+            return offsetsByTime.lookUp(caller, partitions, at.time());
         }
-        return target instanceof OffsetTarget.SameAs same ? committed(caller, same.group()) : CompletableFuture.completedFuture(current);
+        return target instanceof OffsetTarget.SameAs same ? currentOffsets(caller, same.group()) : CompletableFuture.completedFuture(current);
     }
 
     /**
      * @param reference null if the partition has no reference offset
      * @param backlog   null if the partition is unavailable
      */
-    private static PlannedOffset planned(TopicPartition partition, long current, Long reference, Backlog backlog, OffsetTarget target) {
+    private static PlannedOffset planPartition(TopicPartition partition, long current, Long reference, Backlog backlog, OffsetTarget target) {
         if (backlog == null) {
-            return planned(partition, current, NONE, Remark.NOT_AVAILABLE);
+            return plannedOffset(partition, current, NONE, Remark.NOT_AVAILABLE);
         } else if (target instanceof OffsetTarget.Earliest) {
-            return planned(partition, current, backlog.start(), Remark.NONE);
+            return plannedOffset(partition, current, backlog.logStartOffset(), Remark.NONE);
         } else if (target instanceof OffsetTarget.Latest) {
-            return planned(partition, current, backlog.end(), Remark.NONE);
+            return plannedOffset(partition, current, backlog.highWatermark(), Remark.NONE);
         } else if (target instanceof OffsetTarget.AtOffset at) {
-            return within(partition, current, at.offset(), backlog);
+            return clampToLog(partition, current, at.offset(), backlog);
         } else if (reference == null) {
-            return planned(partition, current, NONE, target instanceof OffsetTarget.AtTime ? Remark.NOT_AVAILABLE : Remark.NO_OFFSET);
+            return plannedOffset(partition, current, NONE, target instanceof OffsetTarget.AtTime ? Remark.NOT_AVAILABLE : Remark.NO_OFFSET);
         }
-        return within(partition, current, target instanceof OffsetTarget.ShiftedBy shift ? shifted(reference, shift.records()) : reference, backlog);
+        return clampToLog(partition, current, target instanceof OffsetTarget.ShiftedBy shift ? shiftOffset(reference, shift.records()) : reference,
+                backlog);
     }
 
-    private static PlannedOffset within(TopicPartition partition, long current, long requested, Backlog backlog) {
-        return requested < backlog.start() ? planned(partition, current, backlog.start(), Remark.MOVED_TO_START)
-                : requested > backlog.end() ? planned(partition, current, backlog.end(), Remark.MOVED_TO_END)
-                : planned(partition, current, requested, Remark.NONE);
+    private static PlannedOffset clampToLog(TopicPartition partition, long current, long requested, Backlog backlog) {
+        return requested < backlog.logStartOffset() ? plannedOffset(partition, current, backlog.logStartOffset(), Remark.MOVED_TO_START)
+                : requested > backlog.highWatermark() ? plannedOffset(partition, current, backlog.highWatermark(), Remark.MOVED_TO_END)
+                : plannedOffset(partition, current, requested, Remark.NONE);
     }
 
-    private static PlannedOffset planned(TopicPartition partition, long current, long newOffset, Remark remark) {
+    private static PlannedOffset plannedOffset(TopicPartition partition, long current, long newOffset, Remark remark) {
         return new PlannedOffset(partition.topic(), partition.partition(), current, newOffset, remark);
     }
 
     /** Saturates at {@link Long#MAX_VALUE}. The offset is never negative, so the sum cannot underflow. */
-    private static long shifted(long offset, long shift) {
+    private static long shiftOffset(long offset, long shift) {
         long sum = offset + shift;
         return shift > 0 && sum < 0 ? Long.MAX_VALUE : sum;
     }
@@ -188,18 +192,18 @@ final class GroupOffsets {
      * Resets the offsets, and returns the number of members that were removed from the group. An offset outside the log is rejected, because the
      * consumers would then continue wherever their {@code auto.offset.reset} points.
      */
-    CompletionStage<Integer> set(Caller caller, String group, List<NewOffset> offsets, Members members) {
-        return Failures.told("The offsets of group " + group + " can't be reset", () -> ensureWithin(caller, offsets)
+    CompletionStage<Integer> resetOffsets(Caller caller, String group, List<NewOffset> offsets, Members members) {
+        return Failures.wrap("The offsets of group " + group + " can't be reset", () -> ensureInRange(caller, offsets)
                 .thenCompose(checked -> members == Members.NEW_GROUP ? CompletableFuture.completedFuture(false) : isShareGroup(group))
                 .thenCompose(isShare -> isShare ? resetShareGroup(caller, group, offsets).thenApply(done -> 0)
-                        : reset(caller, group, offsets, members)));
+                        : resetConsumerGroup(caller, group, offsets, members)));
     }
 
-    CompletableFuture<Void> ensureWithin(Caller caller, List<NewOffset> offsets) {
+    CompletableFuture<Void> ensureInRange(Caller caller, List<NewOffset> offsets) {
         Map<TopicPartition, Long> lookups = new HashMap<>();
         offsets.forEach(offset -> lookups.put(new TopicPartition(offset.topic(), offset.partition()), BacklogMessages.NO_OFFSET));
-        return backlogs.of(caller, lookups).thenAccept(bounds ->
-                offsets.forEach(offset -> ensureWithin(offset, bounds.get(new TopicPartition(offset.topic(), offset.partition())))));
+        return backlogs.describe(caller, lookups).thenAccept(bounds ->
+                offsets.forEach(offset -> ensureInRange(offset, bounds.get(new TopicPartition(offset.topic(), offset.partition())))));
     }
 
     /** AlterShareGroupOffsets applies the valid partitions of a request, so all are checked first: a reset covers all of them or none. */
@@ -209,34 +213,35 @@ final class GroupOffsets {
         }
         Set<TopicPartition> seen = new HashSet<>();
         for (NewOffset offset : offsets) {
-            TopicPartition partition = existing(new PartitionName(offset.topic(), offset.partition()));
+            TopicPartition partition = existingPartition(new PartitionName(offset.topic(), offset.partition()));
             if (offset.offset() < 0 || !seen.add(partition)) {
                 throw Errors.INVALID_REQUEST.exception("Partition " + partition + " needs exactly one offset, of 0 or more");
             }
         }
-        return coordinators.ask(coordinator -> ShareGroupMessages.alterOffsets(coordinator, caller, group, offsets));
+        return coordinators.call(coordinator -> ShareGroupMessages.alterOffsets(coordinator, caller, group, offsets));
     }
 
     /** A negative offset or an unknown partition passes this check, and is rejected when the reset is applied. */
-    private static void ensureWithin(NewOffset requested, Backlog backlog) {
-        if (backlog != null && requested.offset() >= 0 && (requested.offset() < backlog.start() || requested.offset() > backlog.end())) {
+    private static void ensureInRange(NewOffset requested, Backlog backlog) {
+        if (backlog != null && requested.offset() >= 0
+                && (requested.offset() < backlog.logStartOffset() || requested.offset() > backlog.highWatermark())) {
             throw Errors.OFFSET_OUT_OF_RANGE.exception("The offset of partition " + requested.topic() + "-" + requested.partition() + " must be from "
-                    + backlog.start() + " to " + backlog.end() + ", not " + requested.offset());
+                    + backlog.logStartOffset() + " to " + backlog.highWatermark() + ", not " + requested.offset());
         }
     }
 
-    private CompletableFuture<Integer> reset(Caller caller, String group, List<NewOffset> offsets, Members members) {
+    private CompletableFuture<Integer> resetConsumerGroup(Caller caller, String group, List<NewOffset> offsets, Members members) {
         Struct request = OffsetResetMessages.request(group, switch (members) {
-            case NEW_GROUP -> OffsetReset.Members.NEW_GROUP;
-            case NONE -> OffsetReset.Members.NONE;
-            case REJOIN -> OffsetReset.Members.REJOIN;
+            case NEW_GROUP -> OffsetReset.MemberHandling.NEW_GROUP;
+            case NONE -> OffsetReset.MemberHandling.NONE;
+            case REJOIN -> OffsetReset.MemberHandling.REJOIN;
         }, offsets.stream().map(offset -> new OffsetResetMessages.Entry(new TopicPartition(offset.topic(), offset.partition()), offset.offset()))
                 .toList());
-        return coordinators.ask(coordinator ->
-                coordinator.ask(caller, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, request), StructMessage.class)
+        return coordinators.call(coordinator ->
+                coordinator.send(caller, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, request), StructMessage.class)
                 .thenApply(response -> {
                     Failures.check(OffsetResetMessages.error(response.struct()).code(), OffsetResetMessages.message(response.struct()));
-                    return OffsetResetMessages.removed(response.struct());
+                    return OffsetResetMessages.removedMembers(response.struct());
                 }));
     }
 }

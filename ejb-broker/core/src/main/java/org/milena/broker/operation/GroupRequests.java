@@ -39,7 +39,7 @@ import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.group.Group;
-import org.milena.broker.handler.member.Members;
+import org.milena.broker.handler.member.BrokerAuthenticator;
 
 /**
  * Implements {@link GroupOperations}. Sends ListGroups, ConsumerGroupDescribe, DescribeGroups, LeaveGroup, OffsetDelete and DeleteGroups itself, and
@@ -49,23 +49,23 @@ final class GroupRequests implements GroupOperations {
 
     private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
 
-    private final Addresses router;
-    private final Coordinators coordinators;
+    private final RequestRouter router;
+    private final CoordinatorClient coordinators;
     private final Overviews overviews;
     private final GroupOffsets offsets;
-    private final CommittedOffsets committed;
+    private final CommittedOffsetRequests committed;
     private final LagHistories histories;
-    private final GroupTroubles troubles;
+    private final GroupTroubleFinder troubles;
     private final GroupListeners listeners;
 
-    GroupRequests(Addresses router, Coordinators coordinators, Overviews overviews, LagHistories histories, GroupListeners listeners) {
+    GroupRequests(RequestRouter router, CoordinatorClient coordinators, Overviews overviews, LagHistories histories, GroupListeners listeners) {
         this.router = router;
         this.coordinators = coordinators;
         this.overviews = overviews;
         this.offsets = new GroupOffsets(router, coordinators);
-        this.committed = new CommittedOffsets(coordinators);
+        this.committed = new CommittedOffsetRequests(coordinators);
         this.histories = histories;
-        this.troubles = new GroupTroubles(offsets, histories);
+        this.troubles = new GroupTroubleFinder(offsets, histories);
         this.listeners = listeners;
     }
 
@@ -76,18 +76,18 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<Troubles> troubles(Caller caller, NameLimits limits) {
-        return Failures.told("The health of the groups can't be determined", () -> overviews.groups().thenCompose(groups ->
-                troubles.among(groups, caller, router.limits(caller).and(limits))));
+        return Failures.wrap("The health of the groups can't be determined", () -> overviews.groups().thenCompose(groups ->
+                troubles.find(groups, caller, router.limits(caller).and(limits))));
     }
 
     @Override
     public CompletionStage<Page<Group>> list(Caller caller, ListQuery query) {
-        return Failures.told("Groups can't be listed", () -> coordinators.askAll(broker -> listed(broker, caller))
+        return Failures.wrap("Groups can't be listed", () -> coordinators.callAllBrokers(broker -> listGroups(broker, caller))
                 .thenApply(lists -> Lists.page(lists.stream().flatMap(List::stream), Group::name, query)));
     }
 
-    private static CompletableFuture<List<Group>> listed(Node broker, Caller caller) {
-        return broker.ask(caller, new ListGroupsRequestData(), ListGroupsResponseData.class).thenApply(response -> {
+    private static CompletableFuture<List<Group>> listGroups(RequestTarget broker, Caller caller) {
+        return broker.send(caller, new ListGroupsRequestData(), ListGroupsResponseData.class).thenApply(response -> {
             Failures.check(response.errorCode(), null);
             return response.groups().stream().map(group -> new Group(group.groupId(), group.groupType(), group.groupState())).toList();
         });
@@ -95,49 +95,49 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<GroupDescription> describe(Caller caller, String group) {
-        return Failures.told("Group " + group + " can't be described", () -> description(caller, group));
+        return Failures.wrap("Group " + group + " can't be described", () -> describeAnyType(caller, group));
     }
 
     /**
      * Tries ConsumerGroupDescribe first. Its GROUP_ID_NOT_FOUND does not say whether a group of another type exists, so the group is then described
      * as a share group or a classic group.
      */
-    CompletableFuture<GroupDescription> description(Caller caller, String group) {
-        return coordinators.ask(coordinator -> Answers.orElse(describeConsumer(coordinator, caller, group), GroupIdNotFoundException.class,
+    CompletableFuture<GroupDescription> describeAnyType(Caller caller, String group) {
+        return coordinators.call(coordinator -> FutureUtils.recover(describeConsumer(coordinator, caller, group), GroupIdNotFoundException.class,
                 () -> offsets.isShareGroup(group).thenCompose(isShare -> isShare ? ShareGroupMessages.describe(coordinator, caller, group)
                         : describeClassic(coordinator, caller, group))));
     }
 
-    private static CompletableFuture<GroupDescription> describeConsumer(Node coordinator, Caller caller, String group) {
+    private static CompletableFuture<GroupDescription> describeConsumer(RequestTarget coordinator, Caller caller, String group) {
         ConsumerGroupDescribeRequestData request = new ConsumerGroupDescribeRequestData().setGroupIds(List.of(group));
-        return coordinator.ask(caller, request, ConsumerGroupDescribeResponseData.class).thenApply(response -> {
+        return coordinator.send(caller, request, ConsumerGroupDescribeResponseData.class).thenApply(response -> {
             ConsumerGroupDescribeResponseData.DescribedGroup described = response.groups().get(0);
             Failures.check(described.errorCode(), described.errorMessage());
             return new GroupDescription(group, "consumer", described.groupState(), described.assignorName(), described.members().stream()
                     .map(member -> new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
-                            assigned(member.assignment()))).toList());
+                            assignedPartitions(member.assignment()))).toList());
         });
     }
 
-    private static List<String> assigned(ConsumerGroupDescribeResponseData.Assignment assignment) {
+    private static List<String> assignedPartitions(ConsumerGroupDescribeResponseData.Assignment assignment) {
         return assignment.topicPartitions().stream().sorted(Comparator.comparing(topic -> topic.topicName()))
                 .flatMap(topic -> topic.partitions().stream().sorted().map(partition -> topic.topicName() + "-" + partition)).toList();
     }
 
-    private static CompletableFuture<GroupDescription> describeClassic(Node coordinator, Caller caller, String group) {
+    private static CompletableFuture<GroupDescription> describeClassic(RequestTarget coordinator, Caller caller, String group) {
         DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(List.of(group));
-        return coordinator.ask(caller, request, DescribeGroupsResponseData.class).thenApply(response -> {
+        return coordinator.send(caller, request, DescribeGroupsResponseData.class).thenApply(response -> {
             DescribeGroupsResponseData.DescribedGroup described = response.groups().get(0);
             Failures.check(described.errorCode(), described.errorMessage());
             boolean isConsumerProtocol = described.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE);
             return new GroupDescription(group, "classic", described.groupState(), described.protocolData(), described.members().stream()
                     .map(member -> new Member(member.memberId(), member.groupInstanceId(), member.clientId(), member.clientHost(),
-                            isConsumerProtocol ? assigned(member.memberAssignment()) : List.of())).toList());
+                            isConsumerProtocol ? assignedPartitions(member.memberAssignment()) : List.of())).toList());
         });
     }
 
     /** The assignment is empty while the group is rebalancing. */
-    private static List<String> assigned(byte[] assignment) {
+    private static List<String> assignedPartitions(byte[] assignment) {
         if (assignment.length == 0) {
             return List.of();
         }
@@ -155,22 +155,23 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<List<LagHistory>> lagHistories(Caller caller, List<String> groups) {
-        return Failures.told("Cannot read the lag history", () -> histories.of(groups, router.limits(caller)));
+        return Failures.wrap("Cannot read the lag history", () -> histories.of(groups, router.limits(caller)));
     }
 
     @Override
     public CompletionStage<List<GroupListener>> listeners(Caller caller, String group) {
-        return Failures.told("The listeners of group " + group + " can't be read", () -> listeners.of(caller, group, () -> topics(group)));
+        return Failures.wrap("The listeners of group " + group + " can't be read", () -> listeners.of(caller, group, () -> topics(group)));
     }
 
     /** The topics that are assigned to a member or have a committed offset. The lookup runs as the server, so that none is omitted. */
     private CompletableFuture<Set<String>> topics(String group) {
-        CompletableFuture<Set<String>> topics = description(SERVER, group).thenCombine(offsets.positions(SERVER, group), (description, positions) -> {
+        CompletableFuture<Set<String>> topics = describeAnyType(SERVER, group)
+                .thenCombine(offsets.positions(SERVER, group), (description, positions) -> {
             Stream<String> assigned = description.members().stream().flatMap(member -> member.assigned().stream())
                     .map(partition -> partition.substring(0, partition.lastIndexOf('-')));
             return Stream.concat(assigned, positions.keySet().stream().map(TopicPartition::topic)).collect(Collectors.toSet());
         });
-        return Answers.orElse(topics, GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Set.of()));
+        return FutureUtils.recover(topics, GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Set.of()));
     }
 
     @Override
@@ -180,12 +181,12 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<Integer> setOffsets(Caller caller, String group, List<NewOffset> newOffsets, Members members) {
-        return offsets.set(caller, group, newOffsets, members);
+        return offsets.resetOffsets(caller, group, newOffsets, members);
     }
 
     @Override
     public CompletionStage<List<CommittedOffset>> committedOffsets(Caller caller, String group) {
-        return committed.of(caller, group);
+        return committed.fetch(caller, group);
     }
 
     @Override
@@ -195,15 +196,15 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<Void> forgetOffsets(Caller caller, String group, String topic) {
-        return Failures.told("The offsets of group " + group + " in topic " + topic + " can't be deleted", () -> {
+        return Failures.wrap("The offsets of group " + group + " in topic " + topic + " can't be deleted", () -> {
             OffsetDeleteRequestTopic topicRequest = new OffsetDeleteRequestTopic().setName(topic)
                     .setPartitions(router.topic(topic).partitions().stream()
                             .map(partition -> new OffsetDeleteRequestPartition().setPartitionIndex(partition.index())).toList());
             OffsetDeleteRequestData request = new OffsetDeleteRequestData().setGroupId(group);
             request.topics().add(topicRequest);
-            return offsets.isShareGroup(group).thenCompose(isShare -> coordinators.ask(coordinator -> isShare
+            return offsets.isShareGroup(group).thenCompose(isShare -> coordinators.call(coordinator -> isShare
                     ? ShareGroupMessages.deleteOffsets(coordinator, caller, group, topic)
-                    : coordinator.ask(caller, request, OffsetDeleteResponseData.class).thenAccept(response -> {
+                    : coordinator.send(caller, request, OffsetDeleteResponseData.class).thenAccept(response -> {
                         Failures.check(response.errorCode(), null);
                         response.topics().forEach(each -> each.partitions().forEach(partition -> Failures.check(partition.errorCode(), null)));
                     })));
@@ -213,10 +214,10 @@ final class GroupRequests implements GroupOperations {
     /** Sends LeaveGroup on the member's behalf, as Kafka's admin client does. */
     @Override
     public CompletionStage<Void> removeMember(Caller caller, String group, String member) {
-        return Failures.told("Member " + member + " of group " + group + " can't be removed", () -> {
+        return Failures.wrap("Member " + member + " of group " + group + " can't be removed", () -> {
             LeaveGroupRequestData request = new LeaveGroupRequestData().setGroupId(group)
                     .setMembers(List.of(new MemberIdentity().setMemberId(member).setReason("removed by " + caller.name())));
-            return coordinators.ask(coordinator -> coordinator.ask(caller, request, LeaveGroupResponseData.class)
+            return coordinators.call(coordinator -> coordinator.send(caller, request, LeaveGroupResponseData.class)
                     .thenAccept(response -> {
                         Failures.check(response.errorCode(), null);
                         response.members().forEach(each -> Failures.check(each.errorCode(), null));
@@ -226,8 +227,8 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<Void> delete(Caller caller, String group) {
-        return Failures.told("Group " + group + " can't be deleted", () -> coordinators.ask(coordinator ->
-                coordinator.ask(caller, new DeleteGroupsRequestData().setGroupsNames(List.of(group)), DeleteGroupsResponseData.class)
+        return Failures.wrap("Group " + group + " can't be deleted", () -> coordinators.call(coordinator ->
+                coordinator.send(caller, new DeleteGroupsRequestData().setGroupsNames(List.of(group)), DeleteGroupsResponseData.class)
                         .thenAccept(response -> response.results().forEach(result -> Failures.check(result.errorCode(), null)))));
     }
 }

@@ -50,7 +50,7 @@ final class GroupTable {
     private static GroupOverview overview(GroupLag group, NameLimits limits) {
         long lag = 0;
         int topics = 0;
-        for (Map.Entry<String, Long> topic : group.byTopic().entrySet()) {
+        for (Map.Entry<String, Long> topic : group.lagByTopic().entrySet()) {
             if (limits.topics().test(topic.getKey())) {
                 topics++;
                 lag += topic.getValue();

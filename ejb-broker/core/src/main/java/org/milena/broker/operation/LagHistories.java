@@ -15,9 +15,9 @@ import org.milena.protocol.PrivateApiKey;
 final class LagHistories {
 
     private final LagSampler local;
-    private final ClusterNumbers cluster;
+    private final PeerStatistics cluster;
 
-    LagHistories(LagSampler local, ClusterNumbers cluster) {
+    LagHistories(LagSampler local, PeerStatistics cluster) {
         this.local = local;
         this.cluster = cluster;
     }
@@ -40,7 +40,7 @@ final class LagHistories {
 
     /** A former coordinator keeps a group until its next sample, so the series with the later point wins. */
     private CompletableFuture<Map<String, LagSeries>> collect(List<LagSeries> here, Struct request) {
-        return cluster.ask(PrivateApiKey.DESCRIBE_LAG_HISTORY, request).thenApply(responses ->
+        return cluster.sendToAll(PrivateApiKey.DESCRIBE_LAG_HISTORY, request).thenApply(responses ->
                 Stream.concat(here.stream(), responses.stream().flatMap(LagHistoryMessages::series)).collect(Collectors.toMap(LagSeries::group,
                         Function.identity(), (first, second) -> first.lastTimestamp() >= second.lastTimestamp() ? first : second)));
     }

@@ -59,7 +59,7 @@ final class LocalRequest implements RequestContext {
         this.timer = timer;
     }
 
-    CompletableFuture<ApiMessage> answer() {
+    CompletableFuture<ApiMessage> responseFuture() {
         return responseFuture;
     }
 
@@ -110,7 +110,7 @@ final class LocalRequest implements RequestContext {
         boolean accepted = end(false, () -> {
             try {
                 if (response instanceof FetchResponseData fetch) {
-                    FetchedRecords.toMemory(fetch);
+                    FetchedRecords.copyToHeap(fetch);
                 }
                 responseFuture.complete(response);
             } catch (RuntimeException | Error e) {

@@ -19,9 +19,9 @@ import org.milena.broker.api.operation.Caller;
 /** Looks up the offsets for a timestamp in many partitions. Sends one ListOffsets request to each leader. */
 final class OffsetsByTime {
 
-    private final Addresses router;
+    private final RequestRouter router;
 
-    OffsetsByTime(Addresses router) {
+    OffsetsByTime(RequestRouter router) {
         this.router = router;
     }
 
@@ -29,11 +29,11 @@ final class OffsetsByTime {
      * Returns each partition's first offset with a timestamp at or after {@code time}, or {@link Long#MAX_VALUE} if all its records are older. Omits
      * a partition that is deleted or has no leader, or for which the leader returns an error.
      */
-    CompletableFuture<Map<TopicPartition, Long>> of(Caller caller, Collection<TopicPartition> partitions, Instant time) {
+    CompletableFuture<Map<TopicPartition, Long>> lookUp(Caller caller, Collection<TopicPartition> partitions, Instant time) {
         long timestamp = Math.max(0, time.toEpochMilli()); // negative timestamps have special meanings in ListOffsets
-        Map<Node, Map<String, ListOffsetsTopic>> byLeader = new HashMap<>();
+        Map<RequestTarget, Map<String, ListOffsetsTopic>> byLeader = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            Node leader;
+            RequestTarget leader;
             try {
                 leader = router.leader(partition.topic(), partition.partition());
             } catch (InvalidMetadataException e) {
@@ -43,12 +43,12 @@ final class OffsetsByTime {
                     .computeIfAbsent(partition.topic(), topic -> new ListOffsetsTopic().setName(topic).setPartitions(new ArrayList<>()))
                     .partitions().add(new ListOffsetsPartition().setPartitionIndex(partition.partition()).setTimestamp(timestamp));
         }
-        return Answers.ofAll(List.copyOf(byLeader.entrySet()), leader -> leader.getKey().ask(caller,
+        return FutureUtils.mapAll(List.copyOf(byLeader.entrySet()), leader -> leader.getKey().send(caller,
                 new ListOffsetsRequestData().setReplicaId(-1).setTopics(List.copyOf(leader.getValue().values())), ListOffsetsResponseData.class))
-                .thenApply(OffsetsByTime::found);
+                .thenApply(OffsetsByTime::collectOffsets);
     }
 
-    private static Map<TopicPartition, Long> found(List<ListOffsetsResponseData> responses) {
+    private static Map<TopicPartition, Long> collectOffsets(List<ListOffsetsResponseData> responses) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         responses.forEach(response -> response.topics().forEach(topic -> topic.partitions().stream()
                 .filter(partition -> partition.errorCode() == Errors.NONE.code())

@@ -40,7 +40,7 @@ import org.milena.protocol.StructMessage;
 public final class Operations implements AutoCloseable {
 
     private final int nodeId;
-    private final LocalNode localBroker;
+    private final LocalBrokerTarget localBroker;
     private final TopicOperations topics;
     private final BrokerOperations brokers;
     private final TransactionOperations transactions;
@@ -51,9 +51,9 @@ public final class Operations implements AutoCloseable {
     private final AclAuthorizer authorizer;
     private final AclOperations acls;
     private final QuotaRequests quotas;
-    private final LocalNumbers sources;
+    private final StatisticsSources sources;
     private final Executor responseExecutor;
-    private final TopicReaders lagCache;
+    private final GroupLagCache lagCache;
     private final LagSampler lagSampler;
     private final LagHistories lagHistories;
     private final GroupListeners listeners;
@@ -68,25 +68,25 @@ public final class Operations implements AutoCloseable {
      */
     public Operations(ApiRegistry registry, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits,
                       Supplier<BrokerConfig> config, Supplier<Executor> eventLoops, Executor responseExecutor, Timer timer, BrokerClock clock,
-                      LocalNumbers sources, Peers peers, AclAuthorizer authorizer) {
+                      StatisticsSources sources, Peers peers, AclAuthorizer authorizer) {
         this.nodeId = config.get().nodeId();
-        this.localBroker = new LocalNode(registry, eventLoops, responseExecutor, timer);
-        Addresses router = new Addresses(registry, metadata, limits, nodeId, localBroker,
-                id -> new OtherNode(id, localBroker, peers), sources.features());
+        this.localBroker = new LocalBrokerTarget(registry, eventLoops, responseExecutor, timer);
+        RequestRouter router = new RequestRouter(registry, metadata, limits, nodeId, localBroker,
+                id -> new RemoteBrokerTarget(id, localBroker, peers), sources.features());
         this.sources = sources;
         this.responseExecutor = responseExecutor;
-        ClusterNumbers peerStatistics = new ClusterNumbers(metadata, nodeId, peers, responseExecutor, localBroker::pause);
-        CoordinatedShareGroups coordinatedShares = new CoordinatedShareGroups(sources.groups(), responseExecutor, localBroker::pause);
-        this.lagCache = new TopicReaders(sources.groups(), coordinatedShares, sources.replicas(), responseExecutor, localBroker::pause, clock,
+        PeerStatistics peerStatistics = new PeerStatistics(metadata, nodeId, peers, responseExecutor, localBroker::delay);
+        CoordinatedShareGroups coordinatedShares = new CoordinatedShareGroups(sources.groups(), responseExecutor, localBroker::delay);
+        this.lagCache = new GroupLagCache(sources.groups(), coordinatedShares, sources.replicas(), responseExecutor, localBroker::delay, clock,
                 peerStatistics);
         Overviews overviews = new Overviews(metadata, sources, lagCache);
         this.topics = new TopicRequests(router, overviews, config);
-        this.brokers = new BrokerRequests(router, new MemberRequests(router, nodeId, sources, peerStatistics),
+        this.brokers = new BrokerRequests(router, new MembershipRequests(router, nodeId, sources, peerStatistics),
                 new ReplicationReport(router, config, sources, peerStatistics));
-        Coordinators coordinators = new Coordinators(router, localBroker::pause);
+        CoordinatorClient coordinators = new CoordinatorClient(router, localBroker::delay);
         this.transactions = new TransactionRequests(router, coordinators);
-        this.lagSampler = new LagSampler(() -> Answers.concat(sources.groups().activity(), coordinatedShares.activity()),
-                new Backlogs(router)::available, responseExecutor, clock);
+        this.lagSampler = new LagSampler(() -> FutureUtils.concat(sources.groups().activity(), coordinatedShares.activity()),
+                new BacklogLookup(router)::describeAvailable, responseExecutor, clock);
         this.lagHistories = new LagHistories(lagSampler, peerStatistics);
         this.listeners = new GroupListeners(router, coordinators, nodeId, sources.listeners(), peers, authorizer, responseExecutor);
         GroupRequests groupRequests = new GroupRequests(router, coordinators, overviews, lagHistories, listeners);
@@ -102,10 +102,10 @@ public final class Operations implements AutoCloseable {
     /** Registers the inter-broker APIs with which other brokers collect this broker's statistics. A standalone broker does not need them. */
     public void register(ApiRegistry registry) {
         registry.register(api(PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
-                NumberMessages.topics(TopicNumbers.here(sources.replicas(), sources.rates())), responseExecutor)));
-        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> lagCache.ownGroups().thenApply(NumberMessages::groups)));
+                StatisticsMessages.topicsResponse(TopicStatistics.collectLocal(sources.replicas(), sources.rates())), responseExecutor)));
+        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> lagCache.localGroups().thenApply(StatisticsMessages::groupsResponse)));
         registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
-                CompletableFuture.completedFuture(CacheMessages.answer(nodeId, sources.cache().get()))));
+                CompletableFuture.completedFuture(CacheMessages.response(nodeId, sources.cache().get()))));
         registry.register(api(PrivateApiKey.LIST_DENIALS, () ->
                 CompletableFuture.supplyAsync(() -> DenialMessages.response(nodeId, authorizer.openDenials()), responseExecutor)));
         registry.register(api(PrivateApiKey.LIST_THROTTLED_CLIENTS, () ->

@@ -20,23 +20,23 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
  * Builds the console's topic and group overviews from memory, because the cost of Kafka requests would grow with the number of topics and groups.
- * Lag and the statistics of other brokers come from {@link TopicReaders}, and can be a few seconds old. Thread-safe.
+ * Lag and the statistics of other brokers come from {@link GroupLagCache}, and can be a few seconds old. Thread-safe.
  */
 final class Overviews {
 
     private final Supplier<MetadataImage> metadata;
-    private final LocalNumbers sources;
-    private final TopicReaders lagCache;
+    private final StatisticsSources sources;
+    private final GroupLagCache lagCache;
     private volatile TopicTable table;
 
-    Overviews(Supplier<MetadataImage> metadata, LocalNumbers sources, TopicReaders lagCache) {
+    Overviews(Supplier<MetadataImage> metadata, StatisticsSources sources, GroupLagCache lagCache) {
         this.metadata = metadata;
         this.sources = sources;
         this.lagCache = lagCache;
     }
 
     CompletionStage<Page<TopicOverview>> topics(TopicQuery query, NameLimits limits) {
-        return Failures.told("Topics can't be listed", () -> lagCache.snapshot().thenApply(snapshot -> table(snapshot).page(query, limits)));
+        return Failures.wrap("Topics can't be listed", () -> lagCache.snapshot().thenApply(snapshot -> table(snapshot).page(query, limits)));
     }
 
     /** Returns the overview of one topic with all its consumer groups, without building the table of all topics. */
@@ -46,33 +46,33 @@ final class Overviews {
     }
 
     /** Returns the topic's lagging followers, sorted by partition. Uses other brokers' statistics only if they lead a replicated partition. */
-    CompletableFuture<List<Follower>> behind(TopicImage topic) {
+    CompletableFuture<List<Follower>> laggingFollowers(TopicImage topic) {
         List<Follower> local = topic.partitions().stream().map(partition -> sources.replicas().led(topic.name(), partition.index()))
-                .filter(Objects::nonNull).flatMap(partition -> TopicNumbers.behind(partition).stream()).toList();
+                .filter(Objects::nonNull).flatMap(partition -> TopicStatistics.laggingFollowers(partition).stream()).toList();
         boolean isLocalComplete = topic.partitions().stream().allMatch(partition -> partition.replicas().size() == 1
                 || sources.replicas().led(topic.name(), partition.index()) != null);
         return isLocalComplete ? CompletableFuture.completedFuture(local) : lagCache.snapshot().thenApply(snapshot -> {
-            TopicNumbers remote = snapshot.others().get(topic.name());
-            return Stream.concat(local.stream(), remote == null ? Stream.of() : remote.behind().stream())
+            TopicStatistics remote = snapshot.remoteTopics().get(topic.name());
+            return Stream.concat(local.stream(), remote == null ? Stream.of() : remote.laggingFollowers().stream())
                     .sorted(Comparator.comparingInt(Follower::partition).thenComparing(Follower::broker)).toList();
         });
     }
 
     CompletionStage<Page<GroupOverview>> groups(GroupQuery query, NameLimits limits) {
-        return Failures.told("Groups can't be listed", () -> lagCache.snapshot()
+        return Failures.wrap("Groups can't be listed", () -> lagCache.snapshot()
                 .thenApply(snapshot -> GroupTable.page(snapshot.groups(), query, limits)));
     }
 
     /** Returns all groups with their lag. The result is cached for two seconds. */
     CompletableFuture<List<GroupLag>> groups() {
-        return lagCache.snapshot().thenApply(TopicReaders.Snapshot::groups);
+        return lagCache.snapshot().thenApply(GroupLagCache.Snapshot::groups);
     }
 
     /** Not synchronized: concurrent callers may each build a table, and either table is valid. */
-    private TopicTable table(TopicReaders.Snapshot snapshot) {
+    private TopicTable table(GroupLagCache.Snapshot snapshot) {
         MetadataImage image = metadata.get();
         TopicTable current = table;
-        if (current == null || !current.isOf(image, snapshot)) {
+        if (current == null || !current.isBuiltFrom(image, snapshot)) {
             current = new TopicTable(image, new TopicFigures(snapshot, sources.replicas(), sources.rates()), current);
             table = current;
         }

@@ -60,7 +60,7 @@ final class PartitionWatch {
             probe = probed;
             probedEnds = ends;
         }
-        boolean isRetained = offset >= ends.start() && offset < ends.end();
+        boolean isRetained = offset >= ends.logStartOffset() && offset < ends.highWatermark();
         if (!isReadable() || !isRetained || !subscribed || commit.pendingProducerId() >= 0 || group.absentMs() > STOPPED_MS) {
             waited = 0;
         } else if (group.absentMs() <= ACTIVE_MS && waited++ == 0) {
@@ -70,11 +70,11 @@ final class PartitionWatch {
     }
 
     private long lag(Backlog ends) {
-        return Math.max(0, ends.end() - Math.max(ends.start(), offset));
+        return Math.max(0, ends.highWatermark() - Math.max(ends.logStartOffset(), offset));
     }
 
     private boolean isReadable() {
-        return probe != null && probe.ageMs() > 0 && offset < probe.stable();
+        return probe != null && probe.ageMs() > 0 && offset < probe.stableOffset();
     }
 
     /** A consumer that commits rarely, or is always slow, is recognized by the time that it took for its previous commit. */

@@ -41,11 +41,11 @@ final class QuotaRequests implements QuotaOperations {
 
     private static final Comparator<Quota> BY_ENTITY = by(Entity.USER).thenComparing(by(Entity.CLIENT_ID)).thenComparing(by(Entity.IP));
 
-    private final Addresses addresses;
+    private final RequestRouter addresses;
     private final Supplier<List<ThrottledClient>> local;
-    private final ClusterNumbers others;
+    private final PeerStatistics others;
 
-    QuotaRequests(Addresses addresses, Supplier<List<ThrottledClient>> local, ClusterNumbers others) {
+    QuotaRequests(RequestRouter addresses, Supplier<List<ThrottledClient>> local, PeerStatistics others) {
         this.addresses = addresses;
         this.local = local;
         this.others = others;
@@ -59,12 +59,12 @@ final class QuotaRequests implements QuotaOperations {
 
     @Override
     public CompletionStage<List<Quota>> list(Caller caller) {
-        return Failures.told("The quotas could not be listed", () -> describe(caller, false));
+        return Failures.wrap("The quotas could not be listed", () -> describe(caller, false));
     }
 
     /** @param strict a strict filter without components matches nothing */
     private CompletableFuture<List<Quota>> describe(Caller caller, boolean strict) {
-        return addresses.ask(caller, new DescribeClientQuotasRequestData().setStrict(strict), DescribeClientQuotasResponseData.class)
+        return addresses.send(caller, new DescribeClientQuotasRequestData().setStrict(strict), DescribeClientQuotasResponseData.class)
                 .thenApply(response -> {
                     Failures.check(response.errorCode(), response.errorMessage());
                     return response.entries().stream().map(QuotaRequests::quota).sorted(BY_ENTITY).toList();
@@ -81,12 +81,12 @@ final class QuotaRequests implements QuotaOperations {
 
     @Override
     public CompletionStage<Void> alter(Caller caller, Entity entity, Map<QuotaType, Double> set, Set<QuotaType> remove) {
-        return Failures.told("The quota could not be changed", () -> {
+        return Failures.wrap("The quota could not be changed", () -> {
             EntryData entry = new EntryData();
             entity.names().forEach((type, name) -> entry.entity().add(new EntityData().setEntityType(sendable(type)).setEntityName(sendable(name))));
             set.forEach((type, limit) -> entry.ops().add(new OpData().setKey(type.key()).setValue(limit)));
             remove.forEach(type -> entry.ops().add(new OpData().setKey(type.key()).setRemove(true)));
-            return addresses.ask(caller, new AlterClientQuotasRequestData().setEntries(List.of(entry)), AlterClientQuotasResponseData.class)
+            return addresses.send(caller, new AlterClientQuotasRequestData().setEntries(List.of(entry)), AlterClientQuotasResponseData.class)
                     .thenAccept(response -> response.entries().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
@@ -101,8 +101,8 @@ final class QuotaRequests implements QuotaOperations {
     /** Needs the right to describe quotas, which an empty DescribeClientQuotas request checks. */
     @Override
     public CompletionStage<List<ThrottledClient>> throttled(Caller caller) {
-        return Failures.told("The throttled clients could not be listed", () -> describe(caller, true)
-                .thenCompose(authorized -> others.ask(PrivateApiKey.LIST_THROTTLED_CLIENTS))
+        return Failures.wrap("The throttled clients could not be listed", () -> describe(caller, true)
+                .thenCompose(authorized -> others.sendToAll(PrivateApiKey.LIST_THROTTLED_CLIENTS))
                 .thenApply(responses -> Stream.concat(local.get().stream(), responses.stream().flatMap(QuotaRequests::clients))
                         .sorted(Comparator.comparingInt(ThrottledClient::throttleTimeMs).reversed()).toList()));
     }

@@ -56,7 +56,7 @@ final class RecordPageReader {
         try (BatchReader reader = new BatchReader(batch, query.from(), maxFieldBytes)) {
             StoredRecord record;
             while ((record = reader.next()) != null) {
-                int size = reader.bytes();
+                int size = reader.lastRecordBytes();
                 if (records.size() == query.limit() || !records.isEmpty() && pageBytes + size > RecordQuery.MAX_SHOWN_BYTES) {
                     nextOffset = record.offset();
                     return false;

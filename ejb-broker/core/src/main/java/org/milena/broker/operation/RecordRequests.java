@@ -44,38 +44,38 @@ final class RecordRequests implements RecordOperations {
     private static final long EARLIEST_TIMESTAMP = -2;
     private static final short ACKS_ALL = -1;
 
-    private final Addresses router;
+    private final RequestRouter router;
     private final BrokerClock clock;
 
-    RecordRequests(Addresses router, BrokerClock clock) {
+    RecordRequests(RequestRouter router, BrokerClock clock) {
         this.router = router;
         this.clock = clock;
     }
 
     @Override
     public CompletionStage<Offsets> offsets(Caller caller, String topic, int partition) {
-        return Failures.told("The offsets of partition " + topic + "-" + partition + " can't be read", () ->
-                offset(caller, topic, partition, EARLIEST_TIMESTAMP, READ_UNCOMMITTED).thenCompose(first ->
-                        offset(caller, topic, partition, LATEST_TIMESTAMP, READ_COMMITTED).thenCompose(stable ->
-                                end(caller, topic, partition).thenApply(end -> new Offsets(first, end, stable)))));
+        return Failures.wrap("The offsets of partition " + topic + "-" + partition + " can't be read", () ->
+                listOffset(caller, topic, partition, EARLIEST_TIMESTAMP, READ_UNCOMMITTED).thenCompose(first ->
+                        listOffset(caller, topic, partition, LATEST_TIMESTAMP, READ_COMMITTED).thenCompose(stable ->
+                                highWatermark(caller, topic, partition).thenApply(end -> new Offsets(first, end, stable)))));
     }
 
     @Override
     public CompletionStage<Long> offsetAt(Caller caller, String topic, int partition, Instant time) {
-        return Failures.told("No offset can be found by timestamp in partition " + topic + "-" + partition, () ->
-                offset(caller, topic, partition, Math.max(0, time.toEpochMilli()), READ_UNCOMMITTED).thenCompose(found ->
-                        found >= 0 ? CompletableFuture.completedFuture(found) : end(caller, topic, partition)));
+        return Failures.wrap("No offset can be found by timestamp in partition " + topic + "-" + partition, () ->
+                listOffset(caller, topic, partition, Math.max(0, time.toEpochMilli()), READ_UNCOMMITTED).thenCompose(found ->
+                        found >= 0 ? CompletableFuture.completedFuture(found) : highWatermark(caller, topic, partition)));
     }
 
-    private CompletableFuture<Long> end(Caller caller, String topic, int partition) {
-        return offset(caller, topic, partition, LATEST_TIMESTAMP, READ_UNCOMMITTED);
+    private CompletableFuture<Long> highWatermark(Caller caller, String topic, int partition) {
+        return listOffset(caller, topic, partition, LATEST_TIMESTAMP, READ_UNCOMMITTED);
     }
 
-    private CompletableFuture<Long> offset(Caller caller, String topic, int partition, long timestamp, byte isolation) {
+    private CompletableFuture<Long> listOffset(Caller caller, String topic, int partition, long timestamp, byte isolation) {
         ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(-1).setIsolationLevel(isolation)
                 .setTopics(List.of(new ListOffsetsTopic().setName(topic).setPartitions(List.of(
                         new ListOffsetsPartition().setPartitionIndex(partition).setTimestamp(timestamp)))));
-        return router.ask(caller, request, ListOffsetsResponseData.class).thenApply(response -> {
+        return router.send(caller, request, ListOffsetsResponseData.class).thenApply(response -> {
             ListOffsetsPartitionResponse result = response.topics().get(0).partitions().get(0);
             Failures.check(result.errorCode(), null);
             return result.offset();
@@ -94,12 +94,12 @@ final class RecordRequests implements RecordOperations {
     }
 
     private CompletionStage<RecordPage> fetch(Caller caller, RecordQuery query, int maxFieldBytes) {
-        return Failures.told("Partition " + query.topic() + "-" + query.partition() + " can't be read from offset " + query.from(), () -> {
+        return Failures.wrap("Partition " + query.topic() + "-" + query.partition() + " can't be read from offset " + query.from(), () -> {
             FetchRequestData request = new FetchRequestData().setReplicaId(-1).setMaxWaitMs(0).setMinBytes(0).setMaxBytes(RecordQuery.MAX_BYTES)
                     .setIsolationLevel(query.committed() ? READ_COMMITTED : READ_UNCOMMITTED).setSessionEpoch(-1)
                     .setTopics(List.of(new FetchTopic().setTopic(query.topic()).setPartitions(List.of(new FetchPartition()
                             .setPartition(query.partition()).setFetchOffset(query.from()).setPartitionMaxBytes(RecordQuery.MAX_BYTES)))));
-            return router.ask(caller, request, FetchResponseData.class).thenApply(response -> {
+            return router.send(caller, request, FetchResponseData.class).thenApply(response -> {
                 Failures.check(response.errorCode(), null);
                 PartitionData result = response.responses().get(0).partitions().get(0);
                 Failures.check(result.errorCode(), null);
@@ -119,15 +119,15 @@ final class RecordRequests implements RecordOperations {
     }
 
     private CompletionStage<SentRecord> produce(Caller caller, String topic, NewRecord newRecord, Compression compression) {
-        return Failures.told("Cannot produce to topic " + topic, () -> {
-            int partition = partition(topic, newRecord);
+        return Failures.wrap("Cannot produce to topic " + topic, () -> {
+            int partition = choosePartition(topic, newRecord);
             SimpleRecord record = new SimpleRecord(newRecord.timestamp() == null ? clock.millis() : newRecord.timestamp().toEpochMilli(),
                     newRecord.key(), newRecord.value(),
                     newRecord.headers().stream().map(header -> new RecordHeader(header.name(), header.value())).toArray(RecordHeader[]::new));
             ProduceRequestData request = new ProduceRequestData().setAcks(ACKS_ALL).setTimeoutMs(TopicRequests.TIMEOUT_MS);
             request.topicData().add(new TopicProduceData().setName(topic).setPartitionData(List.of(
                     new PartitionProduceData().setIndex(partition).setRecords(MemoryRecords.withRecords(compression, record)))));
-            return router.ask(caller, request, ProduceResponseData.class).thenApply(response -> {
+            return router.send(caller, request, ProduceResponseData.class).thenApply(response -> {
                 PartitionProduceResponse result = response.responses().iterator().next().partitionResponses().get(0);
                 Failures.check(result.errorCode(), result.recordErrors().isEmpty() ? result.errorMessage()
                         : result.recordErrors().get(0).batchIndexErrorMessage());
@@ -137,7 +137,7 @@ final class RecordRequests implements RecordOperations {
     }
 
     /** Chooses the partition like Kafka's default partitioner: the given partition, else the murmur2 hash of the key, else a random partition. */
-    private int partition(String topic, NewRecord newRecord) {
+    private int choosePartition(String topic, NewRecord newRecord) {
         if (newRecord.partition() >= 0) {
             return newRecord.partition();
         }
@@ -148,11 +148,11 @@ final class RecordRequests implements RecordOperations {
 
     @Override
     public CompletionStage<Long> deleteBefore(Caller caller, String topic, int partition, long before) {
-        return Failures.told("Records of partition " + topic + "-" + partition + " can't be deleted", () -> {
+        return Failures.wrap("Records of partition " + topic + "-" + partition + " can't be deleted", () -> {
             DeleteRecordsRequestData request = new DeleteRecordsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS)
                     .setTopics(List.of(new DeleteRecordsTopic().setName(topic).setPartitions(List.of(
                             new DeleteRecordsPartition().setPartitionIndex(partition).setOffset(before)))));
-            return router.ask(caller, request, DeleteRecordsResponseData.class).thenApply(response -> {
+            return router.send(caller, request, DeleteRecordsResponseData.class).thenApply(response -> {
                 DeleteRecordsPartitionResult result = response.topics().iterator().next().partitions().iterator().next();
                 Failures.check(result.errorCode(), result.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
                         ? "Offset " + before + " is beyond the end of the partition" : null);

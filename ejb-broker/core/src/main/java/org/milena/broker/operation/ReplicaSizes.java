@@ -23,10 +23,10 @@ final class ReplicaSizes {
     }
 
     /** Requests the sizes from all live brokers. Fails if any of them fails. */
-    static CompletableFuture<ReplicaSizes> ask(Addresses router, Caller caller) {
+    static CompletableFuture<ReplicaSizes> fetch(RequestRouter router, Caller caller) {
         Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> responses = new HashMap<>();
         router.image().brokers().forEach(broker -> responses.put(broker.id(), router.broker(broker.id())
-                .ask(caller, new DescribeLogDirsRequestData().setTopics(null), DescribeLogDirsResponseData.class)));
+                .send(caller, new DescribeLogDirsRequestData().setTopics(null), DescribeLogDirsResponseData.class)));
         return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new)).thenApply(done -> {
             ReplicaSizes all = new ReplicaSizes();
             responses.forEach((broker, response) -> all.add(broker, response.join()));
@@ -35,14 +35,14 @@ final class ReplicaSizes {
     }
 
     /** Requests the sizes of one topic's partitions from their leaders. The partitions of a leader that fails to respond are omitted. */
-    static CompletableFuture<Map<Integer, Long>> onLeaders(Addresses router, Caller caller, TopicImage topic) {
+    static CompletableFuture<Map<Integer, Long>> fetchFromLeaders(RequestRouter router, Caller caller, TopicImage topic) {
         Map<Integer, List<Integer>> byLeader = topic.partitions().stream()
                 .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.mapping(PartitionImage::index, Collectors.toList())));
         Map<Integer, Long> sizes = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(router.image().brokers().stream().filter(broker -> byLeader.containsKey(broker.id())).map(leader -> {
             DescribeLogDirsRequestData request = new DescribeLogDirsRequestData();
             request.topics().add(new DescribableLogDirTopic().setTopic(topic.name()).setPartitions(byLeader.get(leader.id())));
-            return router.broker(leader.id()).ask(caller, request, DescribeLogDirsResponseData.class)
+            return router.broker(leader.id()).send(caller, request, DescribeLogDirsResponseData.class)
                     .thenAccept(response -> response.results().stream().flatMap(directory -> directory.topics().stream())
                             .flatMap(logDirTopic -> logDirTopic.partitions().stream())
                             .forEach(log -> sizes.put(log.partitionIndex(), log.partitionSize())))
@@ -58,11 +58,11 @@ final class ReplicaSizes {
     }
 
     /** Returns the size of the partition's largest replica, or 0 if no live broker has one. */
-    long of(TopicPartition partition) {
+    long partitionSize(TopicPartition partition) {
         return sizes.getOrDefault(partition, Map.of()).values().stream().mapToLong(Long::longValue).max().orElse(0);
     }
 
-    long of(TopicPartition partition, int broker) {
+    long replicaSize(TopicPartition partition, int broker) {
         return sizes.getOrDefault(partition, Map.of()).getOrDefault(broker, 0L);
     }
 }

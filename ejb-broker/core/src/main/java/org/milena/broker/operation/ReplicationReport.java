@@ -21,12 +21,12 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.PartitionHealth;
 
 /** Builds the {@link ReplicationStatus} from the metadata image and the brokers' stalled followers, for callers who may describe the cluster. */
-record ReplicationReport(Addresses addresses, Supplier<BrokerConfig> config, LocalNumbers here, ClusterNumbers others) {
+record ReplicationReport(RequestRouter addresses, Supplier<BrokerConfig> config, StatisticsSources here, PeerStatistics others) {
 
     private static final Comparator<Partition> BY_NAME = Comparator.comparing(Partition::topic).thenComparingInt(Partition::index);
 
     CompletableFuture<ReplicationStatus> status(Caller caller) {
-        return addresses.ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(allowed -> {
+        return addresses.send(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(allowed -> {
             Failures.check(allowed.errorCode(), allowed.errorMessage());
             return others.stalledFollowers();
         }).thenApply(elsewhere -> status(addresses.limits(caller).topics(), elsewhere));

@@ -44,8 +44,8 @@ final class ShareGroupMessages {
     }
 
     /** Runs as the server: the result only selects the request to send, which is then authorized and audited as usual. */
-    static CompletableFuture<Boolean> isShareGroup(Node coordinator, String group) {
-        return coordinator.ask(SERVER, describeRequest(group), ShareGroupDescribeResponseData.class).thenApply(response -> {
+    static CompletableFuture<Boolean> isShareGroup(RequestTarget coordinator, String group) {
+        return coordinator.send(SERVER, describeRequest(group), ShareGroupDescribeResponseData.class).thenApply(response -> {
             ShareGroupDescribeResponseData.DescribedGroup found = response.groups().get(0);
             if (found.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() || found.errorCode() == Errors.INVALID_GROUP_ID.code()) {
                 return false;
@@ -59,8 +59,8 @@ final class ShareGroupMessages {
         return new ShareGroupDescribeRequestData().setGroupIds(List.of(group));
     }
 
-    static CompletableFuture<GroupDescription> describe(Node coordinator, Caller caller, String group) {
-        return coordinator.ask(caller, describeRequest(group), ShareGroupDescribeResponseData.class).thenApply(response -> {
+    static CompletableFuture<GroupDescription> describe(RequestTarget coordinator, Caller caller, String group) {
+        return coordinator.send(caller, describeRequest(group), ShareGroupDescribeResponseData.class).thenApply(response -> {
             ShareGroupDescribeResponseData.DescribedGroup found = response.groups().get(0);
             Failures.check(found.errorCode(), found.errorMessage());
             return new GroupDescription(group, ShareGroupOperations.TYPE, found.groupState(), found.assignorName(), found.members().stream()
@@ -74,10 +74,10 @@ final class ShareGroupMessages {
                 .flatMap(topic -> topic.partitions().stream().sorted().map(partition -> topic.topicName() + "-" + partition)).toList();
     }
 
-    static CompletableFuture<Map<TopicPartition, StartOffset>> startOffsets(Node coordinator, Caller caller, String group) {
+    static CompletableFuture<Map<TopicPartition, StartOffset>> startOffsets(RequestTarget coordinator, Caller caller, String group) {
         DescribeShareGroupOffsetsRequestData request = new DescribeShareGroupOffsetsRequestData()
                 .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup().setGroupId(group).setTopics(null)));
-        return coordinator.ask(caller, request, DescribeShareGroupOffsetsResponseData.class).thenApply(response -> {
+        return coordinator.send(caller, request, DescribeShareGroupOffsetsResponseData.class).thenApply(response -> {
             DescribeShareGroupOffsetsResponseGroup found = response.groups().get(0);
             Failures.check(found.errorCode(), found.errorMessage());
             Map<TopicPartition, StartOffset> offsets = new HashMap<>();
@@ -89,21 +89,21 @@ final class ShareGroupMessages {
     }
 
     /** Creates the group if it does not exist. */
-    static CompletableFuture<Void> alterOffsets(Node coordinator, Caller caller, String group, List<NewOffset> offsets) {
+    static CompletableFuture<Void> alterOffsets(RequestTarget coordinator, Caller caller, String group, List<NewOffset> offsets) {
         AlterShareGroupOffsetsRequestData request = new AlterShareGroupOffsetsRequestData().setGroupId(group);
         offsets.stream().collect(Collectors.groupingBy(NewOffset::topic)).forEach((topic, partitions) -> request.topics().add(
                 new AlterShareGroupOffsetsRequestTopic().setTopicName(topic).setPartitions(partitions.stream().map(each ->
                         new AlterShareGroupOffsetsRequestPartition().setPartitionIndex(each.partition()).setStartOffset(each.offset())).toList())));
-        return coordinator.ask(caller, request, AlterShareGroupOffsetsResponseData.class).thenAccept(response -> {
+        return coordinator.send(caller, request, AlterShareGroupOffsetsResponseData.class).thenAccept(response -> {
             Failures.check(response.errorCode(), response.errorMessage());
             response.responses().forEach(topic -> topic.partitions().forEach(each -> Failures.check(each.errorCode(), each.errorMessage())));
         });
     }
 
-    static CompletableFuture<Void> deleteOffsets(Node coordinator, Caller caller, String group, String topic) {
+    static CompletableFuture<Void> deleteOffsets(RequestTarget coordinator, Caller caller, String group, String topic) {
         DeleteShareGroupOffsetsRequestData request = new DeleteShareGroupOffsetsRequestData().setGroupId(group)
                 .setTopics(List.of(new DeleteShareGroupOffsetsRequestTopic().setTopicName(topic)));
-        return coordinator.ask(caller, request, DeleteShareGroupOffsetsResponseData.class).thenAccept(response -> {
+        return coordinator.send(caller, request, DeleteShareGroupOffsetsResponseData.class).thenAccept(response -> {
             Failures.check(response.errorCode(), response.errorMessage());
             response.responses().forEach(each -> Failures.check(each.errorCode(), each.errorMessage()));
         });

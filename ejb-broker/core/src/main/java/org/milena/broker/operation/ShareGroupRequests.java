@@ -21,13 +21,13 @@ import org.milena.broker.config.ShareKeys;
 /** The operations that only share groups have. See {@link GroupOperations} for those that all groups have. */
 final class ShareGroupRequests implements ShareGroupOperations {
 
-    private final Addresses addresses;
-    private final Coordinators coordinators;
+    private final RequestRouter addresses;
+    private final CoordinatorClient coordinators;
     private final GroupRequests groups;
     private final GroupOffsets offsets;
     private final ShareStatistics statistics;
 
-    ShareGroupRequests(Addresses addresses, Coordinators coordinators, GroupRequests groups, ShareStatistics statistics) {
+    ShareGroupRequests(RequestRouter addresses, CoordinatorClient coordinators, GroupRequests groups, ShareStatistics statistics) {
         this.addresses = addresses;
         this.coordinators = coordinators;
         this.groups = groups;
@@ -38,23 +38,23 @@ final class ShareGroupRequests implements ShareGroupOperations {
     /** AlterShareGroupOffsets would reset an existing group, so the group is looked up first. */
     @Override
     public CompletionStage<Void> create(Caller caller, String group, List<NewOffset> startOffsets) {
-        return Failures.told("Share group " + group + " can't be created", () -> {
-            CompletableFuture<Void> absent = groups.description(caller, group).thenAccept(existing -> {
+        return Failures.wrap("Share group " + group + " can't be created", () -> {
+            CompletableFuture<Void> absent = groups.describeAnyType(caller, group).thenAccept(existing -> {
                 throw Errors.INVALID_REQUEST.exception("Group " + group + " already exists");
             });
-            return Answers.orElse(absent, GroupIdNotFoundException.class, () ->
-                    offsets.ensureWithin(caller, startOffsets).thenCompose(checked -> offsets.resetShareGroup(caller, group, startOffsets)));
+            return FutureUtils.recover(absent, GroupIdNotFoundException.class, () ->
+                    offsets.ensureInRange(caller, startOffsets).thenCompose(checked -> offsets.resetShareGroup(caller, group, startOffsets)));
         });
     }
 
     @Override
     public CompletionStage<List<Status>> status(Caller caller, List<String> names) {
-        return Failures.told("The status of the share groups can't be read", () -> statistics.status(names, addresses.limits(caller)));
+        return Failures.wrap("The status of the share groups can't be read", () -> statistics.status(names, addresses.limits(caller)));
     }
 
     @Override
     public CompletionStage<List<PendingAcknowledgement>> pendingAcknowledgements(Caller caller, long producerId) {
-        return Failures.told("The pending acknowledgements can't be read", () -> statistics.pending(producerId, addresses.limits(caller)));
+        return Failures.wrap("The pending acknowledgements can't be read", () -> statistics.pending(producerId, addresses.limits(caller)));
     }
 
     @Override
@@ -72,29 +72,29 @@ final class ShareGroupRequests implements ShareGroupOperations {
 
     @Override
     public CompletionStage<List<Setting>> settings(Caller caller, String group) {
-        return Failures.told("The configs of group " + group + " can't be read", () ->
-                SettingRequests.describe(addresses, caller, ConfigResource.Type.GROUP, group)
+        return Failures.wrap("The configs of group " + group + " can't be read", () ->
+                ConfigRequests.describe(addresses, caller, ConfigResource.Type.GROUP, group)
                         .thenApply(all -> all.stream().filter(config -> ShareKeys.isGroupKey(config.name())).toList()));
     }
 
     @Override
     public CompletionStage<Void> alterSettings(Caller caller, String group, Map<String, String> changes) {
-        return Failures.told("The configs of group " + group + " can't be altered",
-                () -> guarded(caller, group, changes, node -> SettingRequests.alter(node, caller, ConfigResource.Type.GROUP, group, changes)));
+        return Failures.wrap("The configs of group " + group + " can't be altered",
+                () -> guarded(caller, group, changes, node -> ConfigRequests.alter(node, caller, ConfigResource.Type.GROUP, group, changes)));
     }
 
     @Override
     public CompletionStage<Void> validateSettings(Caller caller, String group, Map<String, String> changes) {
-        return Failures.told("The configs of group " + group + " can't be altered",
-                () -> guarded(caller, group, changes, node -> SettingRequests.validate(node, caller, ConfigResource.Type.GROUP, group, changes)));
+        return Failures.wrap("The configs of group " + group + " can't be altered",
+                () -> guarded(caller, group, changes, node -> ConfigRequests.validate(node, caller, ConfigResource.Type.GROUP, group, changes)));
     }
 
     /** A dead-letter topic receives records of all the group's topics, so a user with topic limits could read forbidden records there. */
     private CompletableFuture<Void> guarded(Caller caller, String group, Map<String, String> changes,
-                                            Function<Node, CompletableFuture<Void>> request) {
+                                            Function<RequestTarget, CompletableFuture<Void>> request) {
         if (changes.get(DEAD_LETTER_TOPIC) == null || addresses.limits(caller) == NameLimits.NONE) {
             return request.apply(addresses);
         }
-        return coordinators.ask(any -> request.apply(addresses.affectingGroup(caller, group)));
+        return coordinators.call(any -> request.apply(addresses.guardedForGroup(caller, group)));
     }
 }

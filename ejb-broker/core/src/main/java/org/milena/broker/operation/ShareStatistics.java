@@ -35,9 +35,9 @@ final class ShareStatistics {
 
     private final Supplier<List<SharePartitionStatistics>> led;
     private final CoordinatedShareGroups coordinated;
-    private final ClusterNumbers cluster;
+    private final PeerStatistics cluster;
 
-    ShareStatistics(Supplier<List<SharePartitionStatistics>> led, CoordinatedShareGroups coordinated, ClusterNumbers cluster) {
+    ShareStatistics(Supplier<List<SharePartitionStatistics>> led, CoordinatedShareGroups coordinated, PeerStatistics cluster) {
         this.led = led;
         this.coordinated = coordinated;
         this.cluster = cluster;
@@ -74,7 +74,7 @@ final class ShareStatistics {
     }
 
     private CompletableFuture<List<Report>> collect(Query query) {
-        return local(query).thenCombine(cluster.ask(PrivateApiKey.SHARE_GROUP_STATISTICS, ShareStatisticsMessages.request(query)),
+        return local(query).thenCombine(cluster.sendToAll(PrivateApiKey.SHARE_GROUP_STATISTICS, ShareStatisticsMessages.request(query)),
                 (here, responses) -> Stream.concat(Stream.of(here), responses.stream().map(ShareStatisticsMessages::report)).toList());
     }
 

@@ -16,7 +16,7 @@ import org.milena.broker.replication.ReplicaManager;
  * Computes the figures of a topic from the partitions that this broker leads and a snapshot of the other brokers' statistics. A figure costs one
  * pass over the topic's partitions and no request. Thread-safe.
  */
-record TopicFigures(TopicReaders.Snapshot snapshot, ReplicaManager replicas, TopicRates rates) {
+record TopicFigures(GroupLagCache.Snapshot snapshot, ReplicaManager replicas, TopicRates rates) {
 
     TopicOverview overview(TopicImage topic, NameLimits limits, int maxReaders) {
         TopicRates.Rate rate = rate(topic);
@@ -36,11 +36,12 @@ record TopicFigures(TopicReaders.Snapshot snapshot, ReplicaManager replicas, Top
     }
 
     static int replicationFactor(TopicImage topic) {
-        return topic.partitions().stream().mapToInt(partition -> partition.reassignment().before(partition.replicas()).size()).min().orElse(0);
+        return topic.partitions().stream().mapToInt(partition -> partition.reassignment().originalReplicas(partition.replicas()).size()).min()
+                .orElse(0);
     }
 
     long bytes(TopicImage topic) {
-        TopicNumbers remote = remote(topic);
+        TopicStatistics remote = remote(topic);
         long bytes = remote == null ? 0 : remote.bytes();
         for (PartitionImage each : topic.partitions()) {
             Partition partition = replicas.led(topic.name(), each.index());
@@ -51,7 +52,7 @@ record TopicFigures(TopicReaders.Snapshot snapshot, ReplicaManager replicas, Top
 
     /** -1 if the offsets of a partition are unavailable, because a partial sum would look like data loss. */
     long messages(TopicImage topic) {
-        TopicNumbers remote = remote(topic);
+        TopicStatistics remote = remote(topic);
         long messages = 0;
         for (PartitionImage each : topic.partitions()) {
             Partition local = replicas.led(topic.name(), each.index());
@@ -69,7 +70,7 @@ record TopicFigures(TopicReaders.Snapshot snapshot, ReplicaManager replicas, Top
     TopicRates.Rate rate(TopicImage topic) {
         Partition any = anyLocal(topic);
         TopicRates.Rate local = any == null ? TopicRates.Rate.ZERO : rates.of(topic.name(), any.counters().sums());
-        TopicNumbers remote = remote(topic);
+        TopicStatistics remote = remote(topic);
         return remote == null ? local : local.plus(remote.rate());
     }
 
@@ -77,9 +78,9 @@ record TopicFigures(TopicReaders.Snapshot snapshot, ReplicaManager replicas, Top
     Retention retention(TopicImage topic) {
         Partition any = anyLocal(topic);
         if (any != null) {
-            return TopicNumbers.retention(any.log().config());
+            return TopicStatistics.retention(any.log().config());
         }
-        TopicNumbers remote = remote(topic);
+        TopicStatistics remote = remote(topic);
         return remote == null ? null : remote.retention();
     }
 
@@ -90,12 +91,12 @@ record TopicFigures(TopicReaders.Snapshot snapshot, ReplicaManager replicas, Top
     }
 
     private List<Reader> readers(TopicImage topic, NameLimits limits) {
-        List<Reader> all = snapshot.byTopic().getOrDefault(topic.name(), List.of());
+        List<Reader> all = snapshot.readersByTopic().getOrDefault(topic.name(), List.of());
         return limits == NameLimits.NONE ? all : all.stream().filter(reader -> limits.groups().test(reader.group())).toList();
     }
 
-    private TopicNumbers remote(TopicImage topic) {
-        return snapshot.others().get(topic.name());
+    private TopicStatistics remote(TopicImage topic) {
+        return snapshot.remoteTopics().get(topic.name());
     }
 
     private Partition anyLocal(TopicImage topic) {

@@ -27,28 +27,29 @@ import org.milena.broker.group.OffsetsTopic;
  * @param affected the groups or the transactional id whose topics the request affects
  * @param shares   whether a group may be a share group
  */
-record TopicLimitGuard(Node coordinator, Node here, NameLimits limits, List<Resource> affected, boolean shares) implements Node {
+record TopicLimitGuard(RequestTarget coordinator, RequestTarget here, NameLimits limits, List<Resource> affected, boolean shares)
+        implements RequestTarget {
 
     /** Responses to the user omit the forbidden topics, so the lookup runs as the server. */
     private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
 
     @Override
-    public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
+    public <R extends ApiMessage> CompletableFuture<R> send(Caller caller, ApiMessage request, Class<R> response) {
         if (limits == NameLimits.NONE || affected.isEmpty()) {
-            return coordinator.ask(caller, request, response);
+            return coordinator.send(caller, request, response);
         }
         Predicate<String> forbidden = limits.topics().negate();
         boolean transaction = affected.get(0).type() == ResourceType.TRANSACTIONAL_ID;
         CompletableFuture<List<String>> lookup = transaction ? topicsOfTransaction(affected.get(0).name())
                 : topicsOfGroups(affected.stream().map(Resource::name).toList());
-        return lookup.thenCompose(topics -> topics.stream().noneMatch(forbidden) ? coordinator.ask(caller, request, response)
-                : here.refuse(caller, request, response, Errors.TOPIC_AUTHORIZATION_FAILED.exception(
+        return lookup.thenCompose(topics -> topics.stream().noneMatch(forbidden) ? coordinator.send(caller, request, response)
+                : here.reject(caller, request, response, Errors.TOPIC_AUTHORIZATION_FAILED.exception(
                         (transaction ? "The transaction writes to" : "The group has committed offsets in") + " a topic that " + caller.name()
                         + " may not use. Ask an operator who may use all of its topics")));
     }
 
     private CompletableFuture<List<String>> topicsOfGroups(List<String> groups) {
-        return Answers.ofAll(groups, group -> !shares ? topicsOfConsumerGroup(group) : ShareGroupMessages.isShareGroup(coordinator, group)
+        return FutureUtils.mapAll(groups, group -> !shares ? topicsOfConsumerGroup(group) : ShareGroupMessages.isShareGroup(coordinator, group)
                 .thenCompose(isShare -> isShare ? topicsOfShareGroup(group) : topicsOfConsumerGroup(group)))
                 .thenApply(topics -> topics.stream().flatMap(List::stream).toList());
     }
@@ -61,7 +62,7 @@ record TopicLimitGuard(Node coordinator, Node here, NameLimits limits, List<Reso
     private CompletableFuture<List<String>> topicsOfConsumerGroup(String groupId) {
         OffsetFetchRequestData request = new OffsetFetchRequestData()
                 .setGroups(List.of(new OffsetFetchRequestGroup().setGroupId(groupId).setTopics(null)));
-        return coordinator.ask(SERVER, request, OffsetFetchResponseData.class).thenApply(response -> {
+        return coordinator.send(SERVER, request, OffsetFetchResponseData.class).thenApply(response -> {
             response.groups().forEach(group -> Failures.check(group.errorCode(), null));
             return response.groups().stream().flatMap(group -> group.topics().stream()).map(topic -> topic.name()).toList();
         });
@@ -70,7 +71,7 @@ record TopicLimitGuard(Node coordinator, Node here, NameLimits limits, List<Reso
     /** The offsets topic is part of every transaction that commits offsets, and is in no user's limits. */
     private CompletableFuture<List<String>> topicsOfTransaction(String transactionalId) {
         DescribeTransactionsRequestData request = new DescribeTransactionsRequestData().setTransactionalIds(List.of(transactionalId));
-        return coordinator.ask(SERVER, request, DescribeTransactionsResponseData.class).thenApply(response -> {
+        return coordinator.send(SERVER, request, DescribeTransactionsResponseData.class).thenApply(response -> {
             DescribeTransactionsResponseData.TransactionState state = response.transactionStates().get(0);
             Failures.check(state.errorCode(), null);
             return state.topics().stream().map(topic -> topic.topic()).filter(topic -> !topic.equals(OffsetsTopic.NAME)).toList();

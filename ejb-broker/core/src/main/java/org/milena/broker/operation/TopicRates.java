@@ -19,10 +19,10 @@ public final class TopicRates {
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** The counters of all topics at one moment. */
-    private record Sample(long nanos, Map<String, Counted> topics) {
+    private record Sample(long nanos, Map<String, Counts> topics) {
     }
 
-    private record Counted(long records, long bytes) {
+    private record Counts(long records, long bytes) {
     }
 
     /** Messages in and bytes in per second. */
@@ -55,10 +55,10 @@ public final class TopicRates {
     }
 
     private Sample sample() {
-        Map<String, Counted> topics = new HashMap<>();
+        Map<String, Counts> topics = new HashMap<>();
         traffic.get().topics().forEach((topic, sums) -> {
             if (sums.messagesIn() > 0) {
-                topics.put(topic, new Counted(sums.messagesIn(), sums.bytesIn()));
+                topics.put(topic, new Counts(sums.messagesIn(), sums.bytesIn()));
             }
         });
         return new Sample(clock.nanoTime(), topics);
@@ -68,7 +68,7 @@ public final class TopicRates {
     Rate of(String topic, TopicCounters.Sums current) {
         Sample baseline = previous;
         double seconds = (clock.nanoTime() - baseline.nanos) / NANOS_PER_SECOND;
-        Counted start = baseline.topics.getOrDefault(topic, new Counted(0, 0));
+        Counts start = baseline.topics.getOrDefault(topic, new Counts(0, 0));
         long records = current.messagesIn() < start.records ? current.messagesIn() : current.messagesIn() - start.records;
         long bytes = current.bytesIn() < start.bytes ? current.bytesIn() : current.bytesIn() - start.bytes;
         return records == 0 ? Rate.ZERO : new Rate(records / Math.max(1, seconds), bytes / Math.max(1, seconds));

@@ -53,15 +53,15 @@ final class TopicRequests implements TopicOperations {
     private static final byte PREFERRED = 0;
     private static final byte UNCLEAN = 1;
 
-    private final Addresses router;
+    private final RequestRouter router;
     private final Overviews overviews;
-    private final ReplicaRequests replicas;
+    private final ReplicationFactorRequests replicas;
     private final Supplier<BrokerConfig> config;
 
-    TopicRequests(Addresses router, Overviews overviews, Supplier<BrokerConfig> config) {
+    TopicRequests(RequestRouter router, Overviews overviews, Supplier<BrokerConfig> config) {
         this.router = router;
         this.overviews = overviews;
-        this.replicas = new ReplicaRequests(router, config);
+        this.replicas = new ReplicationFactorRequests(router, config);
         this.config = config;
     }
 
@@ -72,22 +72,23 @@ final class TopicRequests implements TopicOperations {
 
     @Override
     public CompletionStage<TopicOverview> summary(Caller caller, String topic) {
-        return Failures.told("Cannot describe topic " + topic,
-                () -> seen(caller, List.of(topic)).thenCompose(visible -> overviews.topic(router.topic(topic), router.limits(caller))));
+        return Failures.wrap("Cannot describe topic " + topic,
+                () -> checkVisible(caller, List.of(topic)).thenCompose(visible -> overviews.topic(router.topic(topic), router.limits(caller))));
     }
 
     @Override
     public CompletionStage<Map<Integer, Long>> partitionSizes(Caller caller, String topic) {
-        return Failures.told("Cannot read the partition sizes of topic " + topic,
-                () -> seen(caller, List.of(topic)).thenCompose(visible -> ReplicaSizes.onLeaders(router, caller, router.topic(topic))));
+        return Failures.wrap("Cannot read the partition sizes of topic " + topic,
+                () -> checkVisible(caller, List.of(topic))
+                .thenCompose(visible -> ReplicaSizes.fetchFromLeaders(router, caller, router.topic(topic))));
     }
 
     @Override
     public CompletionStage<Set<String>> authorizedOperations(Caller caller, String topic) {
-        return Failures.told("Cannot describe topic " + topic, () -> {
+        return Failures.wrap("Cannot describe topic " + topic, () -> {
             MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false).setIncludeTopicAuthorizedOperations(true)
                     .setTopics(List.of(new MetadataRequestTopic().setName(topic)));
-            return router.ask(caller, request, MetadataResponseData.class).thenApply(response -> {
+            return router.send(caller, request, MetadataResponseData.class).thenApply(response -> {
                 MetadataResponseTopic result = response.topics().iterator().next();
                 Failures.check(result.errorCode(), null);
                 return Utils.from32BitField(result.topicAuthorizedOperations()).stream().map(code -> AclOperation.fromCode(code).name())
@@ -98,7 +99,7 @@ final class TopicRequests implements TopicOperations {
 
     @Override
     public CompletionStage<TopicDefaults> defaults(Caller caller) {
-        return Failures.told("Cannot read the defaults for topics", () -> replicas.defaultFactor(caller).thenApply(factor -> {
+        return Failures.wrap("Cannot read the defaults for topics", () -> replicas.defaultFactor(caller).thenApply(factor -> {
             BrokerConfig broker = config.get();
             Map<String, String> configs = ConfigDescriber.topic(broker, Map.of()).stream().filter(entry -> entry.value() != null)
                     .collect(Collectors.toMap(entry -> entry.key().name(), ConfigDescriber.Entry::value));
@@ -108,37 +109,37 @@ final class TopicRequests implements TopicOperations {
 
     @Override
     public CompletionStage<Void> validateSettings(Caller caller, String topic, Map<String, String> changes) {
-        return Failures.told("Cannot change the configs of topic " + topic,
-                () -> SettingRequests.validate(router, caller, ConfigResource.Type.TOPIC, topic, changes));
+        return Failures.wrap("Cannot change the configs of topic " + topic,
+                () -> ConfigRequests.validate(router, caller, ConfigResource.Type.TOPIC, topic, changes));
     }
 
     @Override
     public CompletionStage<Page<Topic>> list(Caller caller, ListQuery query) {
-        return Failures.told("Topics can't be listed", () -> {
-            Page<String> names = Lists.page(router.topics(caller), name -> name, query);
+        return Failures.wrap("Topics can't be listed", () -> {
+            Page<String> names = Lists.page(router.visibleTopics(caller), name -> name, query);
             if (names.entries().isEmpty()) {
                 return CompletableFuture.completedFuture(new Page<>(List.of(), names.total()));
             }
             return metadata(caller, names.entries()).thenApply(response -> new Page<>(response.topics().stream()
                     .filter(topic -> topic.errorCode() == 0) // skips a topic that has just been deleted
-                    .map(TopicRequests::listed).toList(), names.total()));
+                    .map(TopicRequests::toTopic).toList(), names.total()));
         });
     }
 
     private CompletableFuture<MetadataResponseData> metadata(Caller caller, List<String> names) {
         MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false)
                 .setTopics(names.stream().map(name -> new MetadataRequestTopic().setName(name)).toList());
-        return router.ask(caller, request, MetadataResponseData.class);
+        return router.send(caller, request, MetadataResponseData.class);
     }
 
-    private static Topic listed(MetadataResponseTopic topic) {
+    private static Topic toTopic(MetadataResponseTopic topic) {
         return new Topic(topic.name(), topic.topicId().toString(), topic.isInternal(), topic.partitions().size(),
                 (int) topic.partitions().stream().filter(partition -> partition.leaderId() < 0).count());
     }
 
     @Override
     public CompletionStage<TopicDescription> describe(Caller caller, String topic) {
-        return Failures.told("Topic " + topic + " can't be described", () -> metadata(caller, List.of(topic)).thenApply(response -> {
+        return Failures.wrap("Topic " + topic + " can't be described", () -> metadata(caller, List.of(topic)).thenApply(response -> {
             MetadataResponseTopic result = response.topics().iterator().next();
             Failures.check(result.errorCode(), result.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code() ? "There is no topic " + topic : null);
             return new TopicDescription(result.name(), result.topicId().toString(), result.isInternal(), result.partitions().stream()
@@ -149,13 +150,13 @@ final class TopicRequests implements TopicOperations {
 
     @Override
     public CompletionStage<List<Follower>> followersBehind(Caller caller, String topic) {
-        return Failures.told("The follower lag of topic " + topic + " can't be read",
-                () -> seen(caller, List.of(topic)).thenCompose(visible -> overviews.behind(router.topic(topic))));
+        return Failures.wrap("The follower lag of topic " + topic + " can't be read",
+                () -> checkVisible(caller, List.of(topic)).thenCompose(visible -> overviews.laggingFollowers(router.topic(topic))));
     }
 
     @Override
     public CompletionStage<Void> create(Caller caller, NewTopic topic) {
-        return Failures.told("Topic " + topic.name() + " can't be created", () -> {
+        return Failures.wrap("Topic " + topic.name() + " can't be created", () -> {
             if (topic.replicationFactor() != (short) topic.replicationFactor()) {
                 throw Errors.INVALID_REPLICATION_FACTOR.exception("The replication factor " + topic.replicationFactor() + " is out of range");
             }
@@ -164,49 +165,49 @@ final class TopicRequests implements TopicOperations {
             topic.settings().forEach((name, value) -> creatable.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
             CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
             request.topics().add(creatable);
-            return router.ask(caller, request, CreateTopicsResponseData.class).thenAccept(response ->
+            return router.send(caller, request, CreateTopicsResponseData.class).thenAccept(response ->
                     response.topics().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
 
     @Override
     public CompletionStage<Void> delete(Caller caller, String topic) {
-        return Failures.told("Topic " + topic + " can't be deleted", () -> {
+        return Failures.wrap("Topic " + topic + " can't be deleted", () -> {
             DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTimeoutMs(TIMEOUT_MS)
                     .setTopics(List.of(new DeleteTopicState().setName(topic)));
-            return router.ask(caller, request, DeleteTopicsResponseData.class).thenAccept(response ->
+            return router.send(caller, request, DeleteTopicsResponseData.class).thenAccept(response ->
                     response.responses().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
 
     @Override
     public CompletionStage<Void> addPartitions(Caller caller, String topic, int total) {
-        return Failures.told("The partition count of topic " + topic + " can't be increased to " + total, () -> {
+        return Failures.wrap("The partition count of topic " + topic + " can't be increased to " + total, () -> {
             CreatePartitionsRequestData request = new CreatePartitionsRequestData().setTimeoutMs(TIMEOUT_MS);
             request.topics().add(new CreatePartitionsTopic().setName(topic).setCount(total).setAssignments(null));
-            return router.ask(caller, request, CreatePartitionsResponseData.class).thenAccept(response ->
+            return router.send(caller, request, CreatePartitionsResponseData.class).thenAccept(response ->
                     response.results().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
 
     @Override
     public CompletionStage<List<Setting>> settings(Caller caller, String topic) {
-        return Failures.told("The configs of topic " + topic + " can't be read",
-                () -> SettingRequests.describe(router, caller, ConfigResource.Type.TOPIC, topic));
+        return Failures.wrap("The configs of topic " + topic + " can't be read",
+                () -> ConfigRequests.describe(router, caller, ConfigResource.Type.TOPIC, topic));
     }
 
     @Override
     public CompletionStage<Void> alterSettings(Caller caller, String topic, Map<String, String> changes) {
-        return Failures.told("The configs of topic " + topic + " can't be altered",
-                () -> SettingRequests.alter(router, caller, ConfigResource.Type.TOPIC, topic, changes));
+        return Failures.wrap("The configs of topic " + topic + " can't be altered",
+                () -> ConfigRequests.alter(router, caller, ConfigResource.Type.TOPIC, topic, changes));
     }
 
     @Override
     public CompletionStage<Void> electLeader(Caller caller, String topic, int partition, boolean unclean) {
-        return Failures.told("No leader can be elected for partition " + topic + "-" + partition, () -> {
+        return Failures.wrap("No leader can be elected for partition " + topic + "-" + partition, () -> {
             ElectLeadersRequestData request = new ElectLeadersRequestData().setElectionType(unclean ? UNCLEAN : PREFERRED).setTimeoutMs(TIMEOUT_MS);
             request.topicPartitions().add(new TopicPartitions().setTopic(topic).setPartitions(List.of(partition)));
-            return router.ask(caller, request, ElectLeadersResponseData.class).thenAccept(response -> {
+            return router.send(caller, request, ElectLeadersResponseData.class).thenAccept(response -> {
                 Failures.check(response.errorCode(), null);
                 response.replicaElectionResults().forEach(results -> results.partitionResult()
                         .forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
@@ -216,22 +217,22 @@ final class TopicRequests implements TopicOperations {
 
     @Override
     public CompletionStage<ReplicaPlan> planReplicas(Caller caller, Collection<String> topics) {
-        return Failures.told("The increase of the replication factor can't be previewed",
-                () -> seen(caller, topics).thenCompose(names -> replicas.plan(caller, names)));
+        return Failures.wrap("The increase of the replication factor can't be previewed",
+                () -> checkVisible(caller, topics).thenCompose(names -> replicas.plan(caller, names)));
     }
 
     @Override
     public CompletionStage<ReplicaPlan> addReplicas(Caller caller, Collection<String> topics) {
-        return Failures.told("The replication factor can't be increased",
-                () -> seen(caller, topics).thenCompose(names -> replicas.add(caller, names)));
+        return Failures.wrap("The replication factor can't be increased",
+                () -> checkVisible(caller, topics).thenCompose(names -> replicas.addReplicas(caller, names)));
     }
 
     /**
      * Returns the given topic names, or all that the caller may see if none is given. Fails if a given topic does not exist or the caller may not
      * see it.
      */
-    private CompletableFuture<List<String>> seen(Caller caller, Collection<String> topics) {
-        List<String> names = topics.isEmpty() ? router.topics(caller).toList() : List.copyOf(topics);
+    private CompletableFuture<List<String>> checkVisible(Caller caller, Collection<String> topics) {
+        List<String> names = topics.isEmpty() ? router.visibleTopics(caller).toList() : List.copyOf(topics);
         return metadata(caller, names).thenApply(response -> {
             if (!topics.isEmpty()) {
                 response.topics().forEach(topic -> Failures.check(topic.errorCode(),

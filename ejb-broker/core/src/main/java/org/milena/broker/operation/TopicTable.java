@@ -23,7 +23,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 final class TopicTable {
 
     /** The values of a topic that depend only on the metadata. */
-    private record Row(TopicImage topic, String searched, int replicationFactor, int underReplicated, int offline) {
+    private record Row(TopicImage topic, String lowerCaseName, int replicationFactor, int underReplicated, int offline) {
 
         Row(TopicImage topic) {
             this(topic, topic.name().toLowerCase(Locale.ROOT), TopicFigures.replicationFactor(topic), TopicFigures.underReplicated(topic),
@@ -32,11 +32,11 @@ final class TopicTable {
 
         boolean matches(TopicQuery query, String search) {
             return (query.internal() || !topic.internal()) && (!query.unhealthy() || underReplicated + offline > 0)
-                    && (search.isEmpty() || searched.contains(search));
+                    && (search.isEmpty() || lowerCaseName.contains(search));
         }
     }
 
-    private record Keyed(Row row, double key) {
+    private record KeyedRow(Row row, double key) {
     }
 
     private final MetadataImage image;
@@ -53,7 +53,7 @@ final class TopicTable {
     }
 
     /** Whether this table can be reused. Local sizes and rates may have changed since its sort orders were computed. */
-    boolean isOf(MetadataImage current, TopicReaders.Snapshot latest) {
+    boolean isBuiltFrom(MetadataImage current, GroupLagCache.Snapshot latest) {
         return image == current && figures.snapshot() == latest;
     }
 
@@ -61,7 +61,7 @@ final class TopicTable {
         String search = query.part().search().toLowerCase(Locale.ROOT);
         List<TopicImage> pageTopics = new ArrayList<>();
         int total = 0;
-        for (Row row : ordered(query, limits)) {
+        for (Row row : rowsInOrder(query, limits)) {
             if (row.matches(query, search) && limits.topics().test(row.topic.name())
                     && total++ >= query.part().from() && pageTopics.size() < query.part().size()) {
                 pageTopics.add(row.topic);
@@ -70,17 +70,17 @@ final class TopicTable {
         return new Page<>(pageTopics.stream().map(topic -> figures.overview(topic, limits, TopicOverview.MAX_READERS)).toList(), total);
     }
 
-    private List<Row> ordered(TopicQuery query, NameLimits limits) {
+    private List<Row> rowsInOrder(TopicQuery query, NameLimits limits) {
         if (query.order() == TopicQuery.Order.NAME && !query.descending()) {
             return byName;
         }
         boolean dependsOnCaller = query.order() == TopicQuery.Order.LAG && limits != NameLimits.NONE;
-        return dependsOnCaller ? sorted(query, limits)
-                : sortedRows.computeIfAbsent(List.of(query.order(), query.descending()), key -> sorted(query, limits));
+        return dependsOnCaller ? sort(query, limits)
+                : sortedRows.computeIfAbsent(List.of(query.order(), query.descending()), key -> sort(query, limits));
     }
 
     /** The sort is stable, so topics with equal keys stay in name order. */
-    private List<Row> sorted(TopicQuery query, NameLimits limits) {
+    private List<Row> sort(TopicQuery query, NameLimits limits) {
         if (query.order() == TopicQuery.Order.NAME) {
             List<Row> reversed = new ArrayList<>(byName);
             Collections.reverse(reversed);
@@ -98,9 +98,9 @@ final class TopicTable {
             case RETENTION -> row -> retentionMs(row.topic);
             case LAG -> row -> figures.lag(row.topic, limits);
         };
-        Comparator<Keyed> order = Comparator.comparingDouble(Keyed::key);
-        return byName.stream().map(row -> new Keyed(row, key.applyAsDouble(row))).sorted(query.descending() ? order.reversed() : order)
-                .map(Keyed::row).toList();
+        Comparator<KeyedRow> order = Comparator.comparingDouble(KeyedRow::key);
+        return byName.stream().map(row -> new KeyedRow(row, key.applyAsDouble(row))).sorted(query.descending() ? order.reversed() : order)
+                .map(KeyedRow::row).toList();
     }
 
     /** Unlimited and unknown retention sort last. */

@@ -39,11 +39,11 @@ final class TransactionRequests implements TransactionOperations {
     /** The transaction timeout for an abort's InitProducerId, which only fences the current producer and never writes. */
     private static final int SHORTEST_TIMEOUT_MS = 1;
 
-    private final Addresses router;
-    private final Coordinators coordinators;
+    private final RequestRouter router;
+    private final CoordinatorClient coordinators;
     private final UnfinishedTransactions unfinished;
 
-    TransactionRequests(Addresses router, Coordinators coordinators) {
+    TransactionRequests(RequestRouter router, CoordinatorClient coordinators) {
         this.router = router;
         this.coordinators = coordinators;
         this.unfinished = new UnfinishedTransactions(router, coordinators);
@@ -51,12 +51,12 @@ final class TransactionRequests implements TransactionOperations {
 
     @Override
     public CompletionStage<Page<Transaction>> list(Caller caller, ListQuery query) {
-        return Failures.told("Transactions can't be listed", () -> coordinators.askAll(broker -> listed(broker, caller))
+        return Failures.wrap("Transactions can't be listed", () -> coordinators.callAllBrokers(broker -> listTransactions(broker, caller))
                 .thenApply(lists -> Lists.page(lists.stream().flatMap(List::stream), Transaction::transactionalId, query)));
     }
 
-    private static CompletableFuture<List<Transaction>> listed(Node broker, Caller caller) {
-        return broker.ask(caller, new ListTransactionsRequestData(), ListTransactionsResponseData.class).thenApply(response -> {
+    private static CompletableFuture<List<Transaction>> listTransactions(RequestTarget broker, Caller caller) {
+        return broker.send(caller, new ListTransactionsRequestData(), ListTransactionsResponseData.class).thenApply(response -> {
             Failures.check(response.errorCode(), null);
             return response.transactionStates().stream().map(transaction ->
                     new Transaction(transaction.transactionalId(), transaction.producerId(), transaction.transactionState())).toList();
@@ -65,26 +65,26 @@ final class TransactionRequests implements TransactionOperations {
 
     @Override
     public CompletionStage<Page<UnfinishedTransaction>> unfinished(Caller caller, ListQuery query) {
-        return Failures.told("Transactions can't be listed", () -> unfinished.page(caller, query, () -> branches(caller)));
+        return Failures.wrap("Transactions can't be listed", () -> unfinished.page(caller, query, () -> listBranches(caller)));
     }
 
     @Override
     public CompletionStage<TransactionDescription> describe(Caller caller, String transactionalId) {
-        return Failures.told("Transactional id " + transactionalId + " can't be described", () ->
-                coordinators.ask(coordinator -> state(coordinator, caller, transactionalId))
-                        .thenApply(TransactionRequests::described));
+        return Failures.wrap("Transactional id " + transactionalId + " can't be described", () ->
+                coordinators.call(coordinator -> fetchState(coordinator, caller, transactionalId))
+                        .thenApply(TransactionRequests::toDescription));
     }
 
-    private static CompletableFuture<TransactionState> state(Node coordinator, Caller caller, String transactionalId) {
+    private static CompletableFuture<TransactionState> fetchState(RequestTarget coordinator, Caller caller, String transactionalId) {
         DescribeTransactionsRequestData request = new DescribeTransactionsRequestData().setTransactionalIds(List.of(transactionalId));
-        return coordinator.ask(caller, request, DescribeTransactionsResponseData.class).thenApply(response -> {
+        return coordinator.send(caller, request, DescribeTransactionsResponseData.class).thenApply(response -> {
             TransactionState state = response.transactionStates().get(0);
             Failures.check(state.errorCode(), null);
             return state;
         });
     }
 
-    private static TransactionDescription described(TransactionState state) {
+    private static TransactionDescription toDescription(TransactionState state) {
         return new TransactionDescription(state.transactionalId(), state.producerId(), state.producerEpoch(), state.transactionState(),
                 state.transactionTimeoutMs(), state.transactionStartTimeMs() < 0 ? null : Instant.ofEpochMilli(state.transactionStartTimeMs()),
                 state.topics().stream().flatMap(topic -> topic.partitions().stream().map(partition -> new TopicPartition(topic.topic(), partition)))
@@ -98,18 +98,18 @@ final class TransactionRequests implements TransactionOperations {
      */
     @Override
     public CompletionStage<Void> abort(Caller caller, String transactionalId) {
-        return Failures.told("The transaction of " + transactionalId + " can't be aborted", () ->
-                coordinators.ask(coordinator ->
-                        state(coordinator, caller, transactionalId).thenCompose(before -> {
+        return Failures.wrap("The transaction of " + transactionalId + " can't be aborted", () ->
+                coordinators.call(coordinator ->
+                        fetchState(coordinator, caller, transactionalId).thenCompose(before -> {
                             ensureOpen(before);
                             InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(transactionalId)
                                     .setTransactionTimeoutMs(SHORTEST_TIMEOUT_MS).setProducerId(-1).setProducerEpoch((short) -1);
-                            return coordinator.ask(caller, request, InitProducerIdResponseData.class);
+                            return coordinator.send(caller, request, InitProducerIdResponseData.class);
                         }).thenCompose(response -> {
                             if (response.errorCode() != Errors.CONCURRENT_TRANSACTIONS.code()) {
                                 Failures.check(response.errorCode(), null);
                             }
-                            return state(coordinator, caller, transactionalId);
+                            return fetchState(coordinator, caller, transactionalId);
                         }).thenAccept(after -> {
                             if (after.transactionState().equals(ONGOING)) {
                                 throw Errors.CONCURRENT_TRANSACTIONS.exception("It is prepared as an XA branch, or its state is changing");
@@ -125,8 +125,9 @@ final class TransactionRequests implements TransactionOperations {
 
     // ---- XA branches
 
-    private CompletableFuture<List<OperatorMessages.Answer>> ask(Node target, Caller caller, Action action, BranchRequest... branches) {
-        return target.ask(caller, new StructMessage(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)),
+    private CompletableFuture<List<OperatorMessages.Answer>> sendXaRequest(RequestTarget target, Caller caller, Action action,
+            BranchRequest... branches) {
+        return target.send(caller, new StructMessage(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)),
                         StructMessage.class)
                 .thenApply(response -> {
                     ensureAvailable(OperatorMessages.answer(response.struct()));
@@ -142,16 +143,16 @@ final class TransactionRequests implements TransactionOperations {
 
     @Override
     public CompletionStage<List<WaitingBranch>> waitingBranches(Caller caller) {
-        return Failures.told("XA branches can't be listed", () -> branches(caller));
+        return Failures.wrap("XA branches can't be listed", () -> listBranches(caller));
     }
 
     /** Any broker returns the branches of all coordinators in the cluster. */
-    private CompletableFuture<List<WaitingBranch>> branches(Caller caller) {
-        return ask(router, caller, Action.LIST).thenApply(results ->
-                results.stream().map(TransactionRequests::shown).sorted(Comparator.comparing(WaitingBranch::preparedAt)).toList());
+    private CompletableFuture<List<WaitingBranch>> listBranches(Caller caller) {
+        return sendXaRequest(router, caller, Action.LIST).thenApply(results ->
+                results.stream().map(TransactionRequests::toWaitingBranch).sorted(Comparator.comparing(WaitingBranch::preparedAt)).toList());
     }
 
-    private static WaitingBranch shown(OperatorMessages.Answer result) {
+    private static WaitingBranch toWaitingBranch(OperatorMessages.Answer result) {
         BranchRequest branch = result.branch();
         return new WaitingBranch(branch.xid().toString(), branch.resourceManager(), branch.transactionalId(), branch.producerId(),
                 branch.producerEpoch(), Instant.ofEpochMilli(result.preparedTimeMs()), WaitingBranch.State.values()[result.state()],
@@ -160,19 +161,19 @@ final class TransactionRequests implements TransactionOperations {
 
     @Override
     public CompletionStage<BranchAnswer> completeBranch(Caller caller, WaitingBranch branch, boolean commit) {
-        return Failures.told("XA branch " + branch.xid() + " can't be " + (commit ? "committed" : "rolled back"),
-                () -> decide(caller, commit ? Action.COMMIT : Action.ROLLBACK, branch));
+        return Failures.wrap("XA branch " + branch.xid() + " can't be " + (commit ? "committed" : "rolled back"),
+                () -> applyBranchAction(caller, commit ? Action.COMMIT : Action.ROLLBACK, branch));
     }
 
     @Override
     public CompletionStage<BranchAnswer> forgetBranch(Caller caller, WaitingBranch branch) {
-        return Failures.told("XA branch " + branch.xid() + " can't be forgotten", () -> decide(caller, Action.FORGET, branch));
+        return Failures.wrap("XA branch " + branch.xid() + " can't be forgotten", () -> applyBranchAction(caller, Action.FORGET, branch));
     }
 
-    private CompletableFuture<BranchAnswer> decide(Caller caller, Action action, WaitingBranch branch) {
+    private CompletableFuture<BranchAnswer> applyBranchAction(Caller caller, Action action, WaitingBranch branch) {
         BranchRequest request = new BranchRequest(branch.transactionalId(), branch.producerId(), branch.producerEpoch(), xid(branch),
                 branch.resourceManager());
-        return coordinators.ask(coordinator -> ask(coordinator, caller, action, request)).thenApply(results -> {
+        return coordinators.call(coordinator -> sendXaRequest(coordinator, caller, action, request)).thenApply(results -> {
                     XaAnswer result = results.get(0).answer();
                     ensureAvailable(result);
                     return switch (result) {

@@ -45,41 +45,42 @@ final class UnfinishedTransactions {
     private static final String ONGOING = "Ongoing";
     private static final List<String> UNFINISHED = List.of(ONGOING, "PrepareCommit", "PrepareAbort");
 
-    private final Addresses router;
-    private final Coordinators coordinators;
-    private final Backlogs backlogs;
+    private final RequestRouter router;
+    private final CoordinatorClient coordinators;
+    private final BacklogLookup backlogs;
 
-    UnfinishedTransactions(Addresses router, Coordinators coordinators) {
+    UnfinishedTransactions(RequestRouter router, CoordinatorClient coordinators) {
         this.router = router;
         this.coordinators = coordinators;
-        this.backlogs = new Backlogs(router);
+        this.backlogs = new BacklogLookup(router);
     }
 
     /** A transaction and the partitions in which it may block consumers. */
-    private record Found(UnfinishedTransaction transaction, List<TopicPartition> partitions) {
+    private record Entry(UnfinishedTransaction transaction, List<TopicPartition> partitions) {
     }
 
     /** @param branches lists the waiting XA branches. It is called after the coordinators have responded, when they are known to be loaded */
     CompletableFuture<Page<UnfinishedTransaction>> page(Caller caller, ListQuery query, Supplier<CompletableFuture<List<WaitingBranch>>> branches) {
-        return coordinators.askAll(coordinator -> states(caller, coordinator)).thenCompose(states -> branches.get().thenApply(waiting ->
+        return coordinators.callAllBrokers(coordinator -> fetchUnfinished(caller, coordinator))
+                .thenCompose(states -> branches.get().thenApply(waiting ->
                 merge(states.stream().flatMap(List::stream).toList(), waiting))).thenCompose(transactions -> {
                     String search = query.search().toLowerCase(Locale.ROOT);
-                    List<Found> matching = transactions.stream().filter(each -> matches(each.transaction(), search))
-                            .sorted(Comparator.comparing((Found each) -> each.transaction().since())
+                    List<Entry> matching = transactions.stream().filter(each -> matches(each.transaction(), search))
+                            .sorted(Comparator.comparing((Entry each) -> each.transaction().since())
                                     .thenComparing(each -> each.transaction().transactionalId())).toList();
-                    List<Found> onPage = matching.stream().skip(query.from()).limit(query.size()).toList();
+                    List<Entry> onPage = matching.stream().skip(query.from()).limit(query.size()).toList();
                     return withBlockedPartitions(caller, onPage).thenApply(entries -> new Page<>(entries, matching.size()));
                 });
     }
 
-    private static CompletableFuture<List<TransactionState>> states(Caller caller, Node coordinator) {
+    private static CompletableFuture<List<TransactionState>> fetchUnfinished(Caller caller, RequestTarget coordinator) {
         ListTransactionsRequestData request = new ListTransactionsRequestData().setStateFilters(UNFINISHED);
-        return coordinator.ask(caller, request, ListTransactionsResponseData.class).thenCompose(list -> {
+        return coordinator.send(caller, request, ListTransactionsResponseData.class).thenCompose(list -> {
             Failures.check(list.errorCode(), null);
             if (list.transactionStates().isEmpty()) {
                 return CompletableFuture.completedFuture(List.of());
             }
-            return coordinator.ask(caller, new DescribeTransactionsRequestData().setTransactionalIds(list.transactionStates().stream()
+            return coordinator.send(caller, new DescribeTransactionsRequestData().setTransactionalIds(list.transactionStates().stream()
                     .map(ListTransactionsResponseData.TransactionState::transactionalId).toList()), DescribeTransactionsResponseData.class)
                     .thenApply(response -> response.transactionStates().stream().filter(UnfinishedTransactions::isUnfinished).toList());
         });
@@ -94,10 +95,10 @@ final class UnfinishedTransactions {
     }
 
     /** The coordinators also report a prepared XA branch as an Ongoing transaction, so the two are merged into one entry. */
-    private static List<Found> merge(List<TransactionState> states, List<WaitingBranch> branches) {
+    private static List<Entry> merge(List<TransactionState> states, List<WaitingBranch> branches) {
         Map<String, TransactionState> byId = new HashMap<>();
         states.forEach(state -> byId.put(state.transactionalId(), state));
-        List<Found> transactions = new ArrayList<>();
+        List<Entry> transactions = new ArrayList<>();
         for (WaitingBranch branch : branches) {
             boolean inDoubt = branch.state() == WaitingBranch.State.IN_DOUBT;
             TransactionState state = byId.get(branch.transactionalId());
@@ -105,13 +106,13 @@ final class UnfinishedTransactions {
             if (isSameTransaction) {
                 byId.remove(branch.transactionalId());
             }
-            transactions.add(new Found(new UnfinishedTransaction(branch.transactionalId(), branch.producerId(), branch.producerEpoch(),
+            transactions.add(new Entry(new UnfinishedTransaction(branch.transactionalId(), branch.producerId(), branch.producerEpoch(),
                     inDoubt ? State.IN_DOUBT : State.DECIDED, branch.preparedAt(), null, branch, List.of()),
                     inDoubt ? partitions(branch) : isSameTransaction ? partitions(state) : List.of()));
         }
         byId.values().forEach(state -> {
             boolean open = state.transactionState().equals(ONGOING);
-            transactions.add(new Found(new UnfinishedTransaction(state.transactionalId(), state.producerId(), state.producerEpoch(),
+            transactions.add(new Entry(new UnfinishedTransaction(state.transactionalId(), state.producerId(), state.producerEpoch(),
                     open ? State.OPEN : State.ENDING, Instant.ofEpochMilli(state.transactionStartTimeMs()),
                     open ? Duration.ofMillis(state.transactionTimeoutMs()) : null, null, List.of()), partitions(state)));
         });
@@ -138,15 +139,15 @@ final class UnfinishedTransactions {
 
     // ---- the partitions in which consumers are blocked
 
-    private CompletableFuture<List<UnfinishedTransaction>> withBlockedPartitions(Caller caller, List<Found> onPage) {
+    private CompletableFuture<List<UnfinishedTransaction>> withBlockedPartitions(Caller caller, List<Entry> onPage) {
         Set<TopicPartition> partitions = onPage.stream().flatMap(each -> each.partitions().stream()).collect(Collectors.toSet());
         if (partitions.isEmpty()) {
-            return CompletableFuture.completedFuture(onPage.stream().map(Found::transaction).toList());
+            return CompletableFuture.completedFuture(onPage.stream().map(Entry::transaction).toList());
         }
         Map<TopicPartition, Long> lookups = new HashMap<>();
         partitions.forEach(partition -> lookups.put(partition, BacklogMessages.NO_OFFSET));
-        return producers(caller, partitions).thenCombine(backlogs.of(caller, lookups), (producers, bounds) ->
-                onPage.stream().map(each -> with(each.transaction(), each.partitions().stream().flatMap(partition ->
+        return describeProducers(caller, partitions).thenCombine(backlogs.describe(caller, lookups), (producers, bounds) ->
+                onPage.stream().map(each -> copyWithBlocked(each.transaction(), each.partitions().stream().flatMap(partition ->
                         blockedPartition(each.transaction(), partition, producers.get(partition), bounds.get(partition))).toList())).toList());
     }
 
@@ -157,18 +158,18 @@ final class UnfinishedTransactions {
             return Stream.of(new HeldPartition(partition.topic(), partition.partition(), -1));
         }
         return producers.stream().filter(producer -> producer.producerId() == transaction.producerId() && producer.currentTxnStartOffset() >= 0)
-                .map(producer -> Math.max(0, backlog.end() - producer.currentTxnStartOffset()))
+                .map(producer -> Math.max(0, backlog.highWatermark() - producer.currentTxnStartOffset()))
                 .map(records -> new HeldPartition(partition.topic(), partition.partition(), records));
     }
 
-    private static UnfinishedTransaction with(UnfinishedTransaction transaction, List<HeldPartition> blocked) {
+    private static UnfinishedTransaction copyWithBlocked(UnfinishedTransaction transaction, List<HeldPartition> blocked) {
         return new UnfinishedTransaction(transaction.transactionalId(), transaction.producerId(), transaction.producerEpoch(), transaction.state(),
                 transaction.since(), transaction.timeout(), transaction.branch(), blocked);
     }
 
     /** Omits a partition that has no leader, or for which the broker returns an error, for example because the leader has changed. */
-    private CompletableFuture<Map<TopicPartition, List<ProducerState>>> producers(Caller caller, Set<TopicPartition> partitions) {
-        Map<Node, DescribeProducersRequestData> byLeader = new HashMap<>();
+    private CompletableFuture<Map<TopicPartition, List<ProducerState>>> describeProducers(Caller caller, Set<TopicPartition> partitions) {
+        Map<RequestTarget, DescribeProducersRequestData> byLeader = new HashMap<>();
         for (TopicPartition partition : partitions) {
             try {
                 DescribeProducersRequestData request = byLeader.computeIfAbsent(router.leader(partition.topic(), partition.partition()),
@@ -183,8 +184,8 @@ final class UnfinishedTransactions {
                 // the partition is deleted or has no leader
             }
         }
-        return Answers.ofAll(List.copyOf(byLeader.entrySet()), leader ->
-                leader.getKey().ask(caller, leader.getValue(), DescribeProducersResponseData.class)).thenApply(responses -> {
+        return FutureUtils.mapAll(List.copyOf(byLeader.entrySet()), leader ->
+                leader.getKey().send(caller, leader.getValue(), DescribeProducersResponseData.class)).thenApply(responses -> {
                     Map<TopicPartition, List<ProducerState>> producers = new HashMap<>();
                     responses.forEach(response -> response.topics().forEach(topic -> topic.partitions().stream()
                             .filter(partition -> partition.errorCode() == Errors.NONE.code())

@@ -23,7 +23,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
 
     /** By default the JVM allows as much direct memory as heap. */
     private static final long QUARTER_OF_HEAP = Runtime.getRuntime().maxMemory() / 4;
-    private static final long LARGEST_DEFAULT = 1 << 30;
+    private static final long MAX_DEFAULT_BYTES = 1 << 30;
     /** The replicated caches start after a delay, because catching up with the leaders has priority. */
     private static final long FIRST_REVIEW_MS = 3_000;
     private static final long REVIEW_MS = 500;
@@ -43,7 +43,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
 
     private static long limit(BrokerConfig config) {
         long bytes = config.longValue("milena.segment.cache.bytes");
-        return bytes < 0 ? Math.min(LARGEST_DEFAULT, QUARTER_OF_HEAP) : bytes;
+        return bytes < 0 ? Math.min(MAX_DEFAULT_BYTES, QUARTER_OF_HEAP) : bytes;
     }
 
     @Override
@@ -53,7 +53,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
 
     @Override
     public Replication replicate(CacheLink link, Supplier<MetadataImage> metadata, LogManager logs) {
-        SegmentCache.Logs byId = (topicId, partition) -> Optional.ofNullable(metadata.get().topic(topicId))
+        SegmentCache.LogLookup byId = (topicId, partition) -> Optional.ofNullable(metadata.get().topic(topicId))
                 .flatMap(topic -> logs.log(new TopicPartition(topic.name(), partition))).filter(log -> log.topicId().equals(topicId));
         ReplicaGroups groups = new ReplicaGroups(cache, local, link, metadata, byId, threads.factory("infinispan"));
         cache.replicate(groups);

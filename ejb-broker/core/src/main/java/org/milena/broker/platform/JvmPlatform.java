@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.BootMark;
 import org.milena.broker.log.Disk;
-import org.milena.broker.log.LastStop;
+import org.milena.broker.log.LastShutdown;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.time.BrokerClock;
@@ -49,7 +49,7 @@ public class JvmPlatform implements Platform {
     }
 
     @Override
-    public LastStop lastStop(List<Path> logDirs) {
+    public LastShutdown lastStop(List<Path> logDirs) {
         return BootMark.read(disk, logDirs);
     }
 

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.Disk;
-import org.milena.broker.log.LastStop;
+import org.milena.broker.log.LastShutdown;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.log.validate.NativeCodecs;
 import org.milena.broker.time.BrokerClock;
@@ -26,7 +26,7 @@ public interface Platform {
     FileDescriptors descriptors();
 
     /** How the previous process ended. Must be called before the logs are opened, which removes the clean-shutdown marker. */
-    LastStop lastStop(List<Path> logDirs);
+    LastShutdown lastStop(List<Path> logDirs);
 
     /** Starts the event loops and adds them to {@code resources}. */
     Network openNetwork(BrokerConfig config, Resources resources);

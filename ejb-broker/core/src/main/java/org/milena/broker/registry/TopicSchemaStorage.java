@@ -83,7 +83,7 @@ public final class TopicSchemaStorage implements SchemaStorage {
 
     @Override
     public CompletionStage<Boolean> exists() {
-        if (topics.controller().areHere()) {
+        if (topics.controller().isLocalController()) {
             return CompletableFuture.completedFuture(topics.image().topic(TOPIC) != null);
         }
         CreatableTopic topic = new CreatableTopic().setName(TOPIC).setNumPartitions(1).setReplicationFactor((short) 1);
@@ -105,7 +105,7 @@ public final class TopicSchemaStorage implements SchemaStorage {
             CreatableTopic topic = new CreatableTopic().setName(TOPIC).setNumPartitions(1).setReplicationFactor((short) replicas);
             ownedConfigs().forEach((name, value) -> topic.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
             topic.configs().add(new CreatableTopicConfig().setName(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).setValue(replicas < 3 ? "1" : "2"));
-            return createTopic(topic, false, ControllerRequests.PATIENCE_MS).thenAccept(result -> {
+            return createTopic(topic, false, ControllerRequests.MAX_WAIT_MS).thenAccept(result -> {
                 Errors error = Errors.forCode(result.errorCode());
                 if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
                     throw error.exception(result.errorMessage());
@@ -124,7 +124,7 @@ public final class TopicSchemaStorage implements SchemaStorage {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setValidateOnly(validateOnly).setTimeoutMs(timeoutMs);
         request.topics().add(topic);
         ControllerRequests controller = topics.controller();
-        CompletableFuture<CreateTopicsResponseData> response = controller.areHere() ? topics.createTopics(request)
+        CompletableFuture<CreateTopicsResponseData> response = controller.isLocalController() ? topics.createTopics(request)
                 : controller.send(ApiKeys.CREATE_TOPICS, ApiKeys.CREATE_TOPICS.latestVersion(), request, timeoutMs)
                 .thenApply(CreateTopicsResponseData.class::cast);
         return response.thenApply(results -> results.topics().find(TOPIC));

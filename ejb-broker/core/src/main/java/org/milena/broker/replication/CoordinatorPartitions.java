@@ -173,7 +173,7 @@ public final class CoordinatorPartitions implements CoordinatorLog {
         AtomicBoolean told = new AtomicBoolean();
         ReadableReplica.Waiter waiter = new ReadableReplica.Waiter() {
             @Override
-            public void grown() {
+            public void onReplicaChanged() {
                 boolean reached = partition.highWatermark() >= end;
                 if ((reached || !partition.online()) && told.compareAndSet(false, true)) {
                     partition.removeWaiter(this);
@@ -188,7 +188,7 @@ public final class CoordinatorPartitions implements CoordinatorLog {
             }
         };
         partition.addWaiter(waiter);
-        waiter.grown(); // it may have grown before
+        waiter.onReplicaChanged(); // it may have grown before
     }
 
     /** One chunk at a time, then back in the line: the thread serves the clients of other partitions, too. */

@@ -20,8 +20,8 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
  * A follower replica on this broker, for one leader epoch. It appends the leader's records to the local log, and truncates the log where it
  * diverges from the leader's. Consumers in this broker's rack may read its committed records (KIP-392).
  *
- * <p>Threading: {@link #begin} and {@link #take} may block on the disk, and must be called on the executor of the log's directory. Only one fetch
- * is in flight for the partition at a time, so the records of a response either continue the log or are discarded.
+ * <p>Threading: {@link #begin} and {@link #processPartitionData} may block on the disk, and must be called on the executor of the log's directory.
+ * Only one fetch is in flight for the partition at a time, so the records of a response either continue the log or are discarded.
  */
 public final class FollowedPartition implements ReadableReplica {
 
@@ -40,7 +40,7 @@ public final class FollowedPartition implements ReadableReplica {
      * @param offset           the fetch offset, which is the log end offset
      * @param lastFetchedEpoch the leader epoch of the last record, by which the leader detects a diverging log; -1 for an empty log
      */
-    public record Position(long offset, int lastEpoch, long logStart) {
+    public record Position(long offset, int lastFetchedEpoch, long logStartOffset) {
     }
 
     private final Uuid topicId;
@@ -100,7 +100,7 @@ public final class FollowedPartition implements ReadableReplica {
         return Math.min(highWatermark, log.logEndOffset());
     }
 
-    /** Null until {@link #read} has been called. */
+    /** Null until {@link #onConsumerRead} has been called. */
     @Override
     public TopicCounters counters() {
         return counters;
@@ -117,19 +117,19 @@ public final class FollowedPartition implements ReadableReplica {
     }
 
     @Override
-    public void changed() {
+    public void wakeWaiters() {
         waiters.wake();
     }
 
     /** A fetch for this partition has succeeded. */
-    void heard(long nowNanos) {
+    void onFetchSucceeded(long nowNanos) {
         failure = null;
         lastFetchNanos = nowNanos;
         hasFetched = true;
     }
 
     /** A fetch, or the append of its records, has failed. */
-    void failed(String reason) {
+    void onFetchFailed(String reason) {
         failure = reason;
     }
 
@@ -138,7 +138,7 @@ public final class FollowedPartition implements ReadableReplica {
     }
 
     /** Why this replica is not up to date; null if it is. */
-    String obstacle(long nowNanos) {
+    String stallReason(long nowNanos) {
         String lastFailure = failure;
         if (!log.directory().online()) {
             return "log directory " + log.directory().path() + " is offline";
@@ -151,12 +151,12 @@ public final class FollowedPartition implements ReadableReplica {
     }
 
     /** Whether this replica is online and has fetched recently, so that a consumer waiting on it will receive newly committed records. */
-    boolean keepsUp(long nowNanos) {
+    boolean isFetching(long nowNanos) {
         return !ended && hasFetched && nowNanos - lastFetchNanos < RECENT_NANOS && log.directory().online();
     }
 
     /** Records that a consumer is reading from this replica. */
-    void read(long nowNanos) {
+    void onConsumerRead(long nowNanos) {
         lastReadNanos = nowNanos;
         if (counters == null) {
             synchronized (this) {
@@ -166,7 +166,7 @@ public final class FollowedPartition implements ReadableReplica {
     }
 
     /** Whether a consumer has read recently, and this log has records above the high watermark that the leader has reported. */
-    boolean awaitsCommit(long nowNanos) {
+    boolean consumersAwaitCommit(long nowNanos) {
         return counters != null && highWatermark < log.logEndOffset() && nowNanos - lastReadNanos < RECENT_NANOS;
     }
 
@@ -190,7 +190,7 @@ public final class FollowedPartition implements ReadableReplica {
 
     /** Whether the log still has this start offset and end offset. */
     boolean isAt(Position position) {
-        return log.logEndOffset() == position.offset() && log.logStartOffset() == position.logStart();
+        return log.logEndOffset() == position.offset() && log.logStartOffset() == position.logStartOffset();
     }
 
     /** Runs work that may block on this partition's disk; work of one partition runs in order. */
@@ -221,10 +221,10 @@ public final class FollowedPartition implements ReadableReplica {
     /** Called when a new leader epoch begins or the partition is removed. Later fetch responses are ignored. */
     void end() {
         ended = true;
-        changed();
+        wakeWaiters();
     }
 
-    boolean ended() {
+    boolean hasEnded() {
         return ended;
     }
 
@@ -243,9 +243,9 @@ public final class FollowedPartition implements ReadableReplica {
      *
      * @throws org.apache.kafka.common.errors.ApiException if not all batches were appended; the caller should fetch again later
      */
-    void take(Position requested, FetchResponseData.PartitionData response) {
+    void processPartitionData(Position requested, FetchResponseData.PartitionData response) {
         Position current = position();
-        if (ended || requested.offset() != current.offset() || requested.lastEpoch() != current.lastEpoch()) {
+        if (ended || requested.offset() != current.offset() || requested.lastFetchedEpoch() != current.lastFetchedEpoch()) {
             return;
         }
         if (response.divergingEpoch().endOffset() >= 0) {
@@ -269,7 +269,7 @@ public final class FollowedPartition implements ReadableReplica {
         }
         highWatermark = Math.max(highWatermark, response.highWatermark());
         if (highWatermark() > oldHighWatermark) {
-            changed();
+            wakeWaiters();
         }
         if (logStartOffset > log.logStartOffset() && !log.config().held()) {
             log.advanceLogStart(Math.min(logStartOffset, lastStableOffset()));
@@ -333,7 +333,7 @@ public final class FollowedPartition implements ReadableReplica {
      * Handles OFFSET_OUT_OF_RANGE. A log that ends below the leader's log start offset restarts there; one that is too long is truncated to the
      * leader's high watermark.
      */
-    void outOfRange(long leaderStartOffset, long leaderHighWatermark) {
+    void handleOutOfRange(long leaderStartOffset, long leaderHighWatermark) {
         if (ended) {
             return;
         }

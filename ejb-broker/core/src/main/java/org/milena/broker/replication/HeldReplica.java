@@ -10,6 +10,6 @@ import org.apache.kafka.common.Uuid;
  * @param writable     whether the disk has enough space for appends from clients
  * @param canReplicate whether the disk has enough space for appends from the leader, which need less
  */
-public record HeldReplica(Uuid topicId, int partition, int latestEpoch, long logEnd, int ledEpoch, boolean writable,
-                          boolean copies) {
+public record HeldReplica(Uuid topicId, int partition, int latestEpoch, long logEndOffset, int ledEpoch, boolean writable,
+                          boolean canReplicate) {
 }

@@ -102,7 +102,7 @@ final class InSyncReplicas {
      *
      * @return false if the broker is not a follower of this partition, or the fetch is from an earlier incarnation
      */
-    boolean reported(Follower follower, long endOffset, long leaderEnd, long nowNanos) {
+    boolean updateFollower(Follower follower, long endOffset, long leaderEnd, long nowNanos) {
         Progress progress = followers.get(follower.broker());
         if (progress == null || follower.incarnation() < progress.incarnation) {
             return false;
@@ -156,7 +156,7 @@ final class InSyncReplicas {
      * @param minIsr        the high watermark does not advance while the ISR is smaller than this, capped at the replication factor
      * @param highWatermark the current high watermark
      */
-    long committed(long leaderEnd, int minIsr, long highWatermark) {
+    long computeHighWatermark(long leaderEnd, int minIsr, long highWatermark) {
         if (state.isr().size() < Math.min(minIsr, state.replicas().size())) {
             return highWatermark;
         }
@@ -174,13 +174,13 @@ final class InSyncReplicas {
      * true if there are no electable followers.
      */
     boolean isConfirmedSince(long nanos) {
-        Set<Integer> electable = rivals();
+        Set<Integer> electable = electableFollowers();
         return electable.isEmpty() || electable.stream().map(followers::get)
                 .anyMatch(progress -> progress != null && progress.endOffset >= 0 && progress.withIdleFetches().lastFetchNanos - nanos >= 0);
     }
 
     /** The followers that could be elected leader: the members of the maximal ISR, and the eligible leader replicas (KIP-966). */
-    Set<Integer> rivals() {
+    Set<Integer> electableFollowers() {
         Set<Integer> electable = new TreeSet<>(state.isr());
         electable.addAll(state.eligible());
         if (pendingIsr != null) {
@@ -197,7 +197,7 @@ final class InSyncReplicas {
      *
      * @return the ISR to propose to the controller; null if it is unchanged or another proposal is pending
      */
-    List<Follower> wish(long highWatermark, long leaderEnd, long maxLagNanos, long nowNanos) {
+    List<Follower> proposeIsr(long highWatermark, long leaderEnd, long maxLagNanos, long nowNanos) {
         if (pendingIsr != null) {
             return null;
         }
@@ -245,9 +245,9 @@ final class InSyncReplicas {
 
     /**
      * Returns the followers that have caught up but must flush up to {@link #requiredFlushOffset} before they join the ISR, and marks them as
-     * flushing. The caller must request each flush, and report its outcome to {@link #flushed}.
+     * flushing. The caller must request each flush, and report its outcome to {@link #onFlushCompleted}.
      */
-    List<Follower> unflushed(long highWatermark) {
+    List<Follower> claimFollowersToFlush(long highWatermark) {
         if (state.isr().size() == state.replicas().size()) {
             return List.of();
         }
@@ -263,7 +263,7 @@ final class InSyncReplicas {
     }
 
     /** @param endOffset the offset up to which the follower has flushed; 0 if the request failed */
-    void flushed(Follower follower, long endOffset) {
+    void onFlushCompleted(Follower follower, long endOffset) {
         Progress progress = followers.get(follower.broker());
         if (progress != null && progress.incarnation == follower.incarnation()) {
             progress.flushing = false;
@@ -271,7 +271,7 @@ final class InSyncReplicas {
         }
     }
 
-    long promisedEnd() {
+    long requiredFlushOffset() {
         return requiredFlushOffset;
     }
 
@@ -280,13 +280,13 @@ final class InSyncReplicas {
      *
      * @return the electable followers, which the caller must ask to flush
      */
-    Set<Integer> promise(long endOffset) {
+    Set<Integer> requireFlush(long endOffset) {
         requiredFlushOffset = Math.max(requiredFlushOffset, endOffset);
-        return rivals();
+        return electableFollowers();
     }
 
     /** The controller has definitely not stored the proposal that was based on this version of the partition state. */
-    void refused(long version) {
+    void onProposalRejected(long version) {
         if (state.version() == version && pendingIsr != null) {
             // A follower that was not admitted may be offline, so its offset is forgotten. If it is online, its next fetch restores it.
             pendingIsr.stream().filter(replica -> !state.isr().contains(replica) && replica != self)

@@ -28,7 +28,7 @@ final class IsrCommit implements CommitProtocol {
     private final Waiters followers;
     private final long epochStartOffset;
     private final ReplicatedCommits commits;
-    private final DeletedRecords deleted = new DeletedRecords();
+    private final LowWatermarkTracker deleted = new LowWatermarkTracker();
 
     /**
      * @param consumers woken when the high watermark advances
@@ -61,17 +61,17 @@ final class IsrCommit implements CommitProtocol {
 
     @Override
     public boolean holdsLease() {
-        return context.lease().covers(commits);
+        return context.lease().isHeld(commits);
     }
 
     /** Whether this broker's metadata may be stale while another replica can be elected. */
     boolean mayHaveBeenReplaced() {
-        return !context.lease().isFresh() && commits.hasRivals();
+        return !context.lease().isFresh() && commits.hasElectableFollowers();
     }
 
     @Override
     public void ensureMinIsr() {
-        commits.ensureEnough();
+        commits.ensureMinIsr();
     }
 
     @Override
@@ -92,7 +92,7 @@ final class IsrCommit implements CommitProtocol {
     }
 
     private void writtenOnLeader(long endOffset, int acks, CommitListener listener) {
-        if (commits.written(endOffset)) {
+        if (commits.updateLeaderEndOffset(endOffset)) {
             consumers.wake();
         }
         if (acks < 0) {
@@ -122,7 +122,7 @@ final class IsrCommit implements CommitProtocol {
     }
 
     private CompletableFuture<Void> flushFollowers(long endOffset) {
-        return CompletableFuture.allOf(commits.promise(endOffset).stream().map(broker -> flushFollower(broker, endOffset))
+        return CompletableFuture.allOf(commits.requireFlush(endOffset).stream().map(broker -> flushFollower(broker, endOffset))
                 .toArray(CompletableFuture[]::new));
     }
 
@@ -158,18 +158,18 @@ final class IsrCommit implements CommitProtocol {
     }
 
     private void checkLowWatermark() {
-        if (!deleted.isAwaited()) {
+        if (!deleted.hasWaiters()) {
             return;
         }
         List<Integer> inSyncFollowers = commits.state().isr().stream().filter(replica -> replica != context.broker()).toList();
-        deleted.review(deleted.least(inSyncFollowers, log.logStartOffset()), context.clock().nanoTime(), partition.endReason());
+        deleted.completeWaiters(deleted.lowWatermark(inSyncFollowers, log.logStartOffset()), context.clock().nanoTime(), partition.endReason());
     }
 
     @Override
     public void updateFollower(Follower follower, long logStartOffset, long logEndOffset) {
-        deleted.told(follower.broker(), logStartOffset);
+        deleted.updateLogStartOffset(follower.broker(), logStartOffset);
         checkLowWatermark();
-        if (commits.reported(follower, logEndOffset, log.logEndOffset())) {
+        if (commits.updateFollower(follower, logEndOffset, log.logEndOffset())) {
             consumers.wake();
         }
         maybeProposeIsr();
@@ -177,7 +177,7 @@ final class IsrCommit implements CommitProtocol {
 
     /** See {@link Partition#needsReview}. */
     boolean needsReview() {
-        return !commits.isSettled(log.logEndOffset()) || deleted.isAwaited();
+        return !commits.isSettled(log.logEndOffset()) || deleted.hasWaiters();
     }
 
     /** See {@link Partition#markIdle}. */
@@ -191,19 +191,19 @@ final class IsrCommit implements CommitProtocol {
 
     @Override
     public void maybeProposeIsr() {
-        List<Follower> isr = commits.wish(log.logEndOffset());
+        List<Follower> isr = commits.proposeIsr(log.logEndOffset());
         if (isr != null) {
             context.proposals().propose(
-                    new InSyncChange(partition.topicPartition(), partition.topicId(), partition.leaderEpoch(), commits.state().version(), isr));
+                    new IsrProposal(partition.topicPartition(), partition.topicId(), partition.leaderEpoch(), commits.state().version(), isr));
         }
-        commits.unflushed().forEach(this::flushBeforeJoiningIsr);
+        commits.claimFollowersToFlush().forEach(this::flushBeforeJoiningIsr);
     }
 
     /** A follower joins the ISR only with everything on disk that was reported as flushed on all replicas. */
     private void flushBeforeJoiningIsr(Follower follower) {
-        long endOffset = commits.promisedEnd();
+        long endOffset = commits.requiredFlushOffset();
         flushFollower(follower.broker(), endOffset).whenComplete((done, error) -> {
-            commits.flushed(follower, error == null ? endOffset : 0);
+            commits.onFlushCompleted(follower, error == null ? endOffset : 0);
             if (error == null) {
                 maybeProposeIsr();
             }
@@ -212,7 +212,7 @@ final class IsrCommit implements CommitProtocol {
 
     @Override
     public void isrProposalRejected(long version) {
-        commits.refused(version);
+        commits.onProposalRejected(version);
     }
 
     @Override
@@ -227,7 +227,7 @@ final class IsrCommit implements CommitProtocol {
         long end = log.logEndOffset();
         List<Integer> isr = commits.state().isr();
         return commits.lags(end).entrySet().stream().filter(lag -> isr.contains(lag.getKey()) && lag.getValue() >= 0
-                && end - lag.getValue() >= offset && deleted.start(lag.getKey()) <= offset).sorted(Map.Entry.comparingByValue())
+                && end - lag.getValue() >= offset && deleted.logStartOffset(lag.getKey()) <= offset).sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey).toList();
     }
 

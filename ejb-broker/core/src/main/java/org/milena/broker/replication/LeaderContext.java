@@ -14,11 +14,11 @@ import org.milena.broker.time.BrokerClock;
  * @param lease     detects that another broker may have been elected leader
  * @param quota     throttles the records that this broker sends to followers
  */
-public record LeaderContext(int broker, BrokerClock clock, InSyncChange.Proposals proposals, LongSupplier maxLagMs, ReplicaFlushes flushes,
+public record LeaderContext(int broker, BrokerClock clock, IsrProposal.Sender proposals, LongSupplier maxLagMs, ReplicaFlushes flushes,
                             LeaderLease lease, ReplicationQuota quota) {
 
     /** The context of a standalone broker. */
-    public static final LeaderContext ALONE = new LeaderContext(-1, BrokerClock.SYSTEM, change -> { }, () -> Long.MAX_VALUE / 1_000_000,
+    public static final LeaderContext STANDALONE = new LeaderContext(-1, BrokerClock.SYSTEM, change -> { }, () -> Long.MAX_VALUE / 1_000_000,
             (broker, topicId, partition, leaderEpoch, end) -> CompletableFuture.completedFuture(null), new LeaderLease(BrokerClock.SYSTEM),
             ReplicationQuota.NONE);
 }

@@ -22,7 +22,7 @@ import org.milena.broker.time.BrokerClock;
  */
 public final class LeaderLease {
 
-    private static final long SESSION_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.SESSION_MS);
+    private static final long SESSION_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.SESSION_TIMEOUT_MS);
 
     private final BrokerClock clock;
     private volatile long renewedNanos;
@@ -52,7 +52,7 @@ public final class LeaderLease {
         return clock.nanoTime() - renewedNanos <= SESSION_NANOS;
     }
 
-    boolean covers(ReplicatedCommits commits) {
+    boolean isHeld(ReplicatedCommits commits) {
         return isFresh() || commits.isConfirmedSince(clock.nanoTime() - SESSION_NANOS);
     }
 }

@@ -29,7 +29,7 @@ import org.milena.broker.cluster.Peers;
 final class MarkerRequests {
 
     /** The limit for requests in flight to one broker. */
-    static final int MOST_UNDER_WAY = 4;
+    static final int MAX_IN_FLIGHT = 4;
 
     /** The first version of WriteTxnMarkers that has the transaction version. */
     private static final short VERSION = 2;
@@ -45,7 +45,7 @@ final class MarkerRequests {
         /** Dequeues the markers that can be sent now, and counts them as one request in flight unless there are none. */
         private List<Marker> nextBatch() {
             List<Marker> batch = new ArrayList<>();
-            if (requestsInFlight == MOST_UNDER_WAY) {
+            if (requestsInFlight == MAX_IN_FLIGHT) {
                 return batch;
             }
             for (Iterator<Map.Entry<TopicPartition, List<Marker>>> iterator = queued.entrySet().iterator(); iterator.hasNext();) {

@@ -55,7 +55,7 @@ public final class Partition implements ReadableReplica {
     /** A partition with one replica. */
     Partition(Uuid topicId, PartitionLog log, int leaderEpoch, AppendGate gate, TopicCounters counters) {
         this(topicId, log, new PartitionImage(log.topicPartition().partition(), -1, leaderEpoch, List.of(-1), List.of(-1)), gate, counters,
-                LeaderContext.ALONE);
+                LeaderContext.STANDALONE);
     }
 
     /** The leader of the replicas that {@code state} lists. */
@@ -242,7 +242,7 @@ public final class Partition implements ReadableReplica {
     }
 
     @Override
-    public void changed() {
+    public void wakeWaiters() {
         consumers.wake();
         followers.wake();
     }
@@ -272,12 +272,12 @@ public final class Partition implements ReadableReplica {
 
     /** Whether a follower with this log end offset is throttled: see {@link ReplicationQuota}. */
     public boolean holdsBack(long logEndOffset) {
-        return logEndOffset < highWatermark() && quota.holdsBack(topicPartition);
+        return logEndOffset < highWatermark() && quota.shouldThrottle(topicPartition);
     }
 
     /** Charges the replication quota with the bytes sent to a follower that has this log end offset. */
     public void copied(long logEndOffset, int bytes) {
-        quota.copied(topicPartition, bytes, logEndOffset < highWatermark());
+        quota.recordBytes(topicPartition, bytes, logEndOffset < highWatermark());
     }
 
     /** False if neither {@link #reviewFollowers} nor {@link #expireCommits} has anything to do. Much cheaper than those for an idle partition. */
@@ -347,7 +347,7 @@ public final class Partition implements ReadableReplica {
     void end(ApiException reason) {
         endReason = reason;
         protocol.end(reason);
-        changed();
+        wakeWaiters();
     }
 
     /** Null until {@link #end} is called. */

@@ -35,39 +35,39 @@ public final class PartitionMessages {
     }
 
     /** A FlushReplica request. */
-    record Flush(Uuid topicId, int partition, int leaderEpoch, long end) {
+    record FlushRequest(Uuid topicId, int partition, int leaderEpoch, long endOffset) {
     }
 
     /** A SecureTransaction request. */
-    record Secure(TopicPartition partition, long producerId, short producerEpoch) {
+    record SecureRequest(TopicPartition partition, long producerId, short producerEpoch) {
     }
 
-    static Struct write(Flush flush) {
+    static Struct write(FlushRequest flush) {
         return new Struct(FLUSH_REQUEST).set(TOPIC_ID.name, flush.topicId).set(PARTITION.name, flush.partition)
                 .set(LEADER_EPOCH.name, flush.leaderEpoch)
-                .set(END.name, flush.end);
+                .set(END.name, flush.endOffset);
     }
 
-    static Flush flush(Struct request) {
-        return new Flush((Uuid) request.get(TOPIC_ID.name), request.getInt(PARTITION.name), request.getInt(LEADER_EPOCH.name),
+    static FlushRequest readFlushRequest(Struct request) {
+        return new FlushRequest((Uuid) request.get(TOPIC_ID.name), request.getInt(PARTITION.name), request.getInt(LEADER_EPOCH.name),
                 request.getLong(END.name));
     }
 
-    static Struct write(Secure secure) {
+    static Struct write(SecureRequest secure) {
         return new Struct(SECURE_REQUEST).set(TOPIC.name, secure.partition.topic()).set(PARTITION.name, secure.partition.partition())
                 .set(PRODUCER_ID.name, secure.producerId).set(PRODUCER_EPOCH.name, secure.producerEpoch);
     }
 
-    static Secure secure(Struct request) {
-        return new Secure(partition(request), request.getLong(PRODUCER_ID.name), request.getShort(PRODUCER_EPOCH.name));
+    static SecureRequest readSecureRequest(Struct request) {
+        return new SecureRequest(partition(request), request.getLong(PRODUCER_ID.name), request.getShort(PRODUCER_EPOCH.name));
     }
 
     private static TopicPartition partition(Struct struct) {
         return new TopicPartition(struct.getString(TOPIC.name), struct.getInt(PARTITION.name));
     }
 
-    static Struct answer(Set<BranchContent> secured) {
-        Struct response = answer(Errors.NONE, null);
+    static Struct response(Set<BranchContent> secured) {
+        Struct response = response(Errors.NONE, null);
         return response.set(RECORDS.name, secured.stream().filter(BranchContent.Records.class::isInstance).map(BranchContent.Records.class::cast)
                 .map(each -> response.instance(RECORDS.name).set(TOPIC_ID.name, each.topicId()).set(PARTITION.name, each.partition())
                         .set(LAST_SEQUENCE.name, each.lastSequence())).toArray())
@@ -77,7 +77,7 @@ public final class PartitionMessages {
     }
 
     /** @param message the error message for the requesting broker's log; may be null */
-    public static Struct answer(Errors error, String message) {
+    public static Struct response(Errors error, String message) {
         return new Struct(RESPONSE).set(ERROR.name, error.code()).set(MESSAGE.name, message).set(RECORDS.name, new Object[0])
                 .set(OFFSETS.name, new Object[0]);
     }
@@ -87,12 +87,12 @@ public final class PartitionMessages {
      *
      * @throws org.apache.kafka.common.errors.ApiException if the response has an error
      */
-    static Set<BranchContent> secured(Struct response) {
-        return secured(response, Errors::exception);
+    static Set<BranchContent> readResponse(Struct response) {
+        return readResponse(response, Errors::exception);
     }
 
     /** @param failure creates the exception to throw from the response's error code and message */
-    static Set<BranchContent> secured(Struct response, BiFunction<Errors, String, RuntimeException> failure) {
+    static Set<BranchContent> readResponse(Struct response, BiFunction<Errors, String, RuntimeException> failure) {
         Errors error = Errors.forCode(response.getShort(ERROR.name));
         if (error != Errors.NONE) {
             throw failure.apply(error, response.getString(MESSAGE.name));

@@ -17,7 +17,7 @@ public interface PartitionReports {
     }
 
     /** Reports which logs are open, so that the broker can lead their partitions, and which have failed. */
-    void opened(List<Opened> logs);
+    void onLogsOpened(List<Opened> logs);
 
     /**
      * Reports that a broker has deleted its logs of a deleted topic or of deleted partitions, or has failed to.
@@ -25,5 +25,5 @@ public interface PartitionReports {
      * @param complete false if a log was not found or a log directory is offline, so that logs may reappear when a disk is mounted again
      * @param failure  why some logs could not be deleted; null on success
      */
-    void removed(int broker, Uuid topicId, boolean complete, Throwable failure);
+    void onLogsRemoved(int broker, Uuid topicId, boolean complete, Throwable failure);
 }

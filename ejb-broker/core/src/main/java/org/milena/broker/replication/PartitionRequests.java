@@ -24,15 +24,15 @@ public final class PartitionRequests implements ReplicaFlushes {
 
     @Override
     public CompletableFuture<Void> flush(int broker, Uuid topicId, int partition, int leaderEpoch, long endOffset) {
-        Struct request = PartitionMessages.write(new PartitionMessages.Flush(topicId, partition, leaderEpoch, endOffset));
-        return peers.send(broker, PrivateApiKey.FLUSH_REPLICA, request).thenAccept(PartitionMessages::secured);
+        Struct request = PartitionMessages.write(new PartitionMessages.FlushRequest(topicId, partition, leaderEpoch, endOffset));
+        return peers.send(broker, PrivateApiKey.FLUSH_REPLICA, request).thenAccept(PartitionMessages::readResponse);
     }
 
     /** Handles a {@link PrivateApiKey#FLUSH_REPLICA} request. */
-    public static CompletableFuture<Struct> flush(ReplicaManager replicas, Struct request) {
-        PartitionMessages.Flush flush = PartitionMessages.flush(request);
-        return answer(replicas.flush(flush.topicId(), flush.partition(), flush.leaderEpoch(), flush.end())
-                .thenApply(done -> PartitionMessages.answer(Set.of())));
+    public static CompletableFuture<Struct> handleFlush(ReplicaManager replicas, Struct request) {
+        PartitionMessages.FlushRequest flush = PartitionMessages.readFlushRequest(request);
+        return withErrorResponse(replicas.flush(flush.topicId(), flush.partition(), flush.leaderEpoch(), flush.endOffset())
+                .thenApply(done -> PartitionMessages.response(Set.of())));
     }
 
     /**
@@ -40,18 +40,18 @@ public final class PartitionRequests implements ReplicaFlushes {
      *
      * @param local serves only the partitions that this broker leads. The sender has looked up the leader, so the request is not forwarded
      */
-    public static CompletableFuture<Struct> secure(TransactionDurability local, Struct request) {
-        PartitionMessages.Secure secure = PartitionMessages.secure(request);
-        return answer(local.secure(secure.partition(), secure.producerId(), secure.producerEpoch())
-                .thenApply(PartitionMessages::answer));
+    public static CompletableFuture<Struct> handleSecure(TransactionDurability local, Struct request) {
+        PartitionMessages.SecureRequest secure = PartitionMessages.readSecureRequest(request);
+        return withErrorResponse(local.secure(secure.partition(), secure.producerId(), secure.producerEpoch())
+                .thenApply(PartitionMessages::response));
     }
 
-    private static CompletableFuture<Struct> answer(CompletableFuture<Struct> response) {
+    private static CompletableFuture<Struct> withErrorResponse(CompletableFuture<Struct> response) {
         return response.exceptionally(e -> {
             Throwable cause = Errors.maybeUnwrapException(e);
             LOG.log(cause instanceof ApiException ? Level.DEBUG : Level.ERROR, "A flush that another broker requested could not be confirmed",
                     cause);
-            return PartitionMessages.answer(Errors.forException(cause), cause.getMessage());
+            return PartitionMessages.response(Errors.forException(cause), cause.getMessage());
         });
     }
 }

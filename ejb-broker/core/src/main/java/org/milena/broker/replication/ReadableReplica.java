@@ -11,7 +11,7 @@ public interface ReadableReplica {
 
     /** Is notified when a waiting fetch may be able to complete. Called on the appending thread, so it must not block. */
     interface Waiter {
-        void grown();
+        void onReplicaChanged();
     }
 
     TopicPartition topicPartition();
@@ -63,5 +63,5 @@ public interface ReadableReplica {
     void removeWaiter(Waiter waiter);
 
     /** Called when something other than an append changed what readers may see (log start, directory failure). */
-    void changed();
+    void wakeWaiters();
 }

@@ -63,7 +63,7 @@ final class ReplicaFetcher {
 
     private static final class FetchState {
         private final FollowedPartition partition;
-        private final LeaderSession.Key key;
+        private final FollowerFetchSession.Key key;
         /** The position that the leader was last asked for. */
         private Position position;
         /** The lane that fetches this partition; null while it is unassigned. */
@@ -76,14 +76,14 @@ final class ReplicaFetcher {
 
         private FetchState(FollowedPartition partition, long nowNanos) {
             this.partition = partition;
-            this.key = new LeaderSession.Key(partition.topicId(), partition.topicPartition().partition());
+            this.key = new FollowerFetchSession.Key(partition.topicId(), partition.topicPartition().partition());
             this.notBeforeNanos = nowNanos;
         }
     }
 
     /** A sequence of Fetch requests, of which at most one is in flight. */
     private static final class Lane {
-        private final LeaderSession session;
+        private final FollowerFetchSession session;
         /** The partitions that were assigned for the current request, or that its response mentions. */
         private Set<FetchState> touched = new LinkedHashSet<>();
         private boolean isInFlight;
@@ -95,7 +95,7 @@ final class ReplicaFetcher {
         /** Completed when {@link #pendingTasks} reaches 0, which releases the memory of the response. */
         private CompletableFuture<Void> consumed;
 
-        private Lane(LeaderSession session) {
+        private Lane(FollowerFetchSession session) {
             this.session = session;
         }
     }
@@ -106,11 +106,11 @@ final class ReplicaFetcher {
     private final Peers peers;
     private final Timer timer;
     private final BrokerClock clock;
-    private final Lane mainLane = new Lane(new LeaderSession());
+    private final Lane mainLane = new Lane(new FollowerFetchSession());
     /** Fetches partitions until {@link #mainLane} can take them. It has no session, because its partitions change from one request to the next. */
-    private final Lane extraLane = new Lane(LeaderSession.none());
+    private final Lane extraLane = new Lane(FollowerFetchSession.sessionless());
     private final Map<TopicPartition, FetchState> partitions = new LinkedHashMap<>();
-    private final Map<LeaderSession.Key, FetchState> byKey = new HashMap<>();
+    private final Map<FollowerFetchSession.Key, FetchState> byKey = new HashMap<>();
     /** The partitions that are in no lane. The next request takes those that are not backing off. */
     private final Set<FetchState> unassigned = new LinkedHashSet<>();
     private long lastRefreshNanos;
@@ -173,7 +173,7 @@ final class ReplicaFetcher {
             if (lane == null || closed) {
                 return;
             }
-            Map<LeaderSession.Key, FetchPartition> toFetch = assignPartitions(lane);
+            Map<FollowerFetchSession.Key, FetchPartition> toFetch = assignPartitions(lane);
             if (toFetch.isEmpty() && !lane.session.hasPartitions()) {
                 return;
             }
@@ -184,17 +184,17 @@ final class ReplicaFetcher {
                     .setMaxWaitMs(lane.awaitsCommit ? COMMIT_POLL_MS : extraLane.isInFlight ? HANDOVER_WAIT_MS : MAX_WAIT_MS)
                     .setMinBytes(1).setMaxBytes(limits.responseBytes())
                     .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(self.broker()).setReplicaEpoch(self.incarnation()));
-            lane.session.write(request, toFetch);
+            lane.session.fillRequest(request, toFetch);
         }
         peers.fetch(leader, VERSION, request, consumed).whenComplete((response, error) -> onResponse(lane, response, error));
     }
 
     /** Assigns all unassigned partitions to the lane, except those that are backing off, and returns their entries for the request. */
-    private Map<LeaderSession.Key, FetchPartition> assignPartitions(Lane lane) {
+    private Map<FollowerFetchSession.Key, FetchPartition> assignPartitions(Lane lane) {
         long now = clock.nanoTime();
         boolean anyBacksOff = false;
         lane.awaitsCommit = false;
-        Map<LeaderSession.Key, FetchPartition> toFetch = new LinkedHashMap<>();
+        Map<FollowerFetchSession.Key, FetchPartition> toFetch = new LinkedHashMap<>();
         for (Iterator<FetchState> iterator = unassigned.iterator(); iterator.hasNext();) {
             FetchState state = iterator.next();
             if (now - state.notBeforeNanos < 0) {
@@ -209,11 +209,11 @@ final class ReplicaFetcher {
                 state.lane = lane;
                 state.hasFailed = false;
                 state.isInResponse = false;
-                lane.awaitsCommit |= partition.awaitsCommit(now);
-                boolean isThrottled = partition.lacksCommitted() && limits.quota().holdsBack(partition.topicPartition());
+                lane.awaitsCommit |= partition.consumersAwaitCommit(now);
+                boolean isThrottled = partition.lacksCommitted() && limits.quota().shouldThrottle(partition.topicPartition());
                 toFetch.put(state.key, new FetchPartition().setPartition(state.key.partition())
-                        .setFetchOffset(position.offset()).setLastFetchedEpoch(position.lastEpoch())
-                        .setLogStartOffset(position.logStart()).setCurrentLeaderEpoch(partition.leaderEpoch())
+                        .setFetchOffset(position.offset()).setLastFetchedEpoch(position.lastFetchedEpoch())
+                        .setLogStartOffset(position.logStartOffset()).setCurrentLeaderEpoch(partition.leaderEpoch())
                         .setPartitionMaxBytes(isThrottled ? 0 : Math.max(1, limits.partitionBytes()))); // 0 asks for no records
             }
         }
@@ -239,7 +239,7 @@ final class ReplicaFetcher {
             if (error != null) {
                 lane.session.reset();
             } else {
-                lane.session.accept((FetchResponseData) message);
+                lane.session.handleResponse((FetchResponseData) message);
             }
             lane.pendingTasks = 1;
             if (!isAccepted) {
@@ -266,7 +266,7 @@ final class ReplicaFetcher {
 
     private void backOff(FetchState state, String reason) {
         state.hasFailed = true;
-        state.partition.failed(reason);
+        state.partition.onFetchFailed(reason);
         state.notBeforeNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF_MS);
     }
 
@@ -275,7 +275,7 @@ final class ReplicaFetcher {
             for (FetchResponseData.PartitionData data : topic.partitions()) {
                 FetchState state;
                 synchronized (this) {
-                    state = byKey.get(new LeaderSession.Key(topic.topicId(), data.partitionIndex()));
+                    state = byKey.get(new FollowerFetchSession.Key(topic.topicId(), data.partitionIndex()));
                     if (state == null || state.lane != lane) {
                         continue;
                     }
@@ -308,11 +308,11 @@ final class ReplicaFetcher {
         String failure = null;
         try {
             if (error == Errors.NONE) {
-                limits.quota().copied(state.partition.topicPartition(), data.records() == null ? 0 : data.records().sizeInBytes(),
+                limits.quota().recordBytes(state.partition.topicPartition(), data.records() == null ? 0 : data.records().sizeInBytes(),
                         state.partition.lacksCommitted());
-                state.partition.take(requested, data);
+                state.partition.processPartitionData(requested, data);
             } else if (error == Errors.OFFSET_OUT_OF_RANGE && data.logStartOffset() >= 0) {
-                state.partition.outOfRange(data.logStartOffset(), data.highWatermark());
+                state.partition.handleOutOfRange(data.logStartOffset(), data.highWatermark());
             } else {
                 failure = describeErrorCode(data.errorCode());
             }
@@ -359,7 +359,7 @@ final class ReplicaFetcher {
     /** Records a successful fetch, and releases the partition from its lane if its entry in the next request may have to change. */
     private void finishFetch(FetchState state, boolean mustRelease, long nowNanos) {
         if (!state.hasFailed) {
-            state.partition.heard(nowNanos);
+            state.partition.onFetchSucceeded(nowNanos);
         }
         if (mustRelease || state.hasFailed || state.isInResponse || !state.partition.endsAtHighWatermark()) {
             state.lane = null;

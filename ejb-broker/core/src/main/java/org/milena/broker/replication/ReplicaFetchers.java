@@ -44,7 +44,7 @@ public final class ReplicaFetchers implements AutoCloseable {
         this.clock = clock;
     }
 
-    void follow(FollowedPartition partition) {
+    void addPartition(FollowedPartition partition) {
         ReplicaFetcher fetcher;
         synchronized (this) {
             if (closed) {
@@ -55,7 +55,7 @@ public final class ReplicaFetchers implements AutoCloseable {
         fetcher.add(partition);
     }
 
-    synchronized void leave(FollowedPartition partition) {
+    synchronized void removePartition(FollowedPartition partition) {
         ReplicaFetcher fetcher = byLeader.get(partition.leader());
         if (fetcher != null) {
             fetcher.remove(partition);

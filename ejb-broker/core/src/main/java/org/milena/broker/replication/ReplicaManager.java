@@ -67,7 +67,7 @@ public final class ReplicaManager implements PartitionLifecycle {
      * @param metadata distinguishes a partition that is not led here from one that does not exist
      */
     public ReplicaManager(LogManager logs, AppendGate gate, Supplier<MetadataImage> metadata) {
-        this(logs, gate, metadata, LeaderContext.ALONE, new ReplicationMode.Standalone(logs));
+        this(logs, gate, metadata, LeaderContext.STANDALONE, new ReplicationMode.Standalone(logs));
     }
 
     /** For a broker in a cluster. */
@@ -343,13 +343,13 @@ public final class ReplicaManager implements PartitionLifecycle {
     public FollowedPartition readableFollower(TopicImage topic, int index, long offset) {
         FollowedPartition replica = topic == null ? null : followed.get(new TopicPartition(topic.name(), index));
         long now = context.clock().nanoTime();
-        if (replica == null || !replica.topicId().equals(topic.id()) || !replica.keepsUp(now) || index >= topic.partitions().size()
+        if (replica == null || !replica.topicId().equals(topic.id()) || !replica.isFetching(now) || index >= topic.partitions().size()
                 || !topic.partitions().get(index).isr().contains(context.broker())
                 || offset < replica.log().logStartOffset() || offset > replica.log().logEndOffset()) {
             return null;
         }
-        replica.read(now);
-        if (read.add(replica) && replica.ended()) {
+        replica.onConsumerRead(now);
+        if (read.add(replica) && replica.hasEnded()) {
             retireReads(replica);
         }
         return replica;
@@ -428,7 +428,7 @@ public final class ReplicaManager implements PartitionLifecycle {
         MetadataImage image = metadata.get();
         Map<TopicPartition, Obstacle> obstacles = new HashMap<>();
         followed.forEach((tp, replica) -> {
-            String reason = replica.obstacle(now);
+            String reason = replica.stallReason(now);
             if (reason != null) {
                 obstacles.put(tp, new Obstacle(tp, replica.leader(), replica.log().logEndOffset(), reason));
             }
@@ -458,7 +458,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     /** Whether this broker fetches the partition from its leader, and has all records that the leader has reported as committed. */
     boolean followsWithAllCommitted(TopicPartition partition) {
         FollowedPartition replica = followed.get(partition);
-        return replica != null && replica.keepsUp(context.clock().nanoTime()) && !replica.lacksCommitted();
+        return replica != null && replica.isFetching(context.clock().nanoTime()) && !replica.lacksCommitted();
     }
 
     /** The topic's name, or null when the id is not known here. */

@@ -46,7 +46,7 @@ final class ReplicatedCommits {
         this.minIsr = minIsr;
         this.replicas = new InSyncReplicas(context.broker(), state, logEndOffset, context.clock().nanoTime());
         this.leaderEndOffset = logEndOffset;
-        this.highWatermark = replicas.committed(logEndOffset, minIsr.getAsInt(), Math.min(logEndOffset, highWatermark));
+        this.highWatermark = replicas.computeHighWatermark(logEndOffset, minIsr.getAsInt(), Math.min(logEndOffset, highWatermark));
     }
 
     long highWatermark() {
@@ -54,7 +54,7 @@ final class ReplicatedCommits {
     }
 
     /** @throws NotEnoughReplicasException if the ISR is too small for a write with {@code acks=all} */
-    synchronized void ensureEnough() {
+    synchronized void ensureMinIsr() {
         if (isUnderMinIsr()) {
             throw new NotEnoughReplicasException("The size of the current ISR " + replicas.state().isr()
                     + " is insufficient to satisfy the min.isr requirement of " + effectiveMinIsr());
@@ -74,13 +74,13 @@ final class ReplicatedCommits {
      *
      * @return whether the high watermark has advanced
      */
-    boolean written(long endOffset) {
+    boolean updateLeaderEndOffset(long endOffset) {
         return applyChange(() -> leaderEndOffset = Math.max(leaderEndOffset, endOffset));
     }
 
     /** Records a fetch of a follower whose log ends at {@code endOffset}. Returns whether the high watermark has advanced. */
-    boolean reported(Follower follower, long endOffset, long logEndOffset) {
-        return applyChange(() -> replicas.reported(follower, endOffset, logEndOffset, context.clock().nanoTime()));
+    boolean updateFollower(Follower follower, long endOffset, long logEndOffset) {
+        return applyChange(() -> replicas.updateFollower(follower, endOffset, logEndOffset, context.clock().nanoTime()));
     }
 
     /**
@@ -110,7 +110,7 @@ final class ReplicatedCommits {
             settledEndOffset = -1;
             step.run();
             // Under the lock, or a replica could join the ISR while a high watermark above its log end offset is computed without it.
-            long next = endReason != null ? highWatermark : replicas.committed(leaderEndOffset, minIsr.getAsInt(), highWatermark);
+            long next = endReason != null ? highWatermark : replicas.computeHighWatermark(leaderEndOffset, minIsr.getAsInt(), highWatermark);
             if (next > highWatermark) {
                 highWatermark = next;
                 advanced = true;
@@ -140,9 +140,9 @@ final class ReplicatedCommits {
         listener.committed(failure);
     }
 
-    /** See {@link InSyncReplicas#wish}. Returns null once the epoch has ended. */
-    synchronized List<Follower> wish(long logEndOffset) {
-        return endReason != null ? null : replicas.wish(highWatermark, logEndOffset,
+    /** See {@link InSyncReplicas#proposeIsr}. Returns null once the epoch has ended. */
+    synchronized List<Follower> proposeIsr(long logEndOffset) {
+        return endReason != null ? null : replicas.proposeIsr(highWatermark, logEndOffset,
                 TimeUnit.MILLISECONDS.toNanos(context.maxLagMs().getAsLong()), context.clock().nanoTime());
     }
 
@@ -171,34 +171,34 @@ final class ReplicatedCommits {
         return replicas.isConfirmedSince(nanos);
     }
 
-    synchronized boolean hasRivals() {
-        return !replicas.rivals().isEmpty();
+    synchronized boolean hasElectableFollowers() {
+        return !replicas.electableFollowers().isEmpty();
     }
 
-    /** See {@link InSyncReplicas#unflushed}. */
-    synchronized List<Follower> unflushed() {
-        return endReason != null ? List.of() : replicas.unflushed(highWatermark);
+    /** See {@link InSyncReplicas#claimFollowersToFlush}. */
+    synchronized List<Follower> claimFollowersToFlush() {
+        return endReason != null ? List.of() : replicas.claimFollowersToFlush(highWatermark);
     }
 
-    synchronized void flushed(Follower follower, long endOffset) {
-        replicas.flushed(follower, endOffset);
+    synchronized void onFlushCompleted(Follower follower, long endOffset) {
+        replicas.onFlushCompleted(follower, endOffset);
     }
 
-    synchronized long promisedEnd() {
-        return replicas.promisedEnd();
+    synchronized long requiredFlushOffset() {
+        return replicas.requiredFlushOffset();
     }
 
-    /** See {@link InSyncReplicas#promise}. */
-    synchronized Set<Integer> promise(long endOffset) {
-        return replicas.promise(endOffset);
+    /** See {@link InSyncReplicas#requireFlush}. */
+    synchronized Set<Integer> requireFlush(long endOffset) {
+        return replicas.requireFlush(endOffset);
     }
 
     synchronized PartitionImage state() {
         return replicas.state();
     }
 
-    synchronized void refused(long version) {
-        replicas.refused(version);
+    synchronized void onProposalRejected(long version) {
+        replicas.onProposalRejected(version);
     }
 
     /** Fails the listeners that have waited for their {@code timeoutMs}. */

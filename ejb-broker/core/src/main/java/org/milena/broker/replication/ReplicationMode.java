@@ -38,12 +38,12 @@ sealed interface ReplicationMode {
 
         @Override
         public void startFetching(FollowedPartition partition) {
-            fetchers.follow(partition);
+            fetchers.addPartition(partition);
         }
 
         @Override
         public void stopFetching(FollowedPartition partition) {
-            fetchers.leave(partition);
+            fetchers.removePartition(partition);
         }
 
         @Override

@@ -76,8 +76,8 @@ public final class ReplicationQuota {
     }
 
     /** Whether a replica of this partition that lacks committed records must currently get no records. */
-    boolean holdsBack(TopicPartition partition) {
-        return isExhausted() && throttled.test(partition) || additionalQuota != null && additionalQuota.holdsBack(partition);
+    boolean shouldThrottle(TopicPartition partition) {
+        return isExhausted() && throttled.test(partition) || additionalQuota != null && additionalQuota.shouldThrottle(partition);
     }
 
     /**
@@ -86,10 +86,10 @@ public final class ReplicationQuota {
      *
      * @param lacksCommitted whether the replica lacked committed records
      */
-    void copied(TopicPartition partition, int bytes, boolean lacksCommitted) {
+    void recordBytes(TopicPartition partition, int bytes, boolean lacksCommitted) {
         totalBytes.add(bytes);
         if (additionalQuota != null) {
-            additionalQuota.copied(partition, bytes, lacksCommitted);
+            additionalQuota.recordBytes(partition, bytes, lacksCommitted);
         }
         long rate = bytesPerSecond.getAsLong();
         if (bytes > 0 && rate != Long.MAX_VALUE && throttled.test(partition)) {

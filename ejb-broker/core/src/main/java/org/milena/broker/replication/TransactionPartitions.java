@@ -97,7 +97,7 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
     }
 
     /** Whether the sending broker requires the marker to be flushed before the response. */
-    public static boolean isFlushed(WritableTxnMarker marker) {
+    public static boolean requiresFlush(WritableTxnMarker marker) {
         return marker.unknownTaggedFields().stream().anyMatch(field -> field.tag() == FLUSH_TAG);
     }
 
@@ -124,9 +124,9 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
         if (leader < 0) {
             return localDurability.secure(tp, producerId, producerEpoch);
         }
-        Struct request = PartitionMessages.write(new PartitionMessages.Secure(tp, producerId, producerEpoch));
+        Struct request = PartitionMessages.write(new PartitionMessages.SecureRequest(tp, producerId, producerEpoch));
         return peers.send(leader, PrivateApiKey.SECURE_TRANSACTION, request).thenApply(response ->
-                PartitionMessages.secured(response, (error, message) -> error(error, message, tp)));
+                PartitionMessages.readResponse(response, (error, message) -> error(error, message, tp)));
     }
 
     @Override

@@ -29,7 +29,7 @@ final class Waiters {
             snapshot = waiters.toArray(Waiter[]::new);
         }
         for (Waiter waiter : snapshot) {
-            waiter.grown();
+            waiter.onReplicaChanged();
         }
     }
 }

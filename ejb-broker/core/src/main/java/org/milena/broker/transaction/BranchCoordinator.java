@@ -81,7 +81,7 @@ public final class BranchCoordinator {
     }
 
     private CompletableFuture<XaAnswer> askElsewhere(int broker, Action action, BranchRequest request) {
-        return others.act(broker, action, request.record()).exceptionally(e -> unavailable(request, Errors.maybeUnwrapException(e)));
+        return others.execute(broker, action, request.record()).exceptionally(e -> unavailable(request, Errors.maybeUnwrapException(e)));
     }
 
     CompletableFuture<XaAnswer> completeHere(BranchRequest request, boolean commit) {
@@ -148,7 +148,7 @@ public final class BranchCoordinator {
 
     /** Whether the cluster has {@code __transaction_state} only the metadata store can say: this broker may not have heard of a new one yet. */
     private CompletableFuture<?> knownStateTopic() {
-        return coordinator.statePartitions() > 0 ? CompletableFuture.completedFuture(null) : others.makeStateTopic();
+        return coordinator.statePartitions() > 0 ? CompletableFuture.completedFuture(null) : others.ensureStateTopic();
     }
 
     /** @param question of so many partitions of {@code __transaction_state}: all that there are, not only all that the metadata knows */

@@ -21,7 +21,7 @@ final class ClusterAdmission implements TransactionAdmission {
     @Override
     public CompletableFuture<Map<TopicPartition, Errors>> admit(String transactionalId, long producerId, short producerEpoch,
                                                                 Collection<TopicPartition> partitions, boolean add) {
-        int broker = transactionalId == null ? -1 : remote.broker(local.partitionFor(transactionalId));
+        int broker = transactionalId == null ? -1 : remote.remoteCoordinator(local.partitionFor(transactionalId));
         return broker < 0 ? local.admit(transactionalId, producerId, producerEpoch, partitions, add)
                 : remote.admit(broker, transactionalId, producerId, producerEpoch, partitions, add).exceptionally(e ->
                         partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> Errors.NETWORK_EXCEPTION)));

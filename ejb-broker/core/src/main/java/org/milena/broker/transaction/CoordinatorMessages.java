@@ -87,7 +87,7 @@ public final class CoordinatorMessages {
         return Errors.forCode(response.getShort(ERROR.name));
     }
 
-    static XaAnswer answer(Struct response) {
+    static XaAnswer xaAnswer(Struct response) {
         return XaAnswer.forCode(response.getInt(CODE.name));
     }
 }

@@ -20,19 +20,19 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
     abstract boolean canTakeOver();
 
     /** Completes when this broker's metadata shows {@code __transaction_state}, if another broker has created it. */
-    abstract CompletableFuture<?> makeStateTopic();
+    abstract CompletableFuture<?> ensureStateTopic();
 
     /**
      * The coordinator of a state partition if that is another broker. Returns -1 if it is this broker or there is none; a local call then gives the
      * right error.
      */
-    abstract int broker(int partition);
+    abstract int remoteCoordinator(int partition);
 
     /** Queries state partitions that another broker coordinates; fails unless that broker can respond for all of them. */
     abstract CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds);
 
     /** Requests an action from the coordinator of a transaction. */
-    abstract CompletableFuture<XaAnswer> act(int broker, Action action, TransactionRecord transaction);
+    abstract CompletableFuture<XaAnswer> execute(int broker, Action action, TransactionRecord transaction);
 
     /** See {@link #NONE}. */
     static final class None extends OtherCoordinators {
@@ -48,12 +48,12 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
         }
 
         @Override
-        CompletableFuture<?> makeStateTopic() {
+        CompletableFuture<?> ensureStateTopic() {
             return CompletableFuture.completedFuture(null);
         }
 
         @Override
-        int broker(int partition) {
+        int remoteCoordinator(int partition) {
             return -1;
         }
 
@@ -63,7 +63,7 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
         }
 
         @Override
-        CompletableFuture<XaAnswer> act(int broker, Action action, TransactionRecord transaction) {
+        CompletableFuture<XaAnswer> execute(int broker, Action action, TransactionRecord transaction) {
             return CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
         }
     }

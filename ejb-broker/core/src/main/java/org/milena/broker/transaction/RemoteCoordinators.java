@@ -53,12 +53,12 @@ public final class RemoteCoordinators extends OtherCoordinators {
     }
 
     @Override
-    CompletableFuture<?> makeStateTopic() {
+    CompletableFuture<?> ensureStateTopic() {
         return stateTopic.get();
     }
 
     @Override
-    int broker(int partition) {
+    int remoteCoordinator(int partition) {
         TopicImage topic = metadata.get().topic(TransactionTopic.NAME);
         int leader = topic == null || partition >= topic.partitions().size() ? -1 : topic.partitions().get(partition).leader();
         return leader == brokerId ? -1 : leader;
@@ -95,15 +95,15 @@ public final class RemoteCoordinators extends OtherCoordinators {
 
     @Override
     CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds) {
-        return ask(broker, CoordinatorMessages.request(action, partitions, producerIds, List.of())).thenApply(CoordinatorMessages::transactions);
+        return send(broker, CoordinatorMessages.request(action, partitions, producerIds, List.of())).thenApply(CoordinatorMessages::transactions);
     }
 
     @Override
-    CompletableFuture<XaAnswer> act(int broker, Action action, TransactionRecord transaction) {
-        return ask(broker, CoordinatorMessages.request(action, List.of(), Set.of(), List.of(transaction))).thenApply(CoordinatorMessages::answer);
+    CompletableFuture<XaAnswer> execute(int broker, Action action, TransactionRecord transaction) {
+        return send(broker, CoordinatorMessages.request(action, List.of(), Set.of(), List.of(transaction))).thenApply(CoordinatorMessages::xaAnswer);
     }
 
-    private CompletableFuture<Struct> ask(int broker, Struct request) {
+    private CompletableFuture<Struct> send(int broker, Struct request) {
         return peers.send(broker, PrivateApiKey.COORDINATE_TRANSACTIONS, request).thenApply(response -> {
             Errors error = CoordinatorMessages.error(response);
             if (error != Errors.NONE) {

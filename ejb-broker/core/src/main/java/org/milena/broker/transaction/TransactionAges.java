@@ -28,13 +28,13 @@ final class TransactionAges {
      * may have been changed meanwhile. The expiration of the id does use the stored timestamp, or an unused id would never expire on a broker that
      * is restarted often. A producer that still uses the id has until the first expiration check to update it.
      */
-    void loaded(String transactionalId, TransactionMetadata value) {
-        changed(transactionalId, value);
+    void onLoaded(String transactionalId, TransactionMetadata value) {
+        onChanged(transactionalId, value);
         updateTimesMs.put(transactionalId, clock.monotonicMillisOf(value.lastUpdateTimeMs()));
     }
 
     /** @param value null if the id was deleted */
-    void changed(String transactionalId, TransactionMetadata value) {
+    void onChanged(String transactionalId, TransactionMetadata value) {
         if (value == null) {
             startTimesMs.remove(transactionalId);
             updateTimesMs.remove(transactionalId);

@@ -286,7 +286,7 @@ public final class TransactionCoordinator implements TransactionAdmission {
      */
     CompletableFuture<Void> abort(String transactionalId, long producerId, short producerEpoch) {
         int elsewhere = elsewhere(transactionalId);
-        return elsewhere < 0 ? abortHere(transactionalId, producerId, producerEpoch) : others.act(elsewhere, Action.ABORT,
+        return elsewhere < 0 ? abortHere(transactionalId, producerId, producerEpoch) : others.execute(elsewhere, Action.ABORT,
                 new TransactionRecord(transactionalId, TransactionMetadata.of(producerId, producerEpoch))).thenApply(done -> null);
     }
 
@@ -307,17 +307,17 @@ public final class TransactionCoordinator implements TransactionAdmission {
     CompletableFuture<?> fenceTorn(String transactionalId, TransactionMetadata seen) {
         int elsewhere = elsewhere(transactionalId);
         return elsewhere < 0 ? fenceHere(transactionalId, seen, HangingTransactions.TORN_BY_POWER_CUT)
-                : others.act(elsewhere, Action.FENCE, new TransactionRecord(transactionalId, seen));
+                : others.execute(elsewhere, Action.FENCE, new TransactionRecord(transactionalId, seen));
     }
 
     /** The other broker that coordinates an id; -1 where it is this one, or nobody. */
     int elsewhere(String transactionalId) {
-        return others.broker(partitionFor(transactionalId));
+        return others.remoteCoordinator(partitionFor(transactionalId));
     }
 
     /** Answers the coordinator of another broker: {@link CoordinatorMessages}. */
     public CompletableFuture<Struct> answer(Struct request) {
-        return new CoordinatorAnswers(this, queries).answer(request);
+        return new CoordinatorResponder(this, queries).handle(request);
     }
 
     /** See {@link TransactionCoordinatorShard#fence}. */

@@ -52,7 +52,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
     public void replay(CoordinatorRecord record) {
         TransactionRecord change = (TransactionRecord) record;
         apply(change);
-        ages.changed(change.transactionalId(), change.value());
+        ages.onChanged(change.transactionalId(), change.value());
     }
 
     private void apply(TransactionRecord change) {
@@ -92,7 +92,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
     @Override
     public void loaded() {
         transactions.forEach((id, transaction) -> {
-            ages.loaded(id, transaction);
+            ages.onLoaded(id, transaction);
             if (transaction.state().isDecided()) {
                 markers.start(id, transaction);
             } else if (transaction.state() == TransactionState.ONGOING && !transaction.isInDoubt()) {

@@ -191,7 +191,7 @@ final class TransactionQueries {
 
     private CompletableFuture<List<TransactionRecord>> everywhere(Action question, Set<Long> producerIds, int partitions) {
         Map<Integer, List<Integer>> byBroker = IntStream.range(0, partitions).boxed()
-                .collect(Collectors.groupingBy(others::broker));
+                .collect(Collectors.groupingBy(others::remoteCoordinator));
         List<CompletableFuture<List<TransactionRecord>>> parts = byBroker.entrySet().stream().map(each -> each.getKey() < 0
                 ? here(question, producerIds, each.getValue()) : others.list(each.getKey(), question, each.getValue(), producerIds)).toList();
         return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))

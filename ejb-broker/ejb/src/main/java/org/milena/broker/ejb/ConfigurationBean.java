@@ -45,9 +45,9 @@ public class ConfigurationBean implements Configuration {
         StartPhase.run(parts, "configuration", () -> {
             settings = Settings.ofThisServer();
             config = settings.brokerConfig();
-            BareSettings bare = BareSettings.of(settings);
+            UnprefixedSettings bare = UnprefixedSettings.of(settings);
             bare.warning().ifPresent(warning -> LOG.log(Level.WARNING, warning));
-            bare.refuseDirectoryOfOthers(config);
+            bare.rejectForeignLogDirs(config);
             settings.withoutEffect().ifPresent(notice -> LOG.log(Level.INFO, notice));
             IgnoredVariables.warning(System.getenv(), settings, config).ifPresent(warning -> LOG.log(Level.WARNING, warning));
             parts.put(Settings.class, settings);

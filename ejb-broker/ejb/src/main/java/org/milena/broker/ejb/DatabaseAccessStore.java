@@ -36,7 +36,7 @@ public final class DatabaseAccessStore implements AccessStore {
         this.database = database;
     }
 
-    private void change(Consumer<AccessRepository> work) {
+    private void write(Consumer<AccessRepository> work) {
         database.callDurably(entities -> {
             work.accept(new AccessRepository(entities));
             return null;
@@ -87,12 +87,12 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
-    public long userChanges() {
+    public long userChangeCount() {
         return database.last(AccessRepository.USER_CHANGES);
     }
 
     @Override
-    public boolean addFirst(StoredUser user) {
+    public boolean addFirstUser(StoredUser user) {
         return database.callDurably(entities -> {
             AccessRepository repository = new AccessRepository(entities);
             repository.countUserChange();
@@ -124,9 +124,9 @@ public final class DatabaseAccessStore implements AccessStore {
 
     private static void save(AccessRepository repository, StoredUser user) {
         String name = user.user().name();
-        ConsoleUser stored = repository.user(key(name));
-        stored.permit(user.user().role().name(), user.user().topics(), user.user().groups());
-        stored.identify(user.user().company(), user.password(), user.passwordChangedAt().toEpochMilli());
+        ConsoleUser stored = repository.findOrCreateUser(key(name));
+        stored.setPermissions(user.user().role().name(), user.user().topics(), user.user().groups());
+        stored.setLogin(user.user().company(), user.password(), user.passwordChangedAt().toEpochMilli());
         repository.save(new UserCredential(stored.getName(), name, user.id(), user.linked(), user.scram()));
         if (user.binding() == null) {
             repository.unbind(stored.getName());
@@ -180,7 +180,7 @@ public final class DatabaseAccessStore implements AccessStore {
 
     @Override
     public void add(StoredToken token) {
-        change(repository -> {
+        write(repository -> {
             repository.countUserChange();
             repository.add(new AccessToken(new AccessToken.Key(key(token.user()), token.token().name()), token.hash(),
                 token.token().createdAt().toEpochMilli(), millis(token.token().expiresAt()), millis(token.token().usedAt())));
@@ -189,22 +189,22 @@ public final class DatabaseAccessStore implements AccessStore {
 
     @Override
     public void deleteToken(String user, String name) {
-        change(repository -> {
+        write(repository -> {
             repository.countUserChange();
             repository.deleteToken(new AccessToken.Key(key(user), name));
         });
     }
 
     @Override
-    public void tokenUsed(String user, String name, Instant at) {
-        change(repository -> repository.tokenUsed(new AccessToken.Key(key(user), name), at.toEpochMilli()));
+    public void recordTokenUse(String user, String name, Instant at) {
+        write(repository -> repository.tokenUsed(new AccessToken.Key(key(user), name), at.toEpochMilli()));
     }
 
     // ---- audit trail
 
     @Override
     public void append(List<AuditedChange> changes) {
-        change(repository -> repository.append(changes.stream().map(DatabaseAccessStore::stored).toList()));
+        write(repository -> repository.append(changes.stream().map(DatabaseAccessStore::stored).toList()));
     }
 
     private static AuditEntry stored(AuditedChange change) {
@@ -214,17 +214,17 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
-    public long lastAudited() {
+    public long lastAuditId() {
         return database.last(AccessRepository.AUDIT);
     }
 
     @Override
-    public List<Entry> audit(Query query) {
+    public List<Entry> searchAudit(Query query) {
         return find(query).stream().map(DatabaseAccessStore::entry).toList();
     }
 
     @Override
-    public List<AuditedChange> latest(int count) {
+    public List<AuditedChange> latestAuditEntries(int count) {
         return find(new Query("", null, null, Long.MAX_VALUE, count)).stream()
             .map(found -> new AuditedChange(entry(found), found.getChange().topic(), found.getChange().group())).toList();
     }
@@ -243,8 +243,8 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
-    public void forgetAudit(Instant before, long maxEntries) {
-        change(repository -> repository.forgetAudit(before.toEpochMilli(), maxEntries));
+    public void pruneAudit(Instant before, long maxEntries) {
+        write(repository -> repository.pruneAudit(before.toEpochMilli(), maxEntries));
     }
 
     private static Instant instant(Long millis) {

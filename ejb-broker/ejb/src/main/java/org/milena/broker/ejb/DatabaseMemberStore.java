@@ -39,7 +39,7 @@ public final class DatabaseMemberStore implements MemberStore {
     private static final String SECURITY = "#security";
 
     private final Database database;
-    private final Map<Integer, Long> beatsHere = new ConcurrentHashMap<>();
+    private final Map<Integer, Long> localHeartbeats = new ConcurrentHashMap<>();
 
     public DatabaseMemberStore(Database database) {
         this.database = database;
@@ -51,7 +51,7 @@ public final class DatabaseMemberStore implements MemberStore {
     }
 
     @Override
-    public int newBroker() {
+    public int allocateBrokerId() {
         return database.callDurably(entities -> {
             new ClusterRepository(entities).takeTurn(true);
             return new MemberRepository(entities).newId();
@@ -84,11 +84,11 @@ public final class DatabaseMemberStore implements MemberStore {
     }
 
     private Member member(RegisteredMember row) {
-        RegisteredMember.About about = row.getAbout();
+        RegisteredMember.Details about = row.getDetails();
         List<Address> stored = about.addresses().stream().map(DatabaseMemberStore::address).toList();
         BrokerSecurity security = stored.stream().filter(address -> address.listener().equals(SECURITY)).findAny()
                 .map(address -> BrokerSecurity.decode(address.host())).orElse(BrokerSecurity.NONE);
-        return new Member(row.getId(), row.getIncarnation(), row.getBeats() + beatsHere.getOrDefault(row.getId(), 0L),
+        return new Member(row.getId(), row.getIncarnation(), row.getBeats() + localHeartbeats.getOrDefault(row.getId(), 0L),
                 Member.State.valueOf(about.state()),
                 stored.stream().filter(address -> !address.listener().equals(SECURITY)).toList(), about.rack(), about.level(), security);
     }
@@ -108,7 +108,7 @@ public final class DatabaseMemberStore implements MemberStore {
         List<String> addresses = stored.stream().map(a -> a.listener() + "://" + a.host() + ":" + a.port()).toList();
         database.callDurably(entities -> {
             Controller controller = new ClusterRepository(entities).takeTurn(true);
-            view(state(entities)).admit(member.level());
+            view(state(entities)).ensureLevelSupported(member.level());
             MemberRepository members = new MemberRepository(entities);
             RegisteredMember previous = members.member(member.id());
             if (previous != null && previous.getIncarnation() > member.incarnation()) {
@@ -119,7 +119,7 @@ public final class DatabaseMemberStore implements MemberStore {
                 controller.resign();
             }
             members.register(member.id(), member.incarnation(),
-                    new RegisteredMember.About(member.state().name(), addresses, member.rack(), member.level()));
+                    new RegisteredMember.Details(member.state().name(), addresses, member.rack(), member.level()));
             if (previous == null && shared() && members.members().size() > 1) {
                 members.refuseEarlierReleases();
             }
@@ -128,7 +128,7 @@ public final class DatabaseMemberStore implements MemberStore {
     }
 
     @Override
-    public ClusterView beat(int broker, long incarnation) {
+    public ClusterView heartbeat(int broker, long incarnation) {
         if (shared()) {
             return view(database.beat(broker, incarnation).orElseThrow(() -> stale(broker, incarnation)));
         }
@@ -136,7 +136,7 @@ public final class DatabaseMemberStore implements MemberStore {
         if (state.members().stream().noneMatch(member -> member.getId() == broker && member.getIncarnation() == incarnation)) {
             throw stale(broker, incarnation);
         }
-        beatsHere.merge(broker, 1L, Long::sum);
+        localHeartbeats.merge(broker, 1L, Long::sum);
         return view(state);
     }
 
@@ -165,8 +165,8 @@ public final class DatabaseMemberStore implements MemberStore {
             ClusterRepository cluster = new ClusterRepository(entities);
             cluster.takeTurn(true);
             MemberRepository members = new MemberRepository(entities);
-            List<RegisteredMember> outdated = members.members().stream().filter(member -> member.getAbout().level() < level
-                    && !member.getAbout().state().equals(Member.State.STOPPED.name())).toList();
+            List<RegisteredMember> outdated = members.members().stream().filter(member -> member.getDetails().level() < level
+                    && !member.getDetails().state().equals(Member.State.STOPPED.name())).toList();
             if (cluster.level() < level && outdated.stream().allMatch(member -> deadIncarnations.contains(member.getIncarnation()))) {
                 outdated.forEach(members::remove);
                 cluster.raiseLevel(level);

@@ -1,7 +1,7 @@
 package org.milena.broker.ejb;
 
 import static org.milena.broker.ejb.MetadataRows.TOPIC;
-import static org.milena.broker.ejb.MetadataRows.java;
+import static org.milena.broker.ejb.MetadataRows.toJavaUuid;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.OptimisticLockException;
@@ -69,7 +69,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
     public void countAbove(long changes, long epoch) {
         refuseUnlessDeciding();
         database.callDurably(entities -> {
-            Turn.take(entities, controllerEpoch, lastChange).countAbove(changes, epoch);
+            MetadataTransaction.begin(entities, controllerEpoch, lastChange).countAbove(changes, epoch);
             return null;
         });
     }
@@ -80,7 +80,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
             if (!database.isShared()) {
                 new ClusterRepository(entities).takeTurn(true); // else half of a change could be seen
             }
-            return new MetadataRows(entities).since(changes);
+            return new MetadataRows(entities).changesSince(changes);
         });
     }
 
@@ -109,15 +109,15 @@ public final class DatabaseMetadataStore implements MetadataStore {
                 if (repository.named(topic.name()).isPresent()) {
                     throw exists;
                 }
-                Topic stored = new Topic(java(topic.id()), topic.name(), topic.internal(), topic.configsHeld());
+                Topic stored = new Topic(toJavaUuid(topic.id()), topic.name(), topic.internal(), topic.configsHeld());
                 repository.add(stored);
                 turn.entities().flush();
                 topic.partitions().forEach(p -> repository.add(partition(stored.getId(), p)));
                 ConfigRepository configs = new ConfigRepository(turn.entities());
                 configs.deleteAll(TOPIC, topic.name());
                 configs.alter(TOPIC, topic.name(), topic.configs());
-                turn.changed(stored.getId());
-            }, entities -> new TopicRepository(entities).topic(java(topic.id())).isPresent());
+                turn.markTopicChanged(stored.getId());
+            }, entities -> new TopicRepository(entities).topic(toJavaUuid(topic.id())).isPresent());
         } catch (PersistenceException e) {
             if (database.<Boolean>call(entities -> new TopicRepository(entities).named(topic.name()).isPresent())) {
                 throw exists;
@@ -130,21 +130,21 @@ public final class DatabaseMetadataStore implements MetadataStore {
     public void deleteTopic(Uuid id) {
         change(turn -> {
             TopicRepository repository = new TopicRepository(turn.entities());
-            repository.topic(java(id)).ifPresent(topic -> {
+            repository.topic(toJavaUuid(id)).ifPresent(topic -> {
                 repository.delete(topic);
                 new ConfigRepository(turn.entities()).deleteAll(TOPIC, topic.getName());
-                turn.changed(topic.getId());
+                turn.markTopicChanged(topic.getId());
             });
-        }, entities -> new TopicRepository(entities).topic(java(id)).isEmpty());
+        }, entities -> new TopicRepository(entities).topic(toJavaUuid(id)).isEmpty());
     }
 
     /** Whatever a power cut brings back is forgotten again: on H2 this is not worth a sync. */
     @Override
     public void forgetDeleted(Collection<Uuid> ids) {
         Function<EntityManager, Long> work = entities -> {
-            Turn turn = Turn.take(entities, controllerEpoch, lastChange);
-            if (new TopicRepository(entities).forgetDeleted(ids.stream().map(MetadataRows::java).toList())) {
-                turn.changedDeleted();
+            MetadataTransaction turn = MetadataTransaction.begin(entities, controllerEpoch, lastChange);
+            if (new TopicRepository(entities).forgetDeleted(ids.stream().map(MetadataRows::toJavaUuid).toList())) {
+                turn.markDeletedTopicsChanged();
             }
             return turn.end();
         };
@@ -157,27 +157,27 @@ public final class DatabaseMetadataStore implements MetadataStore {
         change(turn -> {
             TopicRepository repository = new TopicRepository(turn.entities());
             known(repository, topicId);
-            int next = repository.partitionCount(java(topicId));
+            int next = repository.partitionCount(toJavaUuid(topicId));
             for (PartitionRow row : added) {
                 if (row.index() > next) {
                     throw new IllegalArgumentException("Partition " + row.index() + " cannot be added, because the topic's next partition is "
                             + next);
                 }
                 if (row.index() == next) { // else it is there since an attempt whose outcome was not known
-                    repository.add(partition(java(topicId), row));
+                    repository.add(partition(toJavaUuid(topicId), row));
                     next++;
                 }
             }
-            turn.changed(java(topicId));
-        }, entities -> added.stream().allMatch(row -> new TopicRepository(entities).partition(java(topicId), row.index()).isPresent()));
+            turn.markTopicChanged(toJavaUuid(topicId));
+        }, entities -> added.stream().allMatch(row -> new TopicRepository(entities).partition(toJavaUuid(topicId), row.index()).isPresent()));
     }
 
     @Override
     public void removePartitions(Uuid topicId, int from) {
         change(turn -> {
-            new TopicRepository(turn.entities()).removeUnled(java(topicId), from);
-            turn.changed(java(topicId));
-        }, entities -> new PartitionTable(entities).ofTopics(List.of(java(topicId))).stream()
+            new TopicRepository(turn.entities()).removeUnled(toJavaUuid(topicId), from);
+            turn.markTopicChanged(toJavaUuid(topicId));
+        }, entities -> new PartitionTable(entities).ofTopics(List.of(toJavaUuid(topicId))).stream()
             .noneMatch(p -> p.index() >= from && p.leaderEpoch() < 0));
     }
 
@@ -196,7 +196,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
                 if (!new PartitionTable(turn.entities()).compareAndSet(states)) {
                     throw new VersionMismatchException();
                 }
-                topics.forEach(turn::changed);
+                topics.forEach(turn::markTopicChanged);
             }, entities -> {
                 PartitionTable table = new PartitionTable(entities);
                 Map<Partition.Key, Long> stored = (topics.size() > FEW_TOPICS ? table.all() : table.ofTopics(topics)).stream()
@@ -216,7 +216,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
 
     private static State state(PartitionUpdate update) {
         PartitionRow next = update.next();
-        return new State(java(update.topicId()), next.index(), next.leader(), next.leaderEpoch(),
+        return new State(toJavaUuid(update.topicId()), next.index(), next.leader(), next.leaderEpoch(),
             new Partition.Replicas(next.replicas(), next.reassignment().adding(), next.reassignment().removing()),
             new Partition.Isr(next.isr(), next.eligible()), update.expectedVersion());
     }
@@ -230,11 +230,11 @@ public final class DatabaseMetadataStore implements MetadataStore {
         change(turn -> {
             new ConfigRepository(turn.entities()).alter(type, name, changes);
             if (type.equals(TOPIC)) {
-                new TopicRepository(turn.entities()).named(name).ifPresent(topic -> turn.changed(topic.getId()));
+                new TopicRepository(turn.entities()).named(name).ifPresent(topic -> turn.markTopicChanged(topic.getId()));
             } else if (type.equals(AclMetadata.TYPE)) { // logged by id like topics, so that followers read only these rows
-                changes.keySet().forEach(key -> turn.changed(UUID.fromString(key)));
+                changes.keySet().forEach(key -> turn.markTopicChanged(UUID.fromString(key)));
             } else {
-                turn.changedSettings();
+                turn.markConfigsChanged();
             }
         }, entities -> changes.entrySet().stream()
             .allMatch(change -> Objects.equals(new ConfigRepository(entities).value(type, name, change.getKey()), change.getValue())));
@@ -244,7 +244,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
     public void releaseConfigs(Uuid topicId) {
         change(turn -> {
             known(new TopicRepository(turn.entities()), topicId).setConfigsHeld(false);
-            turn.changed(java(topicId));
+            turn.markTopicChanged(toJavaUuid(topicId));
         }, entities -> !known(new TopicRepository(entities), topicId).isConfigsHeld());
     }
 
@@ -258,12 +258,12 @@ public final class DatabaseMetadataStore implements MetadataStore {
      *
      * @throws OutcomeUnknownException it does not answer
      */
-    private void change(Consumer<Turn> change, Predicate<EntityManager> made) {
+    private void change(Consumer<MetadataTransaction> change, Predicate<EntityManager> made) {
         refuseUnlessDeciding();
         long[] written = new long[] {-1};
         try {
             database.callDurably(entities -> {
-                Turn turn = Turn.take(entities, controllerEpoch, lastChange);
+                MetadataTransaction turn = MetadataTransaction.begin(entities, controllerEpoch, lastChange);
                 change.accept(turn);
                 written[0] = turn.end();
                 return null;
@@ -333,7 +333,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
     }
 
     private static Topic known(TopicRepository repository, Uuid topicId) {
-        return repository.topic(java(topicId)).orElseThrow(() -> new UnknownTopicIdException("No topic has the id " + topicId));
+        return repository.topic(toJavaUuid(topicId)).orElseThrow(() -> new UnknownTopicIdException("No topic has the id " + topicId));
     }
 
     private static Partition partition(UUID topicId, PartitionRow row) {

@@ -50,7 +50,7 @@ final class LogOpening {
     /** The second step, called once the metadata database is open. Opens the logs unless {@link #begin} has done so. */
     Broker complete() {
         if (broker == null) {
-            open(this::identify);
+            open(this::determineBrokerId);
         }
         return broker;
     }
@@ -72,11 +72,11 @@ final class LogOpening {
     }
 
     /** Determines the broker id. Throws without changing anything if this server cannot join the database's cluster. */
-    private void identify() {
+    private void determineBrokerId() {
         Settings settings = parts.get(Settings.class);
         NodeIds ids = ids(settings);
         int id = ids.choose(settings.nodeId());
-        ids.refuseTwin(id, LogOpening::pause);
+        ids.rejectDuplicateId(id, LogOpening::pause);
         parts.put(BrokerConfig.class, settings.brokerConfig(id));
         LOG.log(Level.INFO, "This server is broker {0}", String.valueOf(id));
     }
@@ -91,10 +91,10 @@ final class LogOpening {
      *
      * @throws org.apache.kafka.common.config.ConfigException if the database cannot be shared and belongs to another broker
      */
-    void refuseSecondBroker() {
+    void rejectSecondBroker() {
         Settings settings = parts.get(Settings.class);
         if (settings.nodeId().isPresent() && !parts.get(MemberStore.class).shared()) {
-            ids(settings).refuseSecond(parts.get(BrokerConfig.class).nodeId(), parts.get(MetadataStore.class).load());
+            ids(settings).rejectSecondBroker(parts.get(BrokerConfig.class).nodeId(), parts.get(MetadataStore.class).load());
         }
     }
 

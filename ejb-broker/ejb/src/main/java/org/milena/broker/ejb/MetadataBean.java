@@ -49,7 +49,7 @@ public class MetadataBean implements Metadata {
             database = Database.open(parts.get(Settings.class).database());
             Settings settings = parts.get(Settings.class);
             if (!settings.database().equals(settings.ownDatabase())) {
-                FormerUsers.takeAlong(settings.ownDatabase(), settings.ownDatabaseFile(), database);
+                UserMigration.copyIfNeeded(settings.ownDatabase(), settings.ownDatabaseFile(), database);
             }
             parts.put(MetadataStore.class, new DatabaseMetadataStore(database));
             parts.put(MemberStore.class, new DatabaseMemberStore(database));

@@ -34,25 +34,25 @@ record MetadataRows(EntityManager entities) {
     Snapshot all() {
         Map<String, Map<String, Map<String, String>>> configs = byResource(new ConfigRepository(entities).configs());
         TopicRepository repository = new TopicRepository(entities);
-        return new Snapshot(topics(repository.topics(), new PartitionTable(entities).all(), configs), configs, deleted());
+        return new Snapshot(topics(repository.topics(), new PartitionTable(entities).all(), configs), configs, deletedTopicIds());
     }
 
-    Changes since(long lastSeenChange) {
+    Changes changesSince(long lastSeenChange) {
         ClusterRepository cluster = new ClusterRepository(entities);
         Controller controller = cluster.controller();
         List<Change> changes = lastSeenChange == 0 ? null : cluster.changesAfter(lastSeenChange, controller);
         if (changes == null || changes.stream().anyMatch(change -> change.getTopics() == null)) {
-            return whole(controller.getChanges());
+            return fullSnapshot(controller.getChanges());
         }
         Set<UUID> changed = changes.stream().flatMap(change -> change.getTopics().stream()).collect(Collectors.toSet());
-        if (changed.size() > Change.MOST_TOPICS) {
-            return whole(controller.getChanges());
+        if (changed.size() > Change.MAX_TOPICS) {
+            return fullSnapshot(controller.getChanges());
         }
         List<TopicRow> topics = changed.isEmpty() ? List.of() : topics(changed);
-        Set<Uuid> removedIds = changed.stream().map(MetadataRows::kafka).collect(Collectors.toCollection(HashSet::new));
+        Set<Uuid> removedIds = changed.stream().map(MetadataRows::toKafkaUuid).collect(Collectors.toCollection(HashSet::new));
         topics.forEach(topic -> removedIds.remove(topic.id()));
         boolean configsChanged = changes.stream().anyMatch(Change::isSettings);
-        return new Changes(controller.getChanges(), false, topics, removedIds, configsChanged ? settings() : null, deleted(),
+        return new Changes(controller.getChanges(), false, topics, removedIds, configsChanged ? nonTopicConfigs() : null, deletedTopicIds(),
                 configsChanged ? Map.of() : acls(removedIds));
     }
 
@@ -63,11 +63,11 @@ record MetadataRows(EntityManager entities) {
     private Map<String, String> acls(Set<Uuid> ids) {
         ConfigRepository configs = new ConfigRepository(entities);
         Map<String, String> entries = new HashMap<>();
-        ids.stream().map(id -> java(id).toString()).forEach(key -> entries.put(key, configs.value(AclMetadata.TYPE, AclMetadata.NAME, key)));
+        ids.stream().map(id -> toJavaUuid(id).toString()).forEach(key -> entries.put(key, configs.value(AclMetadata.TYPE, AclMetadata.NAME, key)));
         return entries;
     }
 
-    private Changes whole(long changes) {
+    private Changes fullSnapshot(long changes) {
         Snapshot snapshot = all();
         snapshot.configs().remove(TOPIC);
         return new Changes(changes, true, snapshot.topics(), Set.of(), snapshot.configs(), snapshot.deleted());
@@ -87,18 +87,18 @@ record MetadataRows(EntityManager entities) {
         Map<UUID, List<PartitionRow>> partitions = states.stream().collect(Collectors.groupingBy(State::topicId,
             Collectors.mapping(MetadataRows::row, Collectors.toList())));
         Map<String, Map<String, String>> topicConfigs = configs.getOrDefault(TOPIC, Map.of());
-        return topics.stream().map(t -> new TopicRow(kafka(t.getId()), t.getName(), t.isInternal(), t.isConfigsHeld(),
+        return topics.stream().map(t -> new TopicRow(toKafkaUuid(t.getId()), t.getName(), t.isInternal(), t.isConfigsHeld(),
             partitions.getOrDefault(t.getId(), List.of()), topicConfigs.getOrDefault(t.getName(), Map.of()))).toList();
     }
 
-    private Map<String, Map<String, Map<String, String>>> settings() {
+    private Map<String, Map<String, Map<String, String>>> nonTopicConfigs() {
         Map<String, Map<String, Map<String, String>>> configs = byResource(new ConfigRepository(entities).configs());
         configs.remove(TOPIC);
         return configs;
     }
 
-    private Set<Uuid> deleted() {
-        return new TopicRepository(entities).deleted().stream().map(t -> kafka(t.getId())).collect(Collectors.toSet());
+    private Set<Uuid> deletedTopicIds() {
+        return new TopicRepository(entities).deleted().stream().map(t -> toKafkaUuid(t.getId())).collect(Collectors.toSet());
     }
 
     /** Groups configs by resource type, resource name and key. */
@@ -114,11 +114,11 @@ record MetadataRows(EntityManager entities) {
             new Reassignment(p.replicas().adding(), p.replicas().removing()));
     }
 
-    static UUID java(Uuid id) {
+    static UUID toJavaUuid(Uuid id) {
         return new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
-    private static Uuid kafka(UUID id) {
+    private static Uuid toKafkaUuid(UUID id) {
         return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 }

@@ -28,21 +28,21 @@ import org.milena.common.config.PropertiesFiles;
  * Determines this server's broker id. Without a configured {@code node.id}, the server takes the next free id at its first start and stores it in its
  * data directory, so copies of one installation become different brokers. A standalone server is broker 1 by default.
  *
- * <p>Call {@link #choose} before the logs are opened, and {@link #refuseTwin} before the broker registers. Neither changes anything when it rejects
- * the server.
+ * <p>Call {@link #choose} before the logs are opened, and {@link #rejectDuplicateId} before the broker registers. Neither changes anything when it
+ * rejects the server.
  */
 final class NodeIds {
 
     private static final System.Logger LOG = System.getLogger(NodeIds.class.getName());
 
     /** The default id of a broker whose metadata database is not shared. */
-    static final int ALONE = 1;
+    static final int STANDALONE_ID = 1;
 
     /** Has the name and format of the file in which Kafka stores the cluster id and broker id in each log directory. */
     private static final String FILE = "meta.properties";
 
     /** A live broker sends three heartbeats during this many pauses of {@link #PAUSE_MS}. */
-    private static final int LOOKS = 15;
+    private static final int HEARTBEAT_CHECKS = 15;
     static final int PAUSE_MS = 100;
 
     /** The ids in one directory's {@code meta.properties}. */
@@ -74,9 +74,9 @@ final class NodeIds {
         OptionalInt storedId = found.stream().map(Identity::nodeId).filter(OptionalInt::isPresent).findFirst().orElse(OptionalInt.empty());
         OptionalInt knownId = configured.isPresent() ? configured : storedId;
         if (!members.shared()) {
-            return knownId.orElse(ALONE);
+            return knownId.orElse(STANDALONE_ID);
         }
-        members.view().admit(Membership.LEVEL);
+        members.view().ensureLevelSupported(Membership.LEVEL);
         Optional<Identity> withClusterId = found.stream().filter(identity -> identity.clusterId().isPresent()).findFirst();
         String clusterId = metadata.clusterId(withClusterId.flatMap(Identity::clusterId).orElse(null));
         withClusterId.filter(identity -> !identity.clusterId().get().equals(clusterId)).ifPresent(identity -> {
@@ -86,13 +86,13 @@ final class NodeIds {
                     + "the topics, first run the broker with its own database and copy them with MirrorMaker or another Kafka client: see "
                     + "docs/operate/upgrading.md");
         });
-        refuseBesideEarlierRelease(knownId);
+        rejectIfOwnedByOldRelease(knownId);
         if (knownId.isPresent()) {
             members.reserve(knownId.getAsInt());
             return knownId.getAsInt();
         }
-        int newId = members.newBroker();
-        keep(clusterId, newId);
+        int newId = members.allocateBrokerId();
+        storeId(clusterId, newId);
         LOG.log(System.Logger.Level.INFO,
                 "This server was assigned broker id {0} in cluster {1}, which is stored in {2}. If it had another id and has lost its data, stop it, "
                         + "remove that file and set node.id", String.valueOf(newId), clusterId, dataDirectory.resolve(FILE));
@@ -105,14 +105,14 @@ final class NodeIds {
     }
 
     /** A broker of an earlier release cannot share its database, because it does not register and leads every partition that it finds. */
-    private void refuseBesideEarlierRelease(OptionalInt id) {
+    private void rejectIfOwnedByOldRelease(OptionalInt id) {
         if (!members.view().members().isEmpty()) {
             return;
         }
         TreeSet<Integer> others = replicas(metadata.load());
         id.ifPresent(others::remove);
         if (!others.isEmpty()) {
-            throw new ConfigException("The metadata database (" + database + ") belongs to broker " + numbers(others) + ", which has not been "
+            throw new ConfigException("The metadata database (" + database + ") belongs to broker " + joinIds(others) + ", which has not been "
                     + "started with this release yet. Upgrade and start that broker first, because an earlier release cannot share its database. "
                     + "If this is that broker, set node.id");
         }
@@ -123,7 +123,7 @@ final class NodeIds {
             .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static String numbers(TreeSet<Integer> ids) {
+    private static String joinIds(TreeSet<Integer> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
@@ -133,12 +133,12 @@ final class NodeIds {
      * @param pause sleeps for {@link #PAUSE_MS}
      * @throws ConfigException if another server has the id; the message states the remedy
      */
-    void refuseTwin(int id, Runnable pause) {
+    void rejectDuplicateId(int id, Runnable pause) {
         Optional<Member> before = registered(id);
-        for (int attempt = 0; attempt < LOOKS && before.isPresent() && before.get().state() != Member.State.STOPPED; attempt++) {
+        for (int attempt = 0; attempt < HEARTBEAT_CHECKS && before.isPresent() && before.get().state() != Member.State.STOPPED; attempt++) {
             pause.run();
             Optional<Member> current = registered(id);
-            if (current.isPresent() && current.get().beats() != before.get().beats()) {
+            if (current.isPresent() && current.get().heartbeats() != before.get().heartbeats()) {
                 throw new ConfigException("Another running server is already broker " + id + " of this cluster" + current.get().addresses().stream()
                         .findFirst()
                     .map(address -> ", at " + address.host() + ":" + address.port()).orElse("") + ". Set another node.id for this server, or remove "
@@ -157,10 +157,10 @@ final class NodeIds {
      *
      * @throws ConfigException if the database belongs to another broker; the message states the remedy
      */
-    void refuseSecond(int id, Snapshot stored) {
+    void rejectSecondBroker(int id, Snapshot stored) {
         TreeSet<Integer> owners = replicas(stored);
         if (!members.shared() && !owners.isEmpty() && !owners.contains(id)) {
-            throw new ConfigException("The metadata database (" + database + ") belongs to broker " + numbers(owners) + ", but this server is broker "
+            throw new ConfigException("The metadata database (" + database + ") belongs to broker " + joinIds(owners) + ", but this server is broker "
                     + id + ". Only a PostgreSQL database can be shared. Set milena.datasource.url to one PostgreSQL database on both, or to a "
                     + "separate database for this server");
         }
@@ -187,7 +187,7 @@ final class NodeIds {
         return found;
     }
 
-    private void keep(String clusterId, int id) {
+    private void storeId(String clusterId, int id) {
         Path file = dataDirectory.resolve(FILE);
         Path temporary = dataDirectory.resolve(FILE + ".tmp");
         try {

@@ -30,7 +30,7 @@ public class ReplicaManagerBean implements ReplicaManagement {
         LogOpening logs = parts.get(LogOpening.class);
         broker = logs.complete();
         StartPhase.run(parts, "partitions", () -> {
-            logs.refuseSecondBroker();
+            logs.rejectSecondBroker();
             broker.lead();
         }, broker::close);
     }

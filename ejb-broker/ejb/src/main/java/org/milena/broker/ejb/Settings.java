@@ -15,7 +15,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.api.Configuration.Setting;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.BrokerKeys;
-import org.milena.broker.config.KeyFamilies;
+import org.milena.broker.config.KeySynonyms;
 import org.milena.broker.config.KeysWithoutEffect;
 import org.milena.broker.config.UrlCredentials;
 import org.milena.common.config.PropertiesFiles;
@@ -89,7 +89,7 @@ final class Settings {
 
     /** Somebody has set the key, or another that sets the same, with {@code milena.} before it. */
     private boolean isPrefixed(String key) {
-        return !key.startsWith(PREFIX) && KeyFamilies.of(key).stream().anyMatch(same -> given(PREFIX + same).isPresent());
+        return !key.startsWith(PREFIX) && KeySynonyms.of(key).stream().anyMatch(same -> given(PREFIX + same).isPresent());
     }
 
     private Optional<Setting> given(String name) {
@@ -178,7 +178,7 @@ final class Settings {
 
     /** Names what a file copied from Apache Kafka has in it that does nothing here. */
     Optional<String> withoutEffect() {
-        return KeysWithoutEffect.notice(ofTheFile()).map(notice -> dataDirectory.resolve(FILE) + ": " + notice);
+        return KeysWithoutEffect.ignoredKeysMessage(ofTheFile()).map(notice -> dataDirectory.resolve(FILE) + ": " + notice);
     }
 
     private Map<String, String> ofTheFile() {

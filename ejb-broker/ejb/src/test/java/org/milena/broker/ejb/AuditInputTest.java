@@ -22,7 +22,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditedChange;
-import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.handler.audit.PreviousState;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 import org.milena.persistence.Database;
@@ -66,9 +66,9 @@ class AuditInputTest {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             store.append(List.of(everywhere("ä\0ö"), everywhere("ä\ud800ö\udc00"), everywhere("😀".repeat(500_001)), everywhere("\0".repeat(999)),
                 everywhere(null)));
-            assertThat(store.latest(10)).extracting(AuditedChange::topic).containsExactly(null, "\\u0000".repeat(166) + "\\...",
+            assertThat(store.latestAuditEntries(10)).extracting(AuditedChange::topic).containsExactly(null, "\\u0000".repeat(166) + "\\...",
                 "😀".repeat(498) + "...", "ä\\ud800ö\\udc00", "ä\\u0000ö");
-            assertThat(store.audit(search("ä\0"))).extracting(Entry::subject).containsExactly("ä\\u0000ö");
+            assertThat(store.searchAudit(search("ä\0"))).extracting(Entry::subject).containsExactly("ä\\u0000ö");
         }
     }
 
@@ -77,7 +77,7 @@ class AuditInputTest {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             store.save(new StoredUser(new User("admin", Role.ADMINISTRATOR, List.of(), List.of(), false), null, Instant.EPOCH));
             try (AccessControl access = new AccessControl(store, BrokerConfig.of(Map.of("milena.data.dir", directory.toString())),
-                BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
+                BrokerClock.SYSTEM, Thread::new, PreviousState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
                 EmbeddedBroker.PASSWORD_ITERATIONS)) {
                 access.start();
                 List.of("Köln", "서울", "Zürich").forEach(name -> access.audit().record(ADMIN, "CreateUser", name, null, null, "done"));

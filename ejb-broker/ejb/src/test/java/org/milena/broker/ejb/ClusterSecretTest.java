@@ -8,7 +8,7 @@ import java.util.Base64;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.handler.member.Meeting;
+import org.milena.broker.handler.member.MembershipHandshake;
 import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseSettings;
 
@@ -25,7 +25,7 @@ class ClusterSecretTest {
         try (Database database = Database.open(DatabaseSettings.h2File(dir.resolve("m")))) {
             DatabaseMemberStore store = new DatabaseMemberStore(database);
             byte[] former = store.secret();
-            byte[] next = Meeting.newChallenge();
+            byte[] next = MembershipHandshake.newChallenge();
             String encoded = Base64.getEncoder().encodeToString(next);
             set(database, encoded + "," + Base64.getEncoder().encodeToString(former));
             assertThat(store.secrets()).containsExactly(next, former);

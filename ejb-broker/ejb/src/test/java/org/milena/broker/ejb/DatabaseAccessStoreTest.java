@@ -48,17 +48,17 @@ class DatabaseAccessStoreTest {
             store.save(ANNA);
             assertThat(store.users()).containsExactly(ANNA);
             store.add(new StoredToken("anna", "1234", TOKEN));
-            store.tokenUsed("anna", "ci", Instant.ofEpochMilli(2));
+            store.recordTokenUse("anna", "ci", Instant.ofEpochMilli(2));
             assertThat(store.tokens()).containsExactly(new StoredToken("anna", "1234", new Token("ci", TOKEN.createdAt(), null,
                     Instant.ofEpochMilli(2))));
             AuditedChange change = new AuditedChange(ENTRY, "t", "g");
             store.append(List.of(change, change));
-            assertThat(store.latest(1)).extracting(AuditedChange::topic, AuditedChange::group)
+            assertThat(store.latestAuditEntries(1)).extracting(AuditedChange::topic, AuditedChange::group)
                     .containsExactly(org.assertj.core.groups.Tuple.tuple("t", "g"));
-            assertThat(store.audit(new Query("DELETE", Instant.ofEpochMilli(3), null, 2, 10))).containsExactly(ENTRY);
-            assertThat(store.audit(new Query("", null, Instant.ofEpochMilli(2), Long.MAX_VALUE, 10))).isEmpty();
-            store.forgetAudit(Instant.EPOCH, 1);
-            assertThat(store.latest(10)).hasSize(1);
+            assertThat(store.searchAudit(new Query("DELETE", Instant.ofEpochMilli(3), null, 2, 10))).containsExactly(ENTRY);
+            assertThat(store.searchAudit(new Query("", null, Instant.ofEpochMilli(2), Long.MAX_VALUE, 10))).isEmpty();
+            store.pruneAudit(Instant.EPOCH, 1);
+            assertThat(store.latestAuditEntries(10)).hasSize(1);
             store.deleteUser("anna");
             assertThat(store.users()).isEmpty();
             assertThat(store.tokens()).isEmpty();
@@ -75,7 +75,7 @@ class DatabaseAccessStoreTest {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             store.save(user);
             store.add(token);
-            assertThat(store.userChanges()).isEqualTo(2);
+            assertThat(store.userChangeCount()).isEqualTo(2);
             assertThat(store.secret("key", "first")).isEqualTo("first");
             List.of("job/a", "job/b").forEach(job -> store.updateSecret(job, none -> "1"));
             store.updateSecret("job/a", stored -> stored + "2");
@@ -83,7 +83,7 @@ class DatabaseAccessStoreTest {
         }
         Settings other = settings(Map.of("milena.datasource.url", "jdbc:h2:file:" + server.resolve("other")));
         try (Database database = Database.open(other.database())) {
-            FormerUsers.takeAlong(other.ownDatabase(), other.ownDatabaseFile(), database);
+            UserMigration.copyIfNeeded(other.ownDatabase(), other.ownDatabaseFile(), database);
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             assertThat(store.users()).containsExactly(user);
             assertThat(store.tokens()).containsExactly(token);
@@ -106,7 +106,7 @@ class DatabaseAccessStoreTest {
             new DatabaseAccessStore(database).save(userWithBinding("urn:kim", binding));
         }
         try (Database database = Database.open(other.database())) {
-            FormerUsers.takeAlong(other.ownDatabase(), other.ownDatabaseFile(), database);
+            UserMigration.copyIfNeeded(other.ownDatabase(), other.ownDatabaseFile(), database);
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             assertThatThrownBy(() -> store.save(userWithBinding("sam", binding))).hasStackTraceContaining("Unique index");
             assertThat(store.users()).containsExactly(userWithBinding("urn:kim", binding));
@@ -127,7 +127,7 @@ class DatabaseAccessStoreTest {
         Settings other = settings(Map.of("milena.datasource.url", "jdbc:h2:file:" + server.resolve("other")));
         for (int starts = 0; starts < 2; starts++) {
             try (Database database = Database.open(other.database())) {
-                FormerUsers.takeAlong(other.ownDatabase(), other.ownDatabaseFile(), database);
+                UserMigration.copyIfNeeded(other.ownDatabase(), other.ownDatabaseFile(), database);
                 DatabaseAccessStore store = new DatabaseAccessStore(database);
                 assertThat(store.users()).extracting(user -> user.user().name()).containsExactly(starts == 0 ? "anna" : "bob");
                 store.save(new StoredUser(new User("bob", Role.VIEWER, List.of(), List.of(), false), null, Instant.EPOCH));

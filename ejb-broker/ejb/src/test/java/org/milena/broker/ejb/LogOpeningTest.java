@@ -80,7 +80,7 @@ class LogOpeningTest {
             parts.put(MemberStore.class, new DatabaseMemberStore(database));
             try {
                 broker = logs.complete();
-                logs.refuseSecondBroker();
+                logs.rejectSecondBroker();
                 broker.lead();
                 broker.coordinate();
                 broker.coordinateTransactions();

@@ -118,19 +118,19 @@ class NodeIdsTest {
         NodeIds ids = ids("a");
         int[] pauses = new int[1];
         Runnable countPause = () -> pauses[0]++;
-        ids.refuseTwin(1, countPause);
+        ids.rejectDuplicateId(1, countPause);
         assertThat(pauses[0]).as("the id is not registered").isZero();
         register(1, Member.State.STOPPED);
-        ids.refuseTwin(1, countPause);
+        ids.rejectDuplicateId(1, countPause);
         assertThat(pauses[0]).as("the broker has stopped").isZero();
         register(1, Member.State.ACTIVE);
-        ids.refuseTwin(1, countPause);
+        ids.rejectDuplicateId(1, countPause);
         assertThat(pauses[0] * NodeIds.PAUSE_MS).as("ms waited for a heartbeat, which is sent twice per second").isGreaterThan(1_000);
         long incarnation = store.view().members().get(0).incarnation();
         pauses[0] = 0;
-        assertThatThrownBy(() -> ids.refuseTwin(1, () -> {
+        assertThatThrownBy(() -> ids.rejectDuplicateId(1, () -> {
             if (++pauses[0] == 5) {
-                store.beat(1, incarnation);
+                store.heartbeat(1, incarnation);
             }
         })).isInstanceOf(ConfigException.class)
                 .hasMessage("Another running server is already broker 1 of this cluster, at there.example:9092. Set another node.id for this server, "
@@ -145,10 +145,10 @@ class NodeIdsTest {
             assertThat(ids.choose(UNSET)).isEqualTo(1);
             assertThat(ids.choose(OptionalInt.of(2))).isEqualTo(2);
             assertThat(dir.resolve("meta.properties")).doesNotExist();
-            ids.refuseSecond(2, store.load());
+            ids.rejectSecondBroker(2, store.load());
             createTopicOn(store, 1);
-            ids.refuseSecond(1, store.load());
-            assertThatThrownBy(() -> ids.refuseSecond(2, store.load())).isInstanceOf(ConfigException.class)
+            ids.rejectSecondBroker(1, store.load());
+            assertThatThrownBy(() -> ids.rejectSecondBroker(2, store.load())).isInstanceOf(ConfigException.class)
                 .hasMessage("The metadata database (file) belongs to broker 1, but this server is broker 2. Only a PostgreSQL database can be "
                         + "shared. Set milena.datasource.url to one PostgreSQL database on both, or to a separate database for this server");
         }

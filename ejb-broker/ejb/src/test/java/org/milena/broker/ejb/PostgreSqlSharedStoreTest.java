@@ -19,7 +19,7 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.context.RegisteredBrokers;
-import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.handler.audit.PreviousState;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 import org.milena.broker.metadata.SharedStoreContract;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -106,7 +106,7 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
     private static AccessControl accessControl(Path directory, int database) throws IOException {
         return new AccessControl(new DatabaseAccessStore(DATABASES.get(database)),
                 BrokerConfig.of(Map.of("milena.data.dir", Files.createDirectories(directory).toString())), BrokerClock.SYSTEM, Thread::new,
-                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
+                PreviousState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
                 EmbeddedBroker.PASSWORD_ITERATIONS);
     }
 
@@ -115,12 +115,12 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
         Access access = access();
         long incarnation = access.metadata().newIncarnation(50, 0);
         access.members().register(new Member(50, incarnation, 0, Member.State.ACTIVE, List.of(), null, LEVEL));
-        access.members().beat(50, incarnation);
+        access.members().heartbeat(50, incarnation);
         server.restart();
-        access.members().beat(50, incarnation);
+        access.members().heartbeat(50, incarnation);
         server.stop();
-        assertThatThrownBy(() -> access.members().beat(50, incarnation)).isInstanceOf(DatabaseException.class);
+        assertThatThrownBy(() -> access.members().heartbeat(50, incarnation)).isInstanceOf(DatabaseException.class);
         server.restart();
-        assertThat(access.members().beat(50, incarnation).members()).extracting(Member::id).contains(50);
+        assertThat(access.members().heartbeat(50, incarnation).members()).extracting(Member::id).contains(50);
     }
 }

@@ -96,7 +96,7 @@ abstract class ReleasedDataContract {
     @Test
     void theAuditKeepsItsEntriesAndContinuesAfterThem() {
         users.createToken(ADMIN, "minji", "später", null);
-        brokers().first().access().tidy();
+        brokers().first().access().runHousekeeping();
 
         assertThat(audit("")).extracting(Entry::user, Entry::origin, Entry::operation, Entry::subject, Entry::before, Entry::after)
                 .containsSubsequence(

@@ -18,7 +18,7 @@ public final class InMemoryAccessStore extends MemoryAccessStore {
     }
 
     @Override
-    void ensureUp() {
+    void checkAvailable() {
         if (down) {
             throw new IllegalStateException("the database is down");
         }

@@ -23,7 +23,7 @@ import org.milena.testing.Wait;
 /** A test cluster of three embedded brokers, each with its own directory and port. Topics default to replication factor 3 and min ISR 2. */
 public final class Brokers implements AutoCloseable {
 
-    static final long PATIENCE_S = 60;
+    static final long TIMEOUT_S = 60;
 
     private final Path dir;
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
@@ -91,7 +91,7 @@ public final class Brokers implements AutoCloseable {
     public void create(String topic) throws Exception {
         try (Admin admin = Admin.create(properties())) {
             admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))))).all()
-                    .get(PATIENCE_S, TimeUnit.SECONDS);
+                    .get(TIMEOUT_S, TimeUnit.SECONDS);
         }
     }
 

@@ -35,24 +35,24 @@ public final class DefaultClients implements AutoCloseable {
     private static final int MEMBERS = 2;
 
     /** Counts the completed operations of one client, and measures the longest time between two of them. */
-    private static final class Work {
+    private static final class ClientProgress {
         private final String name;
         private long lastNanos;
         private long longestNanos;
         private long count;
 
-        private Work(String name) {
+        private ClientProgress(String name) {
             this.name = name;
         }
 
-        private synchronized void done() {
-            longestNanos = longest();
+        private synchronized void recordCompletion() {
+            longestNanos = longestWaitNanos();
             lastNanos = System.nanoTime();
             count++;
         }
 
         /** Returns the longest wait so far, including the wait for a response that is still outstanding. */
-        private synchronized long longest() {
+        private synchronized long longestWaitNanos() {
             return count == 0 ? 0 : Math.max(longestNanos, System.nanoTime() - lastNanos);
         }
 
@@ -73,7 +73,7 @@ public final class DefaultClients implements AutoCloseable {
     private final String bootstrap;
     private final String topic;
     private final int partitions;
-    private final List<Work> all = new ArrayList<>();
+    private final List<ClientProgress> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<Throwable> error = new AtomicReference<>();
     private final AtomicInteger rebalances = new AtomicInteger();
@@ -97,14 +97,14 @@ public final class DefaultClients implements AutoCloseable {
             }
         }
         try {
-            settle();
+            awaitStableGroups();
         } catch (Throwable e) {
             close();
             throw e;
         }
     }
 
-    private void settle() throws Exception {
+    private void awaitStableGroups() throws Exception {
         awaitProgress();
         start("admin client", this::administer);
         int before;
@@ -117,12 +117,12 @@ public final class DefaultClients implements AutoCloseable {
     }
 
     private interface Body {
-        void run(Work progress) throws Exception;
+        void run(ClientProgress progress) throws Exception;
     }
 
     private void start(String name, Body body) {
-        Work progress = new Work(name);
-        all.add(progress);
+        ClientProgress progress = new ClientProgress(name);
+        clients.add(progress);
         Thread thread = new Thread(() -> {
             try {
                 body.run(progress);
@@ -136,10 +136,10 @@ public final class DefaultClients implements AutoCloseable {
         thread.start();
     }
 
-    private void repeat(Work progress, Step step) throws Exception {
+    private void repeat(ClientProgress progress, Step step) throws Exception {
         while (!stopping) {
             step.run();
-            progress.done();
+            progress.recordCompletion();
             TimeUnit.MILLISECONDS.sleep(5); // leaves CPU time for the other clients and the brokers
         }
     }
@@ -148,7 +148,7 @@ public final class DefaultClients implements AutoCloseable {
         return sender.send(new ProducerRecord<>(topic, partition, null, new byte[100]));
     }
 
-    private void transact(Work progress) throws Exception {
+    private void transact(ClientProgress progress) throws Exception {
         Map<String, Object> properties = new TreeMap<>(Map.of("bootstrap.servers", bootstrap, "transactional.id", "default-clients"));
         try (KafkaProducer<byte[], byte[]> transactional = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
             transactional.initTransactions();
@@ -161,7 +161,7 @@ public final class DefaultClients implements AutoCloseable {
         }
     }
 
-    private void consume(Work progress, String protocol) throws Exception {
+    private void consume(ClientProgress progress, String protocol) throws Exception {
         Map<String, Object> properties = Map.of("bootstrap.servers", bootstrap, "group.id", protocol + "-group", "group.protocol", protocol);
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(topic), new ConsumerRebalanceListener() {
@@ -178,13 +178,13 @@ public final class DefaultClients implements AutoCloseable {
             while (!stopping) {
                 if (!consumer.poll(Duration.ofMillis(100)).isEmpty()) {
                     consumer.commitSync();
-                    progress.done();
+                    progress.recordCompletion();
                 }
             }
         }
     }
 
-    private void administer(Work progress) throws Exception {
+    private void administer(ClientProgress progress) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
             repeat(progress, () -> {
@@ -200,10 +200,10 @@ public final class DefaultClients implements AutoCloseable {
 
     /** Waits until each client has completed three more operations. */
     public void awaitProgress() throws Exception {
-        List<Long> before = all.stream().map(Work::count).toList();
+        List<Long> before = clients.stream().map(ClientProgress::count).toList();
         Wait.until("every client has received responses", () -> {
             check();
-            return IntStream.range(0, all.size()).allMatch(i -> all.get(i).count() >= before.get(i) + 3);
+            return IntStream.range(0, clients.size()).allMatch(i -> clients.get(i).count() >= before.get(i) + 3);
         });
     }
 
@@ -222,12 +222,12 @@ public final class DefaultClients implements AutoCloseable {
     /** Returns each client's longest time without a response since the last {@link #reset}, in milliseconds. */
     public Map<String, Long> longestWaits() {
         Map<String, Long> waits = new TreeMap<>();
-        all.forEach(progress -> waits.put(progress.name, TimeUnit.NANOSECONDS.toMillis(progress.longest())));
+        clients.forEach(progress -> waits.put(progress.name, TimeUnit.NANOSECONDS.toMillis(progress.longestWaitNanos())));
         return waits;
     }
 
     public void reset() {
-        all.forEach(Work::reset);
+        clients.forEach(ClientProgress::reset);
     }
 
     @Override

@@ -28,15 +28,15 @@ final class GroupHistory {
 
     private static final class Partition {
         /** The numbers of the records that were read, indexed by offset. */
-        private final Acknowledged read = new Acknowledged();
+        private final AcknowledgedOffsets read = new AcknowledgedOffsets();
         private final Map<Integer, Generation> generations = new TreeMap<>();
         /** The offset whose commit was acknowledged last. */
         private long committed;
     }
 
     private final List<Partition> partitions = new ArrayList<>();
-    private final List<String> contended = new ArrayList<>();
-    private final List<String> wrong = new ArrayList<>();
+    private final List<String> ownershipConflicts = new ArrayList<>();
+    private final List<String> readViolations = new ArrayList<>();
 
     GroupHistory(int partitionCount) {
         for (int i = 0; i < partitionCount; i++) {
@@ -61,9 +61,9 @@ final class GroupHistory {
         void read(long offset, int number) {
             synchronized (GroupHistory.this) {
                 if (!begun && offset < next) {
-                    wrong.add(member + " begins partition " + partition + " at " + offset + ", and " + next + " had been committed");
+                    readViolations.add(member + " begins partition " + partition + " at " + offset + ", and " + next + " had been committed");
                 } else if (begun && offset != next) {
-                    wrong.add(member + " reads " + offset + " of partition " + partition + " where " + next + " is next");
+                    readViolations.add(member + " reads " + offset + " of partition " + partition + " where " + next + " is next");
                 }
                 begun = true;
                 next = offset + 1;
@@ -89,7 +89,7 @@ final class GroupHistory {
             return;
         }
         if (!known.member.equals(member)) {
-            contended.add("Both " + known.member + " and " + member + " own partition " + partition + " in generation " + generation);
+            ownershipConflicts.add("Both " + known.member + " and " + member + " own partition " + partition + " in generation " + generation);
         }
         known.first = Math.min(known.first, offset);
         known.last = Math.max(known.last, offset);
@@ -100,8 +100,8 @@ final class GroupHistory {
     }
 
     /** Returns a description of each commit that is possible only if a partition had two owners at the same time. */
-    synchronized List<String> contended() {
-        List<String> all = new ArrayList<>(contended);
+    synchronized List<String> ownershipConflicts() {
+        List<String> all = new ArrayList<>(ownershipConflicts);
         for (int partition = 0; partition < partitions.size(); partition++) {
             long last = 0;
             for (Map.Entry<Integer, Generation> each : partitions.get(partition).generations.entrySet()) {
@@ -116,8 +116,8 @@ final class GroupHistory {
     }
 
     /** @param sent the offsets of the acknowledged records; a record's partition is its number modulo the number of partitions */
-    synchronized void verify(Acknowledged sent, int recordCount) {
-        assertThat(wrong).as("reads that continue neither at the next offset nor from the committed offset").isEmpty();
+    synchronized void verify(AcknowledgedOffsets sent, int recordCount) {
+        assertThat(readViolations).as("reads that continue neither at the next offset nor from the committed offset").isEmpty();
         List<Integer> skipped = new ArrayList<>();
         for (int number = 0; number < recordCount; number++) {
             long offset = sent.get(number);

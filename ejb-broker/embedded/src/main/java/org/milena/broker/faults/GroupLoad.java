@@ -37,15 +37,15 @@ public final class GroupLoad implements AutoCloseable {
     private final String topic;
     private final String protocol;
     private final GroupHistory history;
-    private final Acknowledged sent = new Acknowledged();
-    private final long[] ends;
+    private final AcknowledgedOffsets sent = new AcknowledgedOffsets();
+    private final long[] endOffsets;
     private final Thread producer;
     private final List<Thread> members = new ArrayList<>();
     private final AtomicReference<Throwable> error = new AtomicReference<>();
-    private final AtomicLong read = new AtomicLong();
+    private final AtomicLong recordsRead = new AtomicLong();
     private final AtomicLong joined = new AtomicLong();
-    private volatile int numbers;
-    private volatile boolean complete;
+    private volatile int sentCount;
+    private volatile boolean stopProducing;
     private volatile boolean stopping;
 
     /**
@@ -58,11 +58,11 @@ public final class GroupLoad implements AutoCloseable {
         this.topic = topic;
         this.protocol = protocol;
         this.history = new GroupHistory(partitions);
-        this.ends = new long[partitions];
-        this.producer = new Thread(() -> guarded(this::produce), topic + "-producer");
+        this.endOffsets = new long[partitions];
+        this.producer = new Thread(() -> runRecordingError(this::produce), topic + "-producer");
         for (int i = 0; i < members; i++) {
             Random random = new Random(seed + i);
-            this.members.add(new Thread(() -> guarded(() -> joinAgainAndAgain(random)), topic + "-member-" + i));
+            this.members.add(new Thread(() -> runRecordingError(() -> runMembers(random)), topic + "-member-" + i));
         }
         producer.start();
         this.members.forEach(Thread::start);
@@ -72,7 +72,7 @@ public final class GroupLoad implements AutoCloseable {
         void run() throws Exception;
     }
 
-    private void guarded(Body body) {
+    private void runRecordingError(Body body) {
         try {
             body.run();
         } catch (Throwable e) {
@@ -88,21 +88,21 @@ public final class GroupLoad implements AutoCloseable {
 
     private void produce() throws InterruptedException {
         try (KafkaProducer<byte[], byte[]> sender = new KafkaProducer<>(properties(), new ByteArraySerializer(), new ByteArraySerializer())) {
-            while (!complete && !stopping) {
-                int partition = numbers % ends.length;
+            while (!stopProducing && !stopping) {
+                int partition = sentCount % endOffsets.length;
                 try {
-                    long offset = sender.send(new ProducerRecord<>(topic, partition, null, String.valueOf(numbers).getBytes())).get().offset();
-                    sent.put(numbers, offset);
-                    ends[partition] = offset + 1;
+                    long offset = sender.send(new ProducerRecord<>(topic, partition, null, String.valueOf(sentCount).getBytes())).get().offset();
+                    sent.put(sentCount, offset);
+                    endOffsets[partition] = offset + 1;
                 } catch (ExecutionException e) {
                     // the outcome is unknown: the record may or may not be read
                 }
-                numbers++;
+                sentCount++;
             }
         }
     }
 
-    private void joinAgainAndAgain(Random random) {
+    private void runMembers(Random random) {
         while (!stopping) {
             Properties properties = properties();
             properties.putAll(Map.of("group.id", topic + "-readers", "group.protocol", protocol, "enable.auto.commit", "false",
@@ -134,7 +134,7 @@ public final class GroupLoad implements AutoCloseable {
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
                 sessions.get(record.partition()).read(record.offset(), Integer.parseInt(new String(record.value())));
                 offsets.put(new TopicPartition(topic, record.partition()), new OffsetAndMetadata(record.offset() + 1));
-                read.incrementAndGet();
+                recordsRead.incrementAndGet();
             }
             if (!offsets.isEmpty()) {
                 commit(consumer, member, offsets);
@@ -160,8 +160,8 @@ public final class GroupLoad implements AutoCloseable {
     }
 
     /** Returns the number of records that members have read, including duplicates. */
-    public long read() {
-        return read.get();
+    public long recordsRead() {
+        return recordsRead.get();
     }
 
     /** Returns the number of members that have joined so far. */
@@ -173,23 +173,23 @@ public final class GroupLoad implements AutoCloseable {
      * Returns the number of commits that are possible only if a partition had two owners at the same time. With the consumer protocol, in Apache
      * Kafka too, a member whose connection breaks may briefly still own a partition that has been assigned to another member.
      */
-    public int contended() {
-        return history.contended().size();
+    public int ownershipConflicts() {
+        return history.ownershipConflicts().size();
     }
 
     /** Waits until more records have been sent, read and committed. */
     public void awaitProgress() throws Exception {
-        int sentBefore = numbers;
-        awaitCommitted("the producer has sent more records", () -> numbers > sentBefore + ends.length);
-        long[] targetOffsets = ends.clone();
-        awaitCommitted("the group reads what has been sent", () -> hasCommitted(targetOffsets));
+        int sentBefore = sentCount;
+        awaitCondition("the producer has sent more records", () -> sentCount > sentBefore + endOffsets.length);
+        long[] targetOffsets = endOffsets.clone();
+        awaitCondition("the group reads what has been sent", () -> hasCommitted(targetOffsets));
     }
 
     private interface Condition {
         boolean holds();
     }
 
-    private void awaitCommitted(String description, Condition condition) throws Exception {
+    private void awaitCondition(String description, Condition condition) throws Exception {
         Wait.until(description, () -> {
             check();
             return condition.holds();
@@ -213,9 +213,9 @@ public final class GroupLoad implements AutoCloseable {
 
     /** Stops the producer, and then stops the members once they have read and committed all records. */
     public void finish() throws Exception {
-        complete = true;
+        stopProducing = true;
         join(producer);
-        awaitCommitted("everything is read", () -> hasCommitted(ends));
+        awaitCondition("everything is read", () -> hasCommitted(endOffsets));
         stopping = true;
         for (Thread member : members) {
             join(member);
@@ -233,15 +233,15 @@ public final class GroupLoad implements AutoCloseable {
      * also verifies that no partition had two owners.
      */
     public void verify() {
-        history.verify(sent, numbers);
+        history.verify(sent, sentCount);
         if (protocol.equals("classic")) {
-            assertThat(history.contended()).as("commits that show two concurrent owners of a partition").isEmpty();
+            assertThat(history.ownershipConflicts()).as("commits that show two concurrent owners of a partition").isEmpty();
         }
     }
 
     @Override
     public void close() throws InterruptedException {
-        complete = true;
+        stopProducing = true;
         stopping = true;
         producer.interrupt();
         producer.join(Duration.ofSeconds(30).toMillis());

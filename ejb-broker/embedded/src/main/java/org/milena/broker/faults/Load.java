@@ -38,7 +38,7 @@ public final class Load implements AutoCloseable {
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong commits = new AtomicLong();
     /** Of each producer. */
-    private final List<Acknowledged> acks = new ArrayList<>();
+    private final List<AcknowledgedOffsets> acks = new ArrayList<>();
     /** The number of the record that each producer has sent last. */
     private final AtomicIntegerArray sent;
     private final long[] committed;
@@ -64,7 +64,7 @@ public final class Load implements AutoCloseable {
         this.sent = new AtomicIntegerArray(producers);
         for (int i = 0; i < producers; i++) {
             int number = i;
-            acks.add(new Acknowledged());
+            acks.add(new AcknowledgedOffsets());
             threads.add(new Thread(() -> guarded(() -> produce(number)), "p" + i));
         }
         threads.add(new Thread(() -> guarded(this::commit), "committer"));

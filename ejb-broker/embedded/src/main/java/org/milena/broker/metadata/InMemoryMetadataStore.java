@@ -46,7 +46,7 @@ public final class InMemoryMetadataStore extends MemoryMetadataStore {
     public InMemoryMetadataStore copy() {
         synchronized (data) {
             Data copy = new Data();
-            copy.become(data);
+            copy.copyFrom(data);
             return new InMemoryMetadataStore(copy);
         }
     }
@@ -54,7 +54,7 @@ public final class InMemoryMetadataStore extends MemoryMetadataStore {
     /** All brokers that share this store see it as it was then. */
     public void goBackTo(InMemoryMetadataStore backup) {
         synchronized (data) {
-            data.become(backup.data);
+            data.copyFrom(backup.data);
         }
     }
 
@@ -73,7 +73,7 @@ public final class InMemoryMetadataStore extends MemoryMetadataStore {
     }
 
     @Override
-    void reach() {
+    void checkAvailable() {
         if (failure != null) {
             throw failure;
         }
@@ -83,7 +83,7 @@ public final class InMemoryMetadataStore extends MemoryMetadataStore {
     public void createTopic(TopicRow topic) {
         synchronized (data) {
             if (topic.name().equals(unlucky)) {
-                decide();
+                checkMayWrite();
                 throw error;
             }
             super.createTopic(topic);

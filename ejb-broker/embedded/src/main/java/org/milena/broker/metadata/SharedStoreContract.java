@@ -206,7 +206,7 @@ public abstract class SharedStoreContract {
     }
 
     private static long takeControl(Access access, Member member) {
-        long epoch = access.members.takeControl(member.id(), member.incarnation(), access.members.beat(member.id(), member.incarnation())
+        long epoch = access.members.takeControl(member.id(), member.incarnation(), access.members.heartbeat(member.id(), member.incarnation())
                 .controllerEpoch());
         access.metadata.decideAs(epoch);
         return epoch;
@@ -284,18 +284,18 @@ public abstract class SharedStoreContract {
 
     @Test
     void aNewBrokerIdHasNeverBeenUsed() {
-        int first = a.members.newBroker();
+        int first = a.members.allocateBrokerId();
         assertThat(first).isPositive();
-        int second = b.members.newBroker();
+        int second = b.members.allocateBrokerId();
         assertThat(second).as("reserved though it has not started").isGreaterThan(first);
         int started = second + 5;
         a.metadata.newIncarnation(started, 0);
-        assertThat(b.members.newBroker()).isGreaterThan(started);
+        assertThat(b.members.allocateBrokerId()).isGreaterThan(started);
         int assigned = started + 10;
         Uuid id = Uuid.randomUuid();
         a.metadata.createTopic(new TopicRow(id, "t-" + id, false, false, List.of(new PartitionRow(0, 1, 0, List.of(1, assigned), List.of(1), 0)),
                 Map.of()));
-        assertThat(b.members.newBroker()).as("used by a release that did not register").isGreaterThan(assigned);
+        assertThat(b.members.allocateBrokerId()).as("used by a release that did not register").isGreaterThan(assigned);
     }
 
     @Test
@@ -311,7 +311,7 @@ public abstract class SharedStoreContract {
                     Access access = accesses.get(i);
                     Member member = startBroker(access, i + 1);
                     epochs.add(threads.submit(() -> {
-                        long seen = access.members.beat(member.id(), member.incarnation()).controllerEpoch();
+                        long seen = access.members.heartbeat(member.id(), member.incarnation()).controllerEpoch();
                         barrier.await();
                         return access.members.takeControl(member.id(), member.incarnation(), seen);
                     }));
@@ -322,7 +322,7 @@ public abstract class SharedStoreContract {
                 }
                 assertThat(results).filteredOn(epoch -> epoch > 0).hasSize(1);
                 int controller = results.indexOf(Collections.max(results)) + 1;
-                ClusterView view = a.members.beat(99, startBroker(a, 99).incarnation());
+                ClusterView view = a.members.heartbeat(99, startBroker(a, 99).incarnation());
                 assertThat(view.controller()).isEqualTo(controller);
                 assertThat(view.controllerEpoch()).isEqualTo(Collections.max(results));
             }
@@ -338,14 +338,14 @@ public abstract class SharedStoreContract {
         List<Address> addresses = List.of(new Address("PLAINTEXT", "one.example", 9092), new Address("SASL_SSL", "::1", 9093));
         BrokerSecurity security = new BrokerSecurity("0123abcd", "SASL_SSL", true, false);
         a.members.register(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL, security));
-        Member seen = registered(b.members.beat(2, two.incarnation()), 1);
+        Member seen = registered(b.members.heartbeat(2, two.incarnation()), 1);
         assertThat(seen).usingRecursiveComparison().ignoringFields("beats")
             .isEqualTo(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL, security));
         assertThat(a.members.view()).as("without a heartbeat").isEqualTo(a.members.view());
         assertThat(registered(a.members.view(), 1)).isEqualTo(seen);
-        a.members.beat(1, one.incarnation());
-        ClusterView after = b.members.beat(2, two.incarnation());
-        assertThat(registered(after, 1).beats()).isGreaterThan(seen.beats());
+        a.members.heartbeat(1, one.incarnation());
+        ClusterView after = b.members.heartbeat(2, two.incarnation());
+        assertThat(registered(after, 1).heartbeats()).isGreaterThan(seen.heartbeats());
         assertThat(after.members()).extracting(Member::id).isSorted().contains(1, 2);
         assertThat(registered(after, 2).rack()).isNull();
         assertThat(registered(after, 2).addresses()).isEmpty();
@@ -358,11 +358,11 @@ public abstract class SharedStoreContract {
         Member old = new Member(61, b.metadata.newIncarnation(61, 0), 0, Member.State.ACTIVE, List.of(), null, LEVEL - 1);
         b.members.register(old);
         a.members.raiseLevel(LEVEL, Set.of());
-        assertThat(a.members.beat(1, one.incarnation()).level()).as("the older broker is live").isLessThan(LEVEL);
+        assertThat(a.members.heartbeat(1, one.incarnation()).level()).as("the older broker is live").isLessThan(LEVEL);
         a.members.raiseLevel(LEVEL, Set.of(old.incarnation()));
-        assertThat(a.members.beat(1, one.incarnation()).level()).isEqualTo(LEVEL);
+        assertThat(a.members.heartbeat(1, one.incarnation()).level()).isEqualTo(LEVEL);
         assertThat(b.members.view().level()).isEqualTo(LEVEL);
-        assertThatThrownBy(() -> b.members.beat(61, old.incarnation())).isInstanceOf(StaleBrokerEpochException.class);
+        assertThatThrownBy(() -> b.members.heartbeat(61, old.incarnation())).isInstanceOf(StaleBrokerEpochException.class);
         assertThatThrownBy(() -> b.members.register(old)).isInstanceOf(UnsupportedVersionException.class);
         a.members.raiseLevel(LEVEL - 1, Set.of());
         assertThat(a.members.view().level()).as("the level never decreases").isEqualTo(LEVEL);
@@ -380,7 +380,7 @@ public abstract class SharedStoreContract {
         assertThat(b.members.unregister(72, earlier.incarnation())).isFalse();
         assertThat(b.members.unregister(72, later.incarnation())).isTrue();
         assertThat(a.members.view().members()).extracting(Member::id).contains(71).doesNotContain(72);
-        assertThat(a.members.newBroker()).as("the id is not reused").isGreaterThan(72);
+        assertThat(a.members.allocateBrokerId()).as("the id is not reused").isGreaterThan(72);
     }
 
     @Test
@@ -388,16 +388,16 @@ public abstract class SharedStoreContract {
         Member first = startBroker(a, 1);
         long epoch = takeControl(a, first);
         Member second = startBroker(b, 1);
-        assertThatThrownBy(() -> a.members.beat(1, first.incarnation())).isInstanceOf(StaleBrokerEpochException.class);
+        assertThatThrownBy(() -> a.members.heartbeat(1, first.incarnation())).isInstanceOf(StaleBrokerEpochException.class);
         assertThatThrownBy(() -> a.members.register(first)).isInstanceOf(StaleBrokerEpochException.class);
         assertThatThrownBy(() -> a.members.takeControl(1, first.incarnation(), epoch)).isInstanceOf(StaleBrokerEpochException.class);
-        ClusterView view = b.members.beat(1, second.incarnation());
+        ClusterView view = b.members.heartbeat(1, second.incarnation());
         assertThat(view.controller()).as("the controller role is not inherited").isEqualTo(-1);
         assertThat(takeControl(b, second)).isGreaterThan(epoch);
         a.members.resign(1, first.incarnation());
-        assertThat(b.members.beat(1, second.incarnation()).controller()).isEqualTo(1);
+        assertThat(b.members.heartbeat(1, second.incarnation()).controller()).isEqualTo(1);
         b.members.resign(1, second.incarnation());
-        assertThat(b.members.beat(1, second.incarnation()).controller()).isEqualTo(-1);
+        assertThat(b.members.heartbeat(1, second.incarnation()).controller()).isEqualTo(-1);
     }
 
     @Test

@@ -31,7 +31,7 @@ public class MemoryAccessStore implements AccessStore {
     }
 
     /** A hook through which a subclass simulates a database failure. {@link #users} and {@link #tokens} do not call it. */
-    void ensureUp() {
+    void checkAvailable() {
         // Memory is always available.
     }
 
@@ -41,7 +41,7 @@ public class MemoryAccessStore implements AccessStore {
     }
 
     @Override
-    public synchronized boolean addFirst(StoredUser user) {
+    public synchronized boolean addFirstUser(StoredUser user) {
         if (!users.isEmpty()) {
             return false;
         }
@@ -50,14 +50,14 @@ public class MemoryAccessStore implements AccessStore {
     }
 
     @Override
-    public synchronized long userChanges() {
-        ensureUp();
+    public synchronized long userChangeCount() {
+        checkAvailable();
         return userChanges;
     }
 
     @Override
     public synchronized StoredUser update(String name, UnaryOperator<StoredUser> change) {
-        ensureUp();
+        checkAvailable();
         StoredUser next = users.compute(name, (key, stored) -> change.apply(stored));
         tokens.values().removeIf(token -> next == null && token.user().equals(name));
         userChanges++;
@@ -66,19 +66,19 @@ public class MemoryAccessStore implements AccessStore {
 
     @Override
     public synchronized String secret(String name, String initial) {
-        ensureUp();
+        checkAvailable();
         return secrets.computeIfAbsent(name, key -> initial);
     }
 
     @Override
     public synchronized String findSecret(String name) {
-        ensureUp();
+        checkAvailable();
         return secrets.get(name);
     }
 
     @Override
     public synchronized Map<String, String> secrets(String prefix) {
-        ensureUp();
+        checkAvailable();
         Map<String, String> found = new TreeMap<>(secrets);
         found.keySet().removeIf(name -> !name.startsWith(prefix));
         return found;
@@ -86,7 +86,7 @@ public class MemoryAccessStore implements AccessStore {
 
     @Override
     public synchronized String updateSecret(String name, UnaryOperator<String> change) {
-        ensureUp();
+        checkAvailable();
         userChanges++;
         return secrets.compute(name, (key, stored) -> change.apply(stored));
     }
@@ -98,28 +98,28 @@ public class MemoryAccessStore implements AccessStore {
 
     @Override
     public synchronized void add(StoredToken token) {
-        ensureUp();
+        checkAvailable();
         tokens.put(token.hash(), token);
         userChanges++;
     }
 
     @Override
     public synchronized void deleteToken(String user, String name) {
-        ensureUp();
+        checkAvailable();
         tokens.values().removeIf(token -> token.user().equals(user) && token.token().name().equals(name));
         userChanges++;
     }
 
     @Override
-    public synchronized void tokenUsed(String user, String name, Instant at) {
-        ensureUp();
+    public synchronized void recordTokenUse(String user, String name, Instant at) {
+        checkAvailable();
         tokens.replaceAll((hash, token) -> !token.user().equals(user) || !token.token().name().equals(name) ? token
                 : new StoredToken(user, hash, new Token(name, token.token().createdAt(), token.token().expiresAt(), at)));
     }
 
     @Override
     public synchronized void append(List<AuditedChange> changes) {
-        ensureUp();
+        checkAvailable();
         for (AuditedChange change : changes) {
             Entry entry = change.entry();
             audit.add(0, new AuditedChange(new Entry(++lastId, entry.at(), entry.user(), entry.address(), entry.origin(), entry.operation(),
@@ -128,28 +128,28 @@ public class MemoryAccessStore implements AccessStore {
     }
 
     @Override
-    public synchronized long lastAudited() {
-        ensureUp();
+    public synchronized long lastAuditId() {
+        checkAvailable();
         return lastId;
     }
 
     @Override
-    public synchronized List<Entry> audit(Query query) {
-        ensureUp();
+    public synchronized List<Entry> searchAudit(Query query) {
+        checkAvailable();
         return audit.stream().map(AuditedChange::entry).filter(entry -> entry.id() < query.before()).filter(entry -> Stream.of(entry.user(),
                 entry.operation(), entry.subject()).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(query.text().toLowerCase(Locale.ROOT))))
                 .limit(query.limit()).toList();
     }
 
     @Override
-    public synchronized List<AuditedChange> latest(int count) {
-        ensureUp();
+    public synchronized List<AuditedChange> latestAuditEntries(int count) {
+        checkAvailable();
         return audit.stream().limit(count).toList();
     }
 
     @Override
-    public synchronized void forgetAudit(Instant before, long maxEntries) {
-        ensureUp();
+    public synchronized void pruneAudit(Instant before, long maxEntries) {
+        checkAvailable();
         audit.removeIf(change -> change.entry().at().isBefore(before) || change.entry().id() <= lastId - maxEntries);
     }
 }

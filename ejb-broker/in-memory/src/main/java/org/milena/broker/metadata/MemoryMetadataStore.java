@@ -49,7 +49,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         private int level = 1;
         private byte[] secret;
 
-        void become(Data other) {
+        void copyFrom(Data other) {
             replace(topics, other.topics);
             configs.clear();
             other.configs.forEach((type, byName) -> byName.forEach((name, values) ->
@@ -91,13 +91,13 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     }
 
     /** A hook through which a subclass simulates a database failure. Called with the lock held; {@link #load} does not call it. */
-    void reach() {
+    void checkAvailable() {
         // Memory is always available.
     }
 
     /** Called before each change of topics, partitions or configs. Refuses the change if this broker is not the current controller. */
-    void decide() {
-        reach();
+    void checkMayWrite() {
+        checkAvailable();
         if (writeEpoch < 0) {
             throw new NotControllerException("This broker is not the controller");
         }
@@ -141,7 +141,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void countAbove(long changes, long controllerEpoch) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             data.changes = Math.max(data.changes, changes) + 1;
             data.fullReadBelow = data.changes;
             data.controllerEpoch = Math.max(data.controllerEpoch, controllerEpoch) + 1;
@@ -175,7 +175,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public Changes changesSince(long changes) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             boolean whole = changes < data.fullReadBelow || changes > data.changes;
             List<TopicRow> topics = data.topics.values().stream().filter(topic -> whole || data.topicChanges.get(topic.id()) > changes).toList();
             Set<Uuid> gone = new HashSet<>();
@@ -199,7 +199,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     public String clusterId(String preferred) {
         synchronized (data) {
             if (data.clusterId == null) {
-                reach();
+                checkAvailable();
                 data.clusterId = preferred != null ? preferred : Uuid.randomUuid().toString();
             }
             return data.clusterId;
@@ -216,7 +216,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public long newIncarnation(int brokerId, long above) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             long incarnation = Math.max(lastIncarnation(), above) + 1;
             data.incarnations.put(brokerId, incarnation);
             return incarnation;
@@ -226,7 +226,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void createTopic(TopicRow topic) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             if (data.topics.values().stream().anyMatch(t -> t.name().equals(topic.name()))) {
                 throw new TopicExistsException("Topic '" + topic.name() + "' already exists.");
             }
@@ -237,7 +237,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void deleteTopic(Uuid id) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             if (data.topics.remove(id) != null) {
                 data.deleted.add(id);
                 recordChange(id);
@@ -248,7 +248,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void forgetDeleted(Collection<Uuid> ids) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             if (data.deleted.removeAll(ids)) {
                 countChange();
             }
@@ -270,7 +270,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void addPartitions(Uuid topicId, List<PartitionRow> added) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             TopicRow row = topic(topicId);
             List<PartitionRow> all = new ArrayList<>(row.partitions());
             for (PartitionRow partition : added) {
@@ -288,7 +288,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void removePartitions(Uuid topicId, int from) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             TopicRow row = topic(topicId);
             put(withPartitions(row, row.partitions().stream().filter(p -> p.index() < from || p.leaderEpoch() >= 0).toList()));
         }
@@ -302,7 +302,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public boolean updatePartitions(List<PartitionUpdate> updates) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             for (PartitionUpdate update : updates) {
                 TopicRow row = data.topics.get(update.topicId());
                 int index = update.next().index();
@@ -325,7 +325,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void alterConfigs(String type, String name, Map<String, String> changes) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             if (type.equals("topic")) {
                 TopicRow row = data.topics.values().stream().filter(t -> t.name().equals(name)).findFirst().orElseThrow();
                 put(new TopicRow(row.id(), row.name(), row.internal(), row.configsHeld(), row.partitions(), withChanges(row.configs(), changes)));
@@ -356,7 +356,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void releaseConfigs(Uuid topicId) {
         synchronized (data) {
-            decide();
+            checkMayWrite();
             TopicRow row = topic(topicId);
             put(new TopicRow(row.id(), row.name(), row.internal(), false, row.partitions(), row.configs()));
         }
@@ -365,7 +365,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public long allocateProducerIds(long above, int size) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             long first = Math.max(data.nextProducerId, above + 1);
             data.nextProducerId = first + size;
             return first;
@@ -378,9 +378,9 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     }
 
     @Override
-    public int newBroker() {
+    public int allocateBrokerId() {
         synchronized (data) {
-            reach();
+            checkAvailable();
             IntStream replicas = data.topics.values().stream().flatMap(topic -> topic.partitions().stream())
                     .flatMapToInt(partition -> partition.replicas().stream().mapToInt(Integer::intValue));
             IntStream registered = Stream.concat(data.incarnations.keySet().stream(), data.members.keySet().stream()).mapToInt(Integer::intValue);
@@ -393,7 +393,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void reserve(int broker) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             data.incarnations.putIfAbsent(broker, 0L);
         }
     }
@@ -405,7 +405,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public ClusterView view() {
         synchronized (data) {
-            reach();
+            checkAvailable();
             return currentView();
         }
     }
@@ -427,8 +427,8 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void register(Member member) {
         synchronized (data) {
-            reach();
-            currentView().admit(member.level());
+            checkAvailable();
+            currentView().ensureLevelSupported(member.level());
             Member before = data.members.get(member.id());
             if (before != null && before.incarnation() > member.incarnation()) {
                 throw new StaleBrokerEpochException("Broker " + member.id() + " has since registered with incarnation " + before.incarnation());
@@ -436,16 +436,16 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             if (data.controller == member.id() && (before == null || before.incarnation() != member.incarnation())) {
                 data.controller = -1;
             }
-            data.members.put(member.id(), withHeartbeats(member, before == null ? 1 : before.beats() + 1));
+            data.members.put(member.id(), withHeartbeats(member, before == null ? 1 : before.heartbeats() + 1));
         }
     }
 
     @Override
-    public ClusterView beat(int broker, long incarnation) {
+    public ClusterView heartbeat(int broker, long incarnation) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             Member member = member(broker, incarnation);
-            data.members.put(broker, withHeartbeats(member, member.beats() + 1));
+            data.members.put(broker, withHeartbeats(member, member.heartbeats() + 1));
             return currentView();
         }
     }
@@ -453,7 +453,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public long takeControl(int broker, long incarnation, long expectedEpoch) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             member(broker, incarnation);
             if (data.controllerEpoch != expectedEpoch) {
                 return 0;
@@ -466,7 +466,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void raiseLevel(int level, Set<Long> deadIncarnations) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             List<Member> below = data.members.values().stream().filter(member -> member.level() < level && member.state() != Member.State.STOPPED)
                     .toList();
             if (data.level < level && below.stream().allMatch(member -> deadIncarnations.contains(member.incarnation()))) {
@@ -479,7 +479,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public boolean unregister(int broker, long incarnation) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             Member member = data.members.get(broker);
             return member != null && member.incarnation() == incarnation
                     && data.topics.values().stream().flatMap(topic -> topic.partitions().stream())
@@ -490,7 +490,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public void resign(int broker, long incarnation) {
         synchronized (data) {
-            reach();
+            checkAvailable();
             Member member = data.members.get(broker);
             if (data.controller == broker && member != null && member.incarnation() == incarnation) {
                 data.controller = -1;
@@ -501,7 +501,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public byte[] secret() {
         synchronized (data) {
-            reach();
+            checkAvailable();
             if (data.secret == null) {
                 data.secret = new byte[32];
                 RANDOM.nextBytes(data.secret);

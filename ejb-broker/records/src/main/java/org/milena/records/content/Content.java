@@ -23,14 +23,14 @@ public record Content(byte[] bytes, int size, byte[] schemaHeader, RecordPart pa
     }
 
     /** Whether the record's headers reach one of the broker's limits, so that they may be incomplete. */
-    public static boolean hasCutHeaders(StoredRecord stored) {
+    public static boolean hasTruncatedHeaders(StoredRecord stored) {
         return stored.headers().size() >= MAX_HEADERS || stored.headers().stream().anyMatch(header ->
                 header.name().getBytes(StandardCharsets.UTF_8).length >= MAX_HEADER_BYTES || of(header).size >= MAX_HEADER_BYTES);
     }
 
     /** Whether any part of the record may be incomplete. */
-    public static boolean hasCutPart(StoredRecord stored) {
-        return ofKey(stored).isCut() || ofValue(stored).isCut() || hasCutHeaders(stored);
+    public static boolean hasTruncatedPart(StoredRecord stored) {
+        return ofKey(stored).isTruncated() || ofValue(stored).isTruncated() || hasTruncatedHeaders(stored);
     }
 
     public static Content ofKey(StoredRecord stored) {
@@ -64,7 +64,7 @@ public record Content(byte[] bytes, int size, byte[] schemaHeader, RecordPart pa
     }
 
     /** Whether the bytes are only the beginning of the content. */
-    public boolean isCut() {
+    public boolean isTruncated() {
         return bytes != null && bytes.length < size;
     }
 }

@@ -42,9 +42,9 @@ public final class ContentReader {
     }
 
     /** Decodes content without changing its text. The text is null for null content and for {@link Format#HEX}, which needs only the bytes. */
-    public Shown decode(Content content, Format format) {
+    public DecodedContent decode(Content content, Format format) {
         if (content.isNull()) {
-            return Shown.as(format == Format.AUTO ? Format.TEXT : format, null);
+            return DecodedContent.of(format == Format.AUTO ? Format.TEXT : format, null);
         }
         ByteBuffer bytes = ByteBuffer.wrap(content.bytes());
         return switch (format) {
@@ -52,29 +52,29 @@ public final class ContentReader {
             case TEXT -> text(content);
             case JSON -> json(content);
             case HEX -> binary(null);
-            case BASE64 -> Shown.as(format, Base64.getEncoder().encodeToString(content.bytes()));
-            case LONG -> content.size() == Long.BYTES ? Shown.as(format, Long.toString(bytes.getLong()))
-                    : detect(content).with("A Long has 8 bytes, not " + content.size());
-            case INTEGER -> content.size() == Integer.BYTES ? Shown.as(format, Integer.toString(bytes.getInt()))
-                    : detect(content).with("An Integer has 4 bytes, not " + content.size());
+            case BASE64 -> DecodedContent.of(format, Base64.getEncoder().encodeToString(content.bytes()));
+            case LONG -> content.size() == Long.BYTES ? DecodedContent.of(format, Long.toString(bytes.getLong()))
+                    : detect(content).withProblem("A Long has 8 bytes, not " + content.size());
+            case INTEGER -> content.size() == Integer.BYTES ? DecodedContent.of(format, Integer.toString(bytes.getInt()))
+                    : detect(content).withProblem("An Integer has 4 bytes, not " + content.size());
             case UUID -> uuid(content);
-            case SCHEMA -> bySchema(content);
+            case SCHEMA -> decodeWithSchemaOrHex(content);
         };
     }
 
     /** Decodes content for display: JSON is indented, and invisible characters are replaced by visible ones. */
-    public Shown show(Content content, Format format) {
-        Shown decoded = decode(content, format);
+    public DecodedContent decodeForDisplay(Content content, Format format) {
+        DecodedContent decoded = decode(content, format);
         if (content.isNull()) {
             return decoded;
         }
         String text = decoded.format() == Format.HEX ? hexDump(content.bytes())
-                : PlainText.visible(decoded.format().isJson() ? JsonEscapes.decodeLetters(JsonText.indent(decoded.text())) : decoded.text());
-        return new Shown(decoded.format(), text, decoded.schema(), decoded.problem());
+                : PlainText.escapeInvisible(decoded.format().isJson() ? JsonEscapes.decodeLetters(JsonText.indent(decoded.text())) : decoded.text());
+        return new DecodedContent(decoded.format(), text, decoded.schema(), decoded.problem());
     }
 
     /** Returns the beginning of decoded content as one line, or null for null content. */
-    public static String preview(Content content, Shown decoded, int length) {
+    public static String preview(Content content, DecodedContent decoded, int length) {
         if (content.isNull()) {
             return null;
         }
@@ -82,11 +82,11 @@ public final class ContentReader {
             return hexDump(Arrays.copyOf(content.bytes(), Math.min(content.size(), BYTES_PER_LINE))) + (content.size() > BYTES_PER_LINE ? " …" : "");
         }
         String text = decoded.text().substring(0, Math.min(decoded.text().length(), 8 * length));
-        String line = WHITESPACE.matcher(JsonText.mayBe(text) ? JsonEscapes.decodeLetters(text) : text).replaceAll(" ");
-        return PlainText.abbreviate(PlainText.visible(line), length, text.length() < decoded.text().length());
+        String line = WHITESPACE.matcher(JsonText.looksLikeJson(text) ? JsonEscapes.decodeLetters(text) : text).replaceAll(" ");
+        return PlainText.abbreviate(PlainText.escapeInvisible(line), length, text.length() < decoded.text().length());
     }
 
-    private Shown detect(Content content) {
+    private DecodedContent detect(Content content) {
         SchemaFrame frame = frame(content);
         if (frame == null) {
             return detectWithoutSchema(content);
@@ -94,9 +94,9 @@ public final class ContentReader {
         try {
             return decodeWithSchema(content, false).shown();
         } catch (RegistryClientException | InvalidPayloadException e) {
-            Shown plain = detectWithoutSchema(content);
+            DecodedContent plain = detectWithoutSchema(content);
             if (frame.inHeader()) {
-                return plain.format() == Format.JSON ? plain.with(e.getMessage()) : binary(e.getMessage());
+                return plain.format() == Format.JSON ? plain.withProblem(e.getMessage()) : binary(e.getMessage());
             }
             // A Long between 2^24 and 2^56 also begins with a zero byte and a positive number, which look like the magic byte and a schema id.
             boolean falsePositive = e instanceof RegistryClientException failure ? failure.kind() == Kind.NOT_FOUND : plain.format() == Format.LONG;
@@ -104,10 +104,10 @@ public final class ContentReader {
         }
     }
 
-    private Shown detectWithoutSchema(Content content) {
+    private DecodedContent detectWithoutSchema(Content content) {
         String text = PlainText.decode(content);
         if (text != null && PlainText.isReadable(text)) {
-            return Shown.as(JsonText.mayBe(text) && JsonText.problem(text) == null ? Format.JSON : Format.TEXT, text);
+            return DecodedContent.of(JsonText.looksLikeJson(text) && JsonText.findError(text) == null ? Format.JSON : Format.TEXT, text);
         }
         return switch (content.size()) {
             case Integer.BYTES -> decode(content, Format.INTEGER);
@@ -117,31 +117,31 @@ public final class ContentReader {
         };
     }
 
-    private static Shown binary(String problem) {
-        return Shown.as(Format.HEX, null).with(problem);
+    private static DecodedContent binary(String problem) {
+        return DecodedContent.of(Format.HEX, null).withProblem(problem);
     }
 
-    private static Shown text(Content content) {
+    private static DecodedContent text(Content content) {
         String text = PlainText.decode(content);
-        return text != null ? Shown.as(Format.TEXT, text) : binary("The bytes are not valid UTF-8");
+        return text != null ? DecodedContent.of(Format.TEXT, text) : binary("The bytes are not valid UTF-8");
     }
 
-    private static Shown json(Content content) {
-        Shown text = text(content);
+    private static DecodedContent json(Content content) {
+        DecodedContent text = text(content);
         if (text.problem() != null) {
             return text;
         }
-        String problem = content.isCut() ? "it is truncated" : JsonText.problem(text.text());
-        return problem == null ? Shown.as(Format.JSON, text.text()) : text.with("Invalid JSON: " + problem);
+        String problem = content.isTruncated() ? "it is truncated" : JsonText.findError(text.text());
+        return problem == null ? DecodedContent.of(Format.JSON, text.text()) : text.withProblem("Invalid JSON: " + problem);
     }
 
-    private Shown uuid(Content content) {
+    private DecodedContent uuid(Content content) {
         if (content.size() == UUID_BYTES) {
-            return Shown.as(Format.UUID, binaryUuid(content).toString());
+            return DecodedContent.of(Format.UUID, binaryUuid(content).toString());
         }
         String text = PlainText.decode(content);
-        return text != null && ContentWriter.UUID.matcher(text).matches() ? Shown.as(Format.UUID, text)
-                : detect(content).with("A UUID has 36 characters or 16 bytes");
+        return text != null && ContentWriter.UUID.matcher(text).matches() ? DecodedContent.of(Format.UUID, text)
+                : detect(content).withProblem("A UUID has 36 characters or 16 bytes");
     }
 
     private static UUID binaryUuid(Content content) {
@@ -185,7 +185,7 @@ public final class ContentReader {
         return SchemaContent.decode(content, frame, schema(content, frame.id()), withBranches);
     }
 
-    private Shown bySchema(Content content) {
+    private DecodedContent decodeWithSchemaOrHex(Content content) {
         try {
             return decodeWithSchema(content, false).shown();
         } catch (RegistryClientException | InvalidPayloadException e) {
@@ -194,36 +194,36 @@ public final class ContentReader {
     }
 
     /** Returns the text for a user to copy: the decoded text without changes for display, or hex digits for binary content. */
-    public String original(Content content, Format format) {
-        Shown decoded = decode(content, format);
+    public String originalText(Content content, Format format) {
+        DecodedContent decoded = decode(content, format);
         return decoded.format() == Format.HEX && !content.isNull() ? HexFormat.of().formatHex(content.bytes()) : decoded.text();
     }
 
     /** Converts content for an export file: to JSON if a schema decodes it, to unchanged text if it is readable, and otherwise to base64. */
-    public Exported export(Content content) {
+    public ExportedContent export(Content content) {
         if (content.isNull()) {
-            return new Exported("null", null);
+            return new ExportedContent("null", null);
         }
         if (frame(content) == null) {
             return exportWithoutSchema(content);
         }
         try {
             SchemaContent decoded = decodeWithSchema(content);
-            return new Exported("schema", decoded.json(), decoded.branches());
+            return new ExportedContent("schema", decoded.json(), decoded.branches());
         } catch (RegistryClientException | InvalidPayloadException e) {
             return exportWithoutSchema(content);
         }
     }
 
-    private static Exported exportWithoutSchema(Content content) {
+    private static ExportedContent exportWithoutSchema(Content content) {
         String text = PlainText.decode(content);
-        return text != null && PlainText.isReadable(text) ? new Exported("text", text)
-                : new Exported("base64", Base64.getEncoder().encodeToString(content.bytes()));
+        return text != null && PlainText.isReadable(text) ? new ExportedContent("text", text)
+                : new ExportedContent("base64", Base64.getEncoder().encodeToString(content.bytes()));
     }
 
     /** Like {@link #value(Content)}, but returns a number or a UUID string if that format is requested and the content fits it. */
     public Object value(Content content, Format format) {
-        Shown decoded = format == Format.LONG || format == Format.INTEGER || format == Format.UUID ? decode(content, format) : null;
+        DecodedContent decoded = format == Format.LONG || format == Format.INTEGER || format == Format.UUID ? decode(content, format) : null;
         if (decoded == null || decoded.text() == null || decoded.problem() != null) {
             return value(content);
         }
@@ -255,7 +255,7 @@ public final class ContentReader {
             return content.bytes();
         }
         try {
-            return JsonText.mayBe(text) ? JsonText.parse(text) : text;
+            return JsonText.looksLikeJson(text) ? JsonText.parse(text) : text;
         } catch (JsonException e) {
             return text;
         }

@@ -34,7 +34,7 @@ public final class ContentWriter {
     }
 
     private static byte[] json(String text) {
-        String problem = JsonText.problem(text);
+        String problem = JsonText.findError(text);
         if (problem != null) {
             throw new IllegalArgumentException(problem);
         }
@@ -102,14 +102,14 @@ public final class ContentWriter {
         if (text == null || !PlainText.isReadable(text)) {
             return bytes.length == Long.BYTES ? Format.LONG : bytes.length == Integer.BYTES ? Format.INTEGER : Format.BASE64;
         }
-        if (!PlainText.visible(text).equals(text) || text.indexOf('\r') >= 0 || text.startsWith("\n")) {
+        if (!PlainText.escapeInvisible(text).equals(text) || text.indexOf('\r') >= 0 || text.startsWith("\n")) {
             return Format.BASE64;
         }
-        return JsonText.mayBe(text) && JsonText.problem(text) == null ? Format.JSON : Format.TEXT;
+        return JsonText.looksLikeJson(text) && JsonText.findError(text) == null ? Format.JSON : Format.TEXT;
     }
 
     /** The inverse of {@link #write}, for the format that {@link #formatFor} returns. */
     public static String text(byte[] bytes, Format format) {
-        return bytes == null ? "" : new ContentReader(null).original(Content.of(bytes), format);
+        return bytes == null ? "" : new ContentReader(null).originalText(Content.of(bytes), format);
     }
 }

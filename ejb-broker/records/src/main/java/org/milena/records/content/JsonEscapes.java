@@ -19,7 +19,7 @@ public final class JsonEscapes {
         return json.indexOf('\\') < 0 ? json : ESCAPE.matcher(json).replaceAll(escape -> {
             String decoded = decode(escape);
             int c = decoded.codePointAt(0);
-            boolean letter = c > 0x7f && Character.getType(c) != Character.SURROGATE && PlainText.visible(decoded).equals(decoded);
+            boolean letter = c > 0x7f && Character.getType(c) != Character.SURROGATE && PlainText.escapeInvisible(decoded).equals(decoded);
             return Matcher.quoteReplacement(letter ? decoded : escape.group());
         });
     }

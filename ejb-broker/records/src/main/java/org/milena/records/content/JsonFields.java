@@ -24,7 +24,7 @@ public final class JsonFields {
     }
 
     /** Passes the path and the text of each field in document order, or nothing if the content is not JSON. */
-    public static void forEach(Shown decoded, BiConsumer<String, String> fields) {
+    public static void forEach(DecodedContent decoded, BiConsumer<String, String> fields) {
         if (decoded.format().isJson() && decoded.text() != null) {
             try (JsonParser parser = JsonText.PARSERS.createParser(new StringReader(decoded.text()))) {
                 new JsonFields(parser, fields).visit("", parser.next());

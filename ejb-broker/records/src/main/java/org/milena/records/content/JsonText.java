@@ -33,7 +33,7 @@ public final class JsonText {
     }
 
     /** Whether the text begins like a JSON object or array. Numbers and literals are valid JSON too, but are treated as plain text. */
-    static boolean mayBe(String text) {
+    static boolean looksLikeJson(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (!Character.isWhitespace(c)) {
@@ -44,7 +44,7 @@ public final class JsonText {
     }
 
     /** Returns a description of the first error and its position, or null if the text is valid JSON. */
-    public static String problem(String text) {
+    public static String findError(String text) {
         try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
             int depth = 0;
             while (parser.hasNext()) {

@@ -20,7 +20,7 @@ public final class PlainText {
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(bytes.length);
-        CoderResult result = decoder.decode(in, out, !content.isCut());
+        CoderResult result = decoder.decode(in, out, !content.isTruncated());
         return result.isError() ? null : out.flip().toString();
     }
 
@@ -46,7 +46,7 @@ public final class PlainText {
      * Replaces characters that are invisible or could mislead a user. ASCII control characters become their Unicode control pictures. Others, such
      * as zero-width characters and those that change the text direction, become their code, as in {@code <U+202E>}. Line breaks and tabs remain.
      */
-    public static String visible(String text) {
+    public static String escapeInvisible(String text) {
         StringBuilder result = null;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

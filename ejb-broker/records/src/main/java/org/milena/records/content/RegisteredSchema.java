@@ -41,7 +41,7 @@ public record RegisteredSchema(int id, UUID guid, String ruleSet, ParsedSchema p
      */
     public byte[] encode(String json, String messageName, Map<String, String> branches) throws InvalidPayloadException {
         WriteRules.requireNone(id, ruleSet == null ? null : JsonValues.parse(ruleSet).asJsonObject());
-        String problem = JsonText.problem(json);
+        String problem = JsonText.findError(json);
         if (problem != null) {
             throw new InvalidPayloadException("it is not valid JSON: " + problem
                     + (json.isBlank() || "{[\"".indexOf(json.strip().charAt(0)) >= 0 ? "" : ". Put a string in double quotes"));

@@ -59,7 +59,7 @@ public final class SchemaContent {
     }
 
     private static void requireWhole(Content content, RegisteredSchema schema) throws InvalidPayloadException {
-        if (content.isCut()) {
+        if (content.isTruncated()) {
             throw new InvalidPayloadException(schema.description() + ": truncated content cannot be decoded");
         }
     }
@@ -96,7 +96,7 @@ public final class SchemaContent {
         } catch (CharacterCodingException e) {
             throw new InvalidPayloadException(schema.description() + ": the bytes are not valid UTF-8");
         }
-        String problem = JsonText.problem(text);
+        String problem = JsonText.findError(text);
         if (problem != null) {
             throw new InvalidPayloadException(schema.description() + ": " + problem);
         }
@@ -121,7 +121,7 @@ public final class SchemaContent {
         return branches;
     }
 
-    Shown shown() {
-        return new Shown(Format.SCHEMA, json(), schema.description() + (messageName == null ? "" : ", " + messageName), null);
+    DecodedContent shown() {
+        return new DecodedContent(Format.SCHEMA, json(), schema.description() + (messageName == null ? "" : ", " + messageName), null);
     }
 }

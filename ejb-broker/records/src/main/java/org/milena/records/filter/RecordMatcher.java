@@ -12,8 +12,8 @@ import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.Content;
 import org.milena.records.content.ContentReader;
+import org.milena.records.content.DecodedContent;
 import org.milena.records.content.Format;
-import org.milena.records.content.Shown;
 import org.milena.records.filter.Skipped.Reason;
 
 /** A compiled {@link Filter}. It counts the records that it rejected without being able to examine them fully. Not thread-safe. */
@@ -91,7 +91,7 @@ public final class RecordMatcher {
     }
 
     private boolean evaluate(int partition, StoredRecord stored) {
-        if (Content.hasCutPart(stored)) {
+        if (Content.hasTruncatedPart(stored)) {
             setSkipReason(Reason.TRUNCATED, null);
         }
         try {
@@ -124,7 +124,7 @@ public final class RecordMatcher {
                 return true;
             }
         }
-        if (Content.hasCutHeaders(stored)) {
+        if (Content.hasTruncatedHeaders(stored)) {
             setSkipReason(Reason.TRUNCATED, null);
         }
         return false;
@@ -139,7 +139,7 @@ public final class RecordMatcher {
             return true;
         }
         if (content.schemaHeader() != null || search.needsDecoding(content.bytes(), format)) {
-            Shown decoded = reader.decode(content, format);
+            DecodedContent decoded = reader.decode(content, format);
             if (decoded.format() == Format.HEX ? search.isInHexOf(content.bytes()) : search.isInText(decoded.text())) {
                 return true;
             }
@@ -147,7 +147,7 @@ public final class RecordMatcher {
                 setSkipReason(Reason.UNDECODED, decoded.problem());
             }
         }
-        if (content.isCut()) {
+        if (content.isTruncated()) {
             setSkipReason(Reason.TRUNCATED, null);
         }
         return false;

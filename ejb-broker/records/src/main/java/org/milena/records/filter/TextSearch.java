@@ -34,8 +34,8 @@ final class TextSearch {
         for (int i = 0; i < utf8.length; i++) {
             utf8[i] = lower(utf8[i]);
         }
-        folded = fold(PlainText.visible(text));
-        unescaped = fold(PlainText.visible(JsonEscapes.decodeAll(text)));
+        folded = fold(PlainText.escapeInvisible(text));
+        unescaped = fold(PlainText.escapeInvisible(JsonEscapes.decodeAll(text)));
         plain = text.chars().allMatch(c -> c > ' ' && c < 0x7f && c != '\\' && JSON_PUNCTUATION.indexOf(c) < 0);
         String digits = text.replace(" ", "");
         hex = digits.length() % 2 == 0 && digits.chars().allMatch(HexFormat::isHexDigit) ? HexFormat.of().parseHex(digits) : new byte[0];
@@ -93,7 +93,7 @@ final class TextSearch {
     }
 
     boolean isInText(String text) {
-        String displayed = fold(PlainText.visible(JsonEscapes.decodeAll(text)));
+        String displayed = fold(PlainText.escapeInvisible(JsonEscapes.decodeAll(text)));
         return displayed.contains(folded) || !unescaped.isEmpty() && displayed.contains(unescaped);
     }
 

@@ -19,7 +19,7 @@ class ContentReaderTest {
 
     @Test
     void detectsTheFormat() {
-        assertThat(decodeAuto("{\"b\":1,\"a\":[],\"c\":[true,{}]}")).isEqualTo(Shown.as(Format.JSON, """
+        assertThat(decodeAuto("{\"b\":1,\"a\":[],\"c\":[true,{}]}")).isEqualTo(DecodedContent.of(Format.JSON, """
                 {
                   "b": 1,
                   "a": [],
@@ -28,12 +28,12 @@ class ContentReaderTest {
                     {}
                   ]
                 }"""));
-        assertThat(decodeAuto("주문 7")).isEqualTo(Shown.as(Format.TEXT, "주문 7"));
+        assertThat(decodeAuto("주문 7")).isEqualTo(DecodedContent.of(Format.TEXT, "주문 7"));
         assertThat(decodeAuto("42").format()).isEqualTo(Format.TEXT);
         assertThat(decodeAuto("{not json}").format()).isEqualTo(Format.TEXT);
-        assertThat(decode(ByteBuffer.allocate(8).putLong(65).array(), Format.AUTO)).isEqualTo(Shown.as(Format.LONG, "65"));
+        assertThat(decode(ByteBuffer.allocate(8).putLong(65).array(), Format.AUTO)).isEqualTo(DecodedContent.of(Format.LONG, "65"));
         assertThat(decode(null, Format.AUTO).text()).isNull();
-        assertThat(decode(new byte[0], Format.AUTO)).isEqualTo(Shown.as(Format.TEXT, ""));
+        assertThat(decode(new byte[0], Format.AUTO)).isEqualTo(DecodedContent.of(Format.TEXT, ""));
     }
 
     @Test
@@ -55,7 +55,7 @@ class ContentReaderTest {
     @Test
     void reportsWhyTheRequestedFormatCannotBeUsed() {
         byte[] latin = {'K', (byte) 0xe4, 's', 'e'};
-        assertThat(decode(latin, Format.TEXT)).isEqualTo(Shown.as(Format.HEX, "4b e4 73 65").with("The bytes are not valid UTF-8"));
+        assertThat(decode(latin, Format.TEXT)).isEqualTo(DecodedContent.of(Format.HEX, "4b e4 73 65").withProblem("The bytes are not valid UTF-8"));
         assertThat(decode(bytes("{\"a\":}"), Format.JSON).problem()).startsWith("Invalid JSON: ").contains("line");
         assertThat(decode(bytes("x"), Format.SCHEMA).problem()).isEqualTo("No schema registry is available");
     }
@@ -72,8 +72,8 @@ class ContentReaderTest {
     void textTruncatedWithinACharacterIsStillText() {
         byte[] bytes = bytes("가나다");
         Content truncated = new Content(Arrays.copyOf(bytes, 7), bytes.length);
-        assertThat(reader.show(truncated, Format.AUTO)).isEqualTo(Shown.as(Format.TEXT, "가나"));
-        assertThat(reader.show(Content.of(truncated.bytes()), Format.AUTO).format()).isEqualTo(Format.HEX);
+        assertThat(reader.decodeForDisplay(truncated, Format.AUTO)).isEqualTo(DecodedContent.of(Format.TEXT, "가나"));
+        assertThat(reader.decodeForDisplay(Content.of(truncated.bytes()), Format.AUTO).format()).isEqualTo(Format.HEX);
     }
 
     @Test
@@ -99,26 +99,26 @@ class ContentReaderTest {
 
         assertThat(decodeAuto(json).text()).isEqualTo("[\n  \"부산 😀 \\\\u00e4 \\u202e \\ud800\"\n]");
         assertThat(ContentReader.preview(content, reader.decode(content, Format.AUTO), 6)).isEqualTo("[\"부산 …");
-        assertThat(reader.original(content, Format.AUTO)).isEqualTo(json);
+        assertThat(reader.originalText(content, Format.AUTO)).isEqualTo(json);
     }
 
     @Test
     void decodesNumbersAndUuids() {
-        assertThat(decode(new byte[] {-1, -1, -1, -7}, Format.AUTO)).isEqualTo(Shown.as(Format.INTEGER, "-7"));
+        assertThat(decode(new byte[] {-1, -1, -1, -7}, Format.AUTO)).isEqualTo(DecodedContent.of(Format.INTEGER, "-7"));
         assertThat(decode(bytes("ABCD"), Format.AUTO).text()).isEqualTo("ABCD");
         assertThat(decode(bytes("ABCD"), Format.INTEGER).text()).isEqualTo("1094861636");
-        assertThat(decode(bytes("ABCD"), Format.LONG)).isEqualTo(Shown.as(Format.TEXT, "ABCD").with("A Long has 8 bytes, not 4"));
+        assertThat(decode(bytes("ABCD"), Format.LONG)).isEqualTo(DecodedContent.of(Format.TEXT, "ABCD").withProblem("A Long has 8 bytes, not 4"));
         assertThat(decode(HexFormat.of().parseHex("123e4567e89b42d3a456426614174000"), Format.AUTO))
-                .isEqualTo(Shown.as(Format.UUID, "123e4567-e89b-42d3-a456-426614174000"));
+                .isEqualTo(DecodedContent.of(Format.UUID, "123e4567-e89b-42d3-a456-426614174000"));
         assertThat(decode(new byte[16], Format.AUTO).format()).isEqualTo(Format.HEX);
     }
 
-    private Shown decodeAuto(String text) {
+    private DecodedContent decodeAuto(String text) {
         return decode(bytes(text), Format.AUTO);
     }
 
-    private Shown decode(byte[] bytes, Format format) {
-        return reader.show(Content.of(bytes), format);
+    private DecodedContent decode(byte[] bytes, Format format) {
+        return reader.decodeForDisplay(Content.of(bytes), format);
     }
 
     @Test

@@ -97,9 +97,9 @@ class ExternalRegistryTest {
         responses.put("/registry/subjects/shop%2Fmoney/versions/3?deleted=true", schemaJson(MONEY, ",\"id\":6"));
         Content order = order();
 
-        Shown shown = reader.show(order, Format.AUTO);
+        DecodedContent shown = reader.decodeForDisplay(order, Format.AUTO);
 
-        assertThat(shown).isEqualTo(new Shown(Format.SCHEMA, """
+        assertThat(shown).isEqualTo(new DecodedContent(Format.SCHEMA, """
                 {
                   "id": 5,
                   "note": null,
@@ -135,7 +135,8 @@ class ExternalRegistryTest {
         responses.put("/registry/schemas/ids/8", schemaJson("{}", ",\"schemaType\":\"JSON\""));
         Content content = framed(8, "{\"a\":1}".getBytes(StandardCharsets.UTF_8));
 
-        assertThat(reader.show(content, Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "{\n  \"a\": 1\n}", "JSON Schema, schema 8", null));
+        assertThat(reader.decodeForDisplay(content, Format.AUTO))
+                .isEqualTo(new DecodedContent(Format.SCHEMA, "{\n  \"a\": 1\n}", "JSON Schema, schema 8", null));
         assertThat(reader.value(content)).isEqualTo(Map.of("a", 1L));
     }
 
@@ -143,8 +144,8 @@ class ExternalRegistryTest {
     void aLongIsNotMistakenForASchemaId() {
         Content number = Content.of(ByteBuffer.allocate(8).putLong(65).array());
 
-        assertThat(reader.show(number, Format.AUTO)).isEqualTo(Shown.as(Format.LONG, "65"));
-        assertThat(reader.show(number, Format.SCHEMA).problem()).isEqualTo("The schema registry has no schema 0");
+        assertThat(reader.decodeForDisplay(number, Format.AUTO)).isEqualTo(DecodedContent.of(Format.LONG, "65"));
+        assertThat(reader.decodeForDisplay(number, Format.SCHEMA).problem()).isEqualTo("The schema registry has no schema 0");
     }
 
     @Test
@@ -152,9 +153,9 @@ class ExternalRegistryTest {
         responses.put("/registry/schemas/ids/9", schemaJson("\"string\"", ""));
         responses.put("/registry/schemas/ids/10", schemaJson("{\"type\":\"array\",\"items\":\"null\"}", ""));
 
-        assertThat(reader.show(framed(9, zigzag(1L << 30)), Format.AUTO).problem())
+        assertThat(reader.decodeForDisplay(framed(9, zigzag(1L << 30)), Format.AUTO).problem())
                 .startsWith("Avro, schema 9: the bytes do not match the schema (").contains("1073741824");
-        assertThat(reader.show(framed(10, zigzag(1L << 29)), Format.AUTO).problem()).contains("more items than the data can hold");
+        assertThat(reader.decodeForDisplay(framed(10, zigzag(1L << 29)), Format.AUTO).problem()).contains("more items than the data can hold");
     }
 
     @Test
@@ -162,12 +163,12 @@ class ExternalRegistryTest {
         server.stop(0);
         Content content = framed(11, new byte[] {2, 'x'});
 
-        Shown shown = reader.show(content, Format.AUTO);
+        DecodedContent shown = reader.decodeForDisplay(content, Format.AUTO);
 
         assertThat(shown.format()).isEqualTo(Format.HEX);
         assertThat(shown.text()).isEqualTo("00 00 00 00 0b 02 78");
         assertThat(shown.problem()).startsWith("The schema registry at http://127.0.0.1:").contains("/registry cannot be reached");
-        assertThat(reader.show(framed(12, new byte[1]), Format.AUTO).problem()).as("another schema gets the same error")
+        assertThat(reader.decodeForDisplay(framed(12, new byte[1]), Format.AUTO).problem()).as("another schema gets the same error")
                 .isEqualTo(shown.problem());
     }
 
@@ -185,7 +186,7 @@ class ExternalRegistryTest {
     void reportsAUrlThatCannotBeUsed() {
         connect(null, "registry:8081");
 
-        assertThat(reader.show(framed(1, new byte[1]), Format.AUTO).problem()).contains("must look like http://host:8080");
+        assertThat(reader.decodeForDisplay(framed(1, new byte[1]), Format.AUTO).problem()).contains("must look like http://host:8080");
     }
 
     @Test
@@ -251,7 +252,8 @@ class ExternalRegistryTest {
     void aTopLevelBytesValueHasNoLengthPrefix() {
         responses.put("/registry/schemas/ids/4", schemaJson("\"bytes\"", ""));
 
-        assertThat(reader.decode(framed(4, new byte[] {-1, 0}), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "\"/wA=\"", "Avro, schema 4", null));
+        assertThat(reader.decode(framed(4, new byte[] {-1, 0}), Format.AUTO))
+                .isEqualTo(new DecodedContent(Format.SCHEMA, "\"/wA=\"", "Avro, schema 4", null));
     }
 
     @Test
@@ -259,7 +261,7 @@ class ExternalRegistryTest {
         responses.put("/registry/schemas/ids/7",
                 schemaJson(ORDER, ",\"references\":[{\"name\":\"shop.Money\",\"subject\":\"money\",\"version\":3}]"));
 
-        assertThat(reader.show(framed(7, new byte[1]), Format.AUTO).problem())
+        assertThat(reader.decodeForDisplay(framed(7, new byte[1]), Format.AUTO).problem())
                 .isEqualTo("The schema registry has no version 3 of the referenced subject money");
     }
 
@@ -267,8 +269,8 @@ class ExternalRegistryTest {
     void aLongThatBeginsWithTheIdOfASchemaStaysALong() {
         responses.put("/registry/schemas/ids/1", schemaJson(MONEY, ""));
 
-        assertThat(reader.show(Content.of(ByteBuffer.allocate(8).putLong(20_000_000).array()), Format.AUTO))
-                .isEqualTo(Shown.as(Format.LONG, "20000000"));
+        assertThat(reader.decodeForDisplay(Content.of(ByteBuffer.allocate(8).putLong(20_000_000).array()), Format.AUTO))
+                .isEqualTo(DecodedContent.of(Format.LONG, "20000000"));
     }
 
     @Test
@@ -279,8 +281,8 @@ class ExternalRegistryTest {
         StoredRecord stored = new StoredRecord(0, Instant.EPOCH, new byte[] {'A'}, 1, new byte[] {4, 'o', 'k'}, 3, List.of(
                 header("__key_schema_id", "0000000005"), header("__value_schema_id", "0100112233445566778899aabbccddeeff")));
 
-        assertThat(reader.decode(Content.ofKey(stored), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "-33", "Avro, schema 5", null));
-        assertThat(reader.decode(Content.ofValue(stored), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "\"ok\"", "Avro", null));
+        assertThat(reader.decode(Content.ofKey(stored), Format.AUTO)).isEqualTo(new DecodedContent(Format.SCHEMA, "-33", "Avro, schema 5", null));
+        assertThat(reader.decode(Content.ofValue(stored), Format.AUTO)).isEqualTo(new DecodedContent(Format.SCHEMA, "\"ok\"", "Avro", null));
         assertThat(new RecordMatcher(new Filter("33", "", "", "", "value == 'ok'"), reader, () -> false, () -> 0).matches(0, stored)).isTrue();
     }
 
@@ -288,7 +290,8 @@ class ExternalRegistryTest {
     void jsonStaysReadableIfTheSchemaInItsHeaderIsUnknown() {
         Content content = new Content("{\"a\":1}".getBytes(StandardCharsets.UTF_8), 7, header("", "0000000006").value(), RecordPart.VALUE);
 
-        assertThat(reader.decode(content, Format.AUTO)).isEqualTo(new Shown(Format.JSON, "{\"a\":1}", null, "The schema registry has no schema 6"));
+        assertThat(reader.decode(content, Format.AUTO))
+                .isEqualTo(new DecodedContent(Format.JSON, "{\"a\":1}", null, "The schema registry has no schema 6"));
         assertThat(reader.value(content)).isEqualTo(Map.of("a", 1L));
     }
 
@@ -303,7 +306,7 @@ class ExternalRegistryTest {
         byte[] bytes = schema.encode("{\"id\": 5, \"city\": \"A\"}", "shop.Order", Map.of());
 
         assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("0000000014" + "0202" + "0805120141");
-        Shown expected = new Shown(Format.SCHEMA, "{\"id\":5,\"city\":\"A\"}", "Protobuf, schema 20, shop.Order", null);
+        DecodedContent expected = new DecodedContent(Format.SCHEMA, "{\"id\":5,\"city\":\"A\"}", "Protobuf, schema 20, shop.Order", null);
         assertThat(reader.decode(Content.of(bytes), Format.AUTO)).isEqualTo(expected);
         Content bare = new Content(HexFormat.of().parseHex("0805120141"), 5, HexFormat.of().parseHex("00000000140202"), RecordPart.VALUE);
         assertThat(reader.decode(bare, Format.AUTO)).as("with the message indexes in the header").isEqualTo(expected);

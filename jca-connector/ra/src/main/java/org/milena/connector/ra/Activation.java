@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.milena.client.Cluster;
 import org.milena.client.GroupConsumer;
 import org.milena.client.GroupOffset;
+import org.milena.client.InDoubtBranch;
 import org.milena.client.PartitionFeed;
-import org.milena.client.UndecidedBranch;
 
 /**
  * A message-driven bean that is fed. One thread keeps the membership and fetches, all the time; others deliver, one
@@ -219,7 +219,7 @@ final class Activation implements GroupActivation, GroupConsumer.Listener {
     }
 
     @Override
-    public void waits(String partition, UndecidedBranch branch) {
+    public void waits(String partition, InDoubtBranch branch) {
         LOG.log(Level.WARNING, "Delivery of partition " + partition + " to group " + groupId() + " is blocked, because its offset is held by "
                 + branch.description() + " (transactional id " + branch.transactionalId() + "). " + deliverings.outlook(branch)
                 + ". If this persists, check the transaction manager's log. \"java -jar milena-transactions.jar list\" shows the branch, and the "

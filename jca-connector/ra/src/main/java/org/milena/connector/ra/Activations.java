@@ -20,10 +20,10 @@ import javax.management.StandardMBean;
 import javax.transaction.xa.XAResource;
 import org.milena.client.ClientException;
 import org.milena.client.Cluster;
+import org.milena.client.InDoubtBranch;
 import org.milena.client.ResourceManager;
 import org.milena.client.ShareConsumer;
 import org.milena.client.ShareGroupConfigs;
-import org.milena.client.UndecidedBranch;
 import org.milena.client.security.SecurityConfig;
 
 /** The message-driven beans and listener methods of this resource adapter, and the recovery of their branches. Thread-safe. */
@@ -93,7 +93,8 @@ final class Activations implements AutoCloseable {
         Receiver receiver = Receiver.ofBean(factory);
         inApplication(receiver, () -> {
             ListenerConfig.override(spec, factory.getEndpointClass());
-            spec.setTopics(DeclaredTopics.names(spec.getTopics(), PayaraTopics.ofReceiver(factory, (MilenaResourceAdapter) spec.getResourceAdapter())));
+            spec.setTopics(DeclaredTopics.resolveNames(spec.getTopics(),
+                    PayaraTopics.declareForActivation(factory, (MilenaResourceAdapter) spec.getResourceAdapter())));
             return activate(receiver, spec, spec.startsPaused());
         });
     }
@@ -153,7 +154,7 @@ final class Activations implements AutoCloseable {
 
     private void watch(BranchOwner owner) {
         if (recovery != null) {
-            recovery.watch(owner.manager(), recovering(owner.client()));
+            recovery.recoverInBackground(owner.manager(), recovering(owner.client()));
         }
         warnIfNothingIsRecovered();
     }
@@ -187,11 +188,11 @@ final class Activations implements AutoCloseable {
             }
 
             @Override
-            public String outlook(UndecidedBranch branch) {
-                if (!branch.isOf(manager.name())) {
+            public String outlook(InDoubtBranch branch) {
+                if (!branch.belongsTo(manager.name())) {
                     return Deliverings.super.outlook(branch);
                 }
-                String command = automatic.command();
+                String command = automatic.enableCommand();
                 if (command != null) {
                     return "Transaction recovery is disabled on this server. Enable it with \"" + command + "\" and restart the server";
                 }
@@ -203,7 +204,7 @@ final class Activations implements AutoCloseable {
 
     /** Once; better before a crash than after it. */
     private synchronized void warnIfNothingIsRecovered() {
-        String command = warned ? null : automatic.command();
+        String command = warned ? null : automatic.enableCommand();
         if (command != null && automatic.isLeftToOperator()) {
             warned = true;
             LOG.log(Level.WARNING, "Transaction recovery is disabled on this server, so a crash can block the partitions that its message-driven "

@@ -56,7 +56,7 @@ final class AutomaticRecovery {
      * manager has read the setting, so the change takes effect at the next start. An earlier change would start a recovery immediately, which blocks
      * all transactions until it completes.
      */
-    void branchBegins() {
+    void onBranchStart() {
         if (!attempted) {
             enableAndWait();
         }
@@ -101,7 +101,7 @@ final class AutomaticRecovery {
                         + "\"asadmin set {0}=false\"", setting.name());
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            String command = command();
+            String command = enableCommand();
             if (command == null) {
                 LOG.log(Level.DEBUG, "Payara's automatic recovery is enabled, but the connector would enable it again if an operator disabled it", e);
             } else {
@@ -112,7 +112,7 @@ final class AutomaticRecovery {
     }
 
     /** Returns the command that enables automatic recovery for the next start, or null if it is enabled, not needed or cannot be read. */
-    String command() {
+    String enableCommand() {
         try {
             return setting == null || setting.isOn() ? null : "asadmin set " + setting.name() + "=true";
         } catch (ReflectiveOperationException | RuntimeException e) {

@@ -42,7 +42,7 @@ class BranchResource implements XAResource {
 
     @Override
     public synchronized void start(Xid xid, int flags) throws XAException {
-        recovery.branchBegins();
+        recovery.onBranchStart();
         if (current != null && current.isOpen() && !givenUp) {
             throw failure(XAException.XAER_PROTO, "The connection is already associated with branch " + current.xid());
         }

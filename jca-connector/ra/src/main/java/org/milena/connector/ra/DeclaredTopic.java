@@ -74,8 +74,8 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         if (topic == null) {
             throw new IllegalArgumentException("A declared topic needs the property topic, which is the name of the Kafka topic");
         }
-        int partitionCount = partitions == null ? TopicDefinition.BROKERS_DEFAULT : RecordActivationSpec.number("partitions", 1, partitions);
-        int replicas = replicationFactor == null ? TopicDefinition.BROKERS_DEFAULT
+        int partitionCount = partitions == null ? TopicDefinition.BROKER_DEFAULT : RecordActivationSpec.number("partitions", 1, partitions);
+        int replicas = replicationFactor == null ? TopicDefinition.BROKER_DEFAULT
                 : RecordActivationSpec.number("replicationFactor", 1, replicationFactor);
         return new TopicDefinition(topic, partitionCount, (short) Math.min(replicas, Short.MAX_VALUE), parseConfigs());
     }

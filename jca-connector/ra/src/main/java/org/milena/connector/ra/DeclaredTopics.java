@@ -22,7 +22,7 @@ final class DeclaredTopics {
      * @param topics   comma-separated names, of which those that begin with {@value #JNDI_PREFIX} are resolved; may be null
      * @param declared topics by JNDI name, which need no lookup
      */
-    static String names(String topics, Map<String, MilenaTopic> declared) throws ResourceException {
+    static String resolveNames(String topics, Map<String, MilenaTopic> declared) throws ResourceException {
         if (topics == null || !topics.contains(JNDI_PREFIX)) {
             return topics;
         }

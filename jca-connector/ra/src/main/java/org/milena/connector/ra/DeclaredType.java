@@ -119,7 +119,7 @@ final class DeclaredType {
     }
 
     /** Reads as {@code typed} does, and as {@code untyped} does where that fails, so that data which the bean ignores causes no dead letter. */
-    RecordReader.Field withFallback(RecordReader.Field typed, RecordReader.Field untyped) {
+    RecordReader.FieldReader withFallback(RecordReader.FieldReader typed, RecordReader.FieldReader untyped) {
         return (topic, headers, data) -> {
             try {
                 return typed.read(topic, headers, data);

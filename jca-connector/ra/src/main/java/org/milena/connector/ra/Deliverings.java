@@ -1,6 +1,6 @@
 package org.milena.connector.ra;
 
-import org.milena.client.UndecidedBranch;
+import org.milena.client.InDoubtBranch;
 
 /** How the records of an activation are delivered. Thread-safe. */
 interface Deliverings {
@@ -16,7 +16,7 @@ interface Deliverings {
     }
 
     /** What an operator who reads that a partition waits for a branch is told of its end. */
-    default String outlook(UndecidedBranch branch) {
+    default String outlook(InDoubtBranch branch) {
         return "The branch belongs to another application server, whose transaction manager completes it when that server runs";
     }
 }

@@ -76,7 +76,7 @@ final class Deserialization implements AutoCloseable {
                 return;
             }
         }
-        close(reader.closedAtEnd());
+        close(reader.closeables());
     }
 
     private RecordReader create() {
@@ -98,7 +98,7 @@ final class Deserialization implements AutoCloseable {
      * @param config       the deserializer's properties, or null
      * @param type         the names of classes, separated by commas, or null for the declared type
      */
-    private RecordReader.Field field(DeclaredType declared, String format, String deserializer, String config, String type,
+    private RecordReader.FieldReader field(DeclaredType declared, String format, String deserializer, String config, String type,
                                      List<AutoCloseable> closedAtEnd) {
         String property = declared.part();
         if (deserializer != null && format != null) {
@@ -127,7 +127,8 @@ final class Deserialization implements AutoCloseable {
         return withSchema(declared, common, classes, closedAtEnd);
     }
 
-    private RecordReader.Field withSchema(DeclaredType declared, SchemaFormat format, List<? extends Type> types, List<AutoCloseable> closedAtEnd) {
+    private RecordReader.FieldReader withSchema(DeclaredType declared, SchemaFormat format, List<? extends Type> types,
+            List<AutoCloseable> closedAtEnd) {
         RecordPart part = declared == keys ? RecordPart.KEY : RecordPart.VALUE;
         List<Class<?>> classes = types.stream().<Class<?>>map(ListenerTypes::erase).toList();
         SchemaReader reader = new SchemaReader(format, spec.registry(spec.getResourceAdapter()), part, application, classes,
@@ -137,13 +138,13 @@ final class Deserialization implements AutoCloseable {
     }
 
     /** Reads the declared type. A class of Avro or Protobuf also implies its format. */
-    private RecordReader.Field inferred(DeclaredType declared, SchemaFormat configured, List<AutoCloseable> closedAtEnd) {
+    private RecordReader.FieldReader inferred(DeclaredType declared, SchemaFormat configured, List<AutoCloseable> closedAtEnd) {
         SchemaFormat format = configured != null ? configured : SchemaFormat.of(ListenerTypes.erase(declared.type()));
         Type type = declared.acceptsUntyped(format) ? null : declared.type();
         if (declared.isRequired() || configured == SchemaFormat.PROTOBUF) {
             return typed(declared, format, type, closedAtEnd);
         }
-        RecordReader.Field untyped = typed(declared, configured, null, closedAtEnd);
+        RecordReader.FieldReader untyped = typed(declared, configured, null, closedAtEnd);
         try {
             return declared.withFallback(typed(declared, format, type, closedAtEnd), untyped);
         } catch (IllegalArgumentException e) {
@@ -153,7 +154,7 @@ final class Deserialization implements AutoCloseable {
     }
 
     /** @param type null for text or, with a format, for generic data */
-    private RecordReader.Field typed(DeclaredType declared, SchemaFormat format, Type type, List<AutoCloseable> closedAtEnd) {
+    private RecordReader.FieldReader typed(DeclaredType declared, SchemaFormat format, Type type, List<AutoCloseable> closedAtEnd) {
         Class<?> target = ListenerTypes.erase(type);
         if (format != null) {
             return withSchema(declared, format, type == null ? List.of() : List.of(type), closedAtEnd);
@@ -210,7 +211,7 @@ final class Deserialization implements AutoCloseable {
         throw new IllegalArgumentException(property + ": there is no class " + name + " in the application");
     }
 
-    private RecordReader.Field named(DeclaredType declared, String name, Map<String, String> config, List<AutoCloseable> closedAtEnd) {
+    private RecordReader.FieldReader named(DeclaredType declared, String name, Map<String, String> config, List<AutoCloseable> closedAtEnd) {
         String property = declared.part();
         Class<?> type = load(property + "Deserializer", name);
         try {
@@ -255,7 +256,7 @@ final class Deserialization implements AutoCloseable {
         List<AutoCloseable> left = new ArrayList<>();
         synchronized (this) {
             closed = true;
-            free.forEach(reader -> left.addAll(reader.closedAtEnd()));
+            free.forEach(reader -> left.addAll(reader.closeables()));
             free.clear();
         }
         left.add(checked);

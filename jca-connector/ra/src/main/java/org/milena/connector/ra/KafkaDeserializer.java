@@ -13,7 +13,7 @@ import org.milena.connector.RecordHeader;
  * Calls a deserializer as Kafka's consumer does: with the record's headers, and never for a null key or value. It uses reflection, because an
  * application may bundle its own Kafka classes, of any version.
  */
-final class KafkaDeserializer implements RecordReader.Field {
+final class KafkaDeserializer implements RecordReader.FieldReader {
 
     private static final String INTERFACE = "org.apache.kafka.common.serialization.Deserializer";
     private static final String HEADERS = "org.apache.kafka.common.header.Headers";
@@ -83,7 +83,7 @@ final class KafkaDeserializer implements RecordReader.Field {
             return call(deserialize, instance, topic, data);
         }
         boolean takesBuffer = deserialize.getParameterTypes()[2] == ByteBuffer.class;
-        return call(deserialize, instance, topic, headers.as(headersType, this::toKafkaHeaders), takesBuffer ? ByteBuffer.wrap(data) : data);
+        return call(deserialize, instance, topic, headers.convertTo(headersType, this::toKafkaHeaders), takesBuffer ? ByteBuffer.wrap(data) : data);
     }
 
     private Object toKafkaHeaders(List<RecordHeader> recordHeaders) {

@@ -11,8 +11,8 @@ final class KafkaHeaders {
 
     /** Creates a {@code Headers} object from the Kafka classes that a deserializer was loaded with. */
     @FunctionalInterface
-    interface Maker {
-        Object make(List<RecordHeader> headers);
+    interface HeadersFactory {
+        Object create(List<RecordHeader> headers);
     }
 
     private final List<RecordHeader> headers;
@@ -36,9 +36,9 @@ final class KafkaHeaders {
      * Returns the headers as an instance of {@code type}. They are converted again if the cached object has another type, because an application may
      * have Kafka's classes in two class loaders.
      */
-    Object as(Class<?> type, Maker factory) {
+    Object convertTo(Class<?> type, HeadersFactory factory) {
         if (!type.isInstance(converted)) {
-            converted = factory.make(headers);
+            converted = factory.create(headers);
         }
         return converted;
     }

@@ -47,7 +47,7 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
     @Override
     public Object createConnectionFactory(ConnectionManager manager) throws ResourceException {
         verifyOnce();
-        PayaraTopics.ofSender(manager, adapter);
+        PayaraTopics.declareForConnectionFactory(manager, adapter);
         if (adapter != null) {
             adapter.closeAtStop(IronJacamarRecovery.of(manager, this));
         }

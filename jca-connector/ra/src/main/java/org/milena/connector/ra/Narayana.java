@@ -21,7 +21,7 @@ import javax.transaction.xa.XAResource;
  * to what it gets from a resource adapter ({@code getXAResources}); so the recovery manager is told here. By reflection: its classes are
  * not there at compile time.
  */
-final class Narayana implements PromptRecovery.Passes {
+final class Narayana implements PromptRecovery.RecoveryTrigger {
 
     private static final System.Logger LOG = System.getLogger(Narayana.class.getName());
 
@@ -104,7 +104,7 @@ final class Narayana implements PromptRecovery.Passes {
      * keeps the class loaders of all who are on the stack when it is made. And a pass takes longer than the adapter may have when it is undeployed.
      */
     @Override
-    public Future<?> begin() {
+    public Future<?> startPass() {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(transactions); // there the JDK makes the class of the object

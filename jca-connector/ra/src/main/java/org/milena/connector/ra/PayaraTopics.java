@@ -37,7 +37,7 @@ final class PayaraTopics {
      * @return the topics by JNDI name, including those that are not bound yet; empty on other servers, which declare the topics themselves
      * @throws ResourceException if a topic cannot be created as declared
      */
-    static Map<String, MilenaTopic> ofReceiver(Object serverObject, MilenaResourceAdapter adapter) throws ResourceException {
+    static Map<String, MilenaTopic> declareForActivation(Object serverObject, MilenaResourceAdapter adapter) throws ResourceException {
         Map<String, MilenaTopic> topics = new HashMap<>();
         if (serverObject.getClass().getName().startsWith("com.sun.enterprise.")) {
             for (Map.Entry<String, DeclaredTopic> entry : readDeclarations(serverObject.getClass().getClassLoader()).entrySet()) {
@@ -49,14 +49,14 @@ final class PayaraTopics {
     }
 
     /** Declares the topics of the application that is obtaining a connection factory, once per application. */
-    static void ofSender(Object serverObject, MilenaResourceAdapter adapter) throws ResourceException {
+    static void declareForConnectionFactory(Object serverObject, MilenaResourceAdapter adapter) throws ResourceException {
         ClassLoader application = Thread.currentThread().getContextClassLoader();
         synchronized (DECLARED_APPLICATIONS) {
             if (DECLARED_APPLICATIONS.contains(application)) {
                 return;
             }
         }
-        ofReceiver(serverObject, adapter);
+        declareForActivation(serverObject, adapter);
         synchronized (DECLARED_APPLICATIONS) {
             DECLARED_APPLICATIONS.add(application);
         }

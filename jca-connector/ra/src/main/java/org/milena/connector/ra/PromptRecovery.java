@@ -23,13 +23,13 @@ import org.milena.common.retry.Backoff;
 final class PromptRecovery implements AutoCloseable {
 
     /** Starts recovery passes of a transaction manager. */
-    interface Passes {
+    interface RecoveryTrigger {
 
         /**
          * Starts a pass over all resources of the server, like a periodic one. The future completes when that pass ends, or when a pass that was
          * already running ends.
          */
-        Future<?> begin();
+        Future<?> startPass();
 
         /** Returns how long to wait after a pass before the next one can complete the branches that the first has found. */
         long pauseMs() throws ReflectiveOperationException;
@@ -54,7 +54,7 @@ final class PromptRecovery implements AutoCloseable {
     /** The longer pause after an authentication or authorization failure, because the broker logs each one. */
     private static final long DENIED_PAUSE_MS = 5_000;
 
-    private final Passes trigger;
+    private final RecoveryTrigger trigger;
     private final Executor threads;
     /** The client of each resource manager's most recently deployed bean. */
     private final Map<ResourceManager, Cluster> newestClients = new ConcurrentHashMap<>();
@@ -62,7 +62,7 @@ final class PromptRecovery implements AutoCloseable {
     private final Map<ResourceManager, Cluster> replacements = new ConcurrentHashMap<>();
     private boolean closed;
 
-    PromptRecovery(Passes trigger, Executor threads) {
+    PromptRecovery(RecoveryTrigger trigger, Executor threads) {
         this.trigger = trigger;
         this.threads = threads;
     }
@@ -73,7 +73,7 @@ final class PromptRecovery implements AutoCloseable {
      *
      * @param cluster the client, which must remain open until {@link #close}
      */
-    void watch(ResourceManager manager, Cluster cluster) {
+    void recoverInBackground(ResourceManager manager, Cluster cluster) {
         synchronized (this) {
             if (closed || newestClients.put(manager, cluster) != null) {
                 return;
@@ -103,7 +103,7 @@ final class PromptRecovery implements AutoCloseable {
                 if (isClosed()) {
                     return;
                 }
-                waitFor(trigger.begin());
+                waitFor(trigger.startPass());
                 remaining = countInDoubt(manager, cluster);
             }
             if (isClosed()) {
@@ -136,7 +136,7 @@ final class PromptRecovery implements AutoCloseable {
             if (isClosed()) {
                 return;
             }
-            waitFor(trigger.begin());
+            waitFor(trigger.startPass());
         }
     }
 

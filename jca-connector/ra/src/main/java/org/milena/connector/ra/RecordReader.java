@@ -8,23 +8,23 @@ final class RecordReader implements AutoCloseable {
 
     /** Deserializes either keys or values. */
     @FunctionalInterface
-    interface Field {
+    interface FieldReader {
 
         /** @param data null if the record has no key, or for the value of a tombstone */
         Object read(String topic, KafkaHeaders headers, byte[] data);
     }
 
     private final Deserialization owner;
-    private final Field keys;
-    private final Field values;
-    private final List<AutoCloseable> closedAtEnd;
+    private final FieldReader keys;
+    private final FieldReader values;
+    private final List<AutoCloseable> closeables;
 
     /** @param closeables the deserializers that the owner must close when it discards this reader */
-    RecordReader(Deserialization owner, Field keys, Field values, List<AutoCloseable> closeables) {
+    RecordReader(Deserialization owner, FieldReader keys, FieldReader values, List<AutoCloseable> closeables) {
         this.owner = owner;
         this.keys = keys;
         this.values = values;
-        this.closedAtEnd = closeables;
+        this.closeables = closeables;
     }
 
     /** Propagates any exception from a deserializer, including checked exceptions that it has not declared. */
@@ -34,8 +34,8 @@ final class RecordReader implements AutoCloseable {
         return new DeliveredRecord(record, key, values.read(record.topic(), headers, record.value()), deliveryCount);
     }
 
-    List<AutoCloseable> closedAtEnd() {
-        return closedAtEnd;
+    List<AutoCloseable> closeables() {
+        return closeables;
     }
 
     /** Returns this reader to its owner's pool, for use by another thread. */

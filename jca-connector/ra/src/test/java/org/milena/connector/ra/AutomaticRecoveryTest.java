@@ -101,24 +101,24 @@ class AutomaticRecoveryTest {
         assertThat(recovery.isLeftToOperator()).isFalse();
         resource.start(new FakeEndpoints.FakeXid(1), XAResource.TMNOFLAGS);
         assertThat(setting.on).isTrue();
-        assertThat(recovery.command()).isNull();
+        assertThat(recovery.enableCommand()).isNull();
         assertThat(log).containsExactly("INFO The connector has enabled Payara's automatic transaction recovery, effective from the next start. "
                 + "Without it, transactions that a crash leaves in doubt block their partitions indefinitely. To disable it permanently, run "
                 + "\"asadmin set " + NAME + "=false\"");
-        recovery.branchBegins();
-        start().branchBegins();
+        recovery.onBranchStart();
+        start().onBranchStart();
         assertThat(log).as("logged only once").hasSize(1);
     }
 
     @Test
     void recoveryStaysOffAfterAnOperatorDisablesIt() {
-        start().branchBegins();
+        start().onBranchStart();
         log.clear();
         setting.on = false;
         AutomaticRecovery recovery = start();
-        recovery.branchBegins();
+        recovery.onBranchStart();
         assertThat(setting.on).isFalse();
-        assertThat(recovery.command()).isEqualTo("asadmin set " + NAME + "=true");
+        assertThat(recovery.enableCommand()).isEqualTo("asadmin set " + NAME + "=true");
         assertThat(recovery.isLeftToOperator()).isTrue();
         assertThat(log).isEmpty();
     }
@@ -126,17 +126,17 @@ class AutomaticRecoveryTest {
     @Test
     void anOperatorWhoEnabledRecoveryCanDisableIt() {
         setting.on = true;
-        start().branchBegins();
+        start().onBranchStart();
         assertThat(log).as("nothing has changed").isEmpty();
         setting.on = false;
-        start().branchBegins();
+        start().onBranchStart();
         assertThat(setting.on).isFalse();
     }
 
     @Test
     void aReadOnlyConfigurationCausesAWarning() {
         setting.readOnly = true;
-        start().branchBegins();
+        start().onBranchStart();
         assertThat(log).containsExactly("WARNING The connector cannot enable Payara's automatic transaction recovery, so transactions that a crash "
                 + "leaves in doubt block their partitions indefinitely. Run \"asadmin set " + NAME + "=true\", which takes effect at the next start");
     }
@@ -145,15 +145,15 @@ class AutomaticRecoveryTest {
     void aBranchCanStartWhileTheAdapterIsStopping() {
         new AutomaticRecovery(setting, task -> {
             throw new RejectedExecutionException("The resource adapter has stopped");
-        }).branchBegins();
+        }).onBranchStart();
         assertThat(setting.on).isFalse();
     }
 
     @Test
     void nothingHappensOnAServerOtherThanPayara() {
         AutomaticRecovery recovery = new AutomaticRecovery(null, Runnable::run);
-        recovery.branchBegins();
-        assertThat(recovery.command()).isNull();
+        recovery.onBranchStart();
+        assertThat(recovery.enableCommand()).isNull();
         assertThat(recovery.isLeftToOperator()).isFalse();
         assertThat(log).isEmpty();
     }

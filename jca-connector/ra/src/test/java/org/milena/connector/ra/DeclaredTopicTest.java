@@ -173,10 +173,11 @@ class DeclaredTopicTest {
 
     @Test
     void beansReferToTopicsByKafkaNameOrJndiName() throws Exception {
-        assertThat(DeclaredTopics.names(null, Map.of())).isNull();
-        assertThat(DeclaredTopics.names("orders, returns", Map.of())).isEqualTo("orders, returns");
-        assertThat(DeclaredTopics.names("orders, java:app/returns", Map.of("java:app/returns", topic("back", null, null)))).isEqualTo("orders,back");
-        assertThatThrownBy(() -> DeclaredTopics.names("orders, java:app/returns", Map.of())).isInstanceOf(ResourceException.class)
+        assertThat(DeclaredTopics.resolveNames(null, Map.of())).isNull();
+        assertThat(DeclaredTopics.resolveNames("orders, returns", Map.of())).isEqualTo("orders, returns");
+        assertThat(DeclaredTopics.resolveNames("orders, java:app/returns", Map.of("java:app/returns", topic("back", null, null))))
+                .isEqualTo("orders,back");
+        assertThatThrownBy(() -> DeclaredTopics.resolveNames("orders, java:app/returns", Map.of())).isInstanceOf(ResourceException.class)
                 .hasMessage("topics: no declared topic has the JNDI name java:app/returns. Declare it on the bean or in the bean's module");
     }
 }

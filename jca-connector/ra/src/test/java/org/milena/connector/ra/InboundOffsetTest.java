@@ -202,7 +202,7 @@ class InboundOffsetTest {
 
     @Test
     void whatCannotBeReadForWantOfMemoryIsFetchedAgain() throws Exception {
-        try (TamperedFetch network = TamperedFetch.greedy("greedy")) {
+        try (TamperedFetch network = TamperedFetch.oversizedRecord("greedy")) {
             Map<String, String> settings = new HashMap<>(InboundFixture.BROKER);
             settings.put("advertised.listeners", "PLAINTEXT://" + network.address());
             try (EmbeddedBroker distant = EmbeddedBroker.start(dir.resolve("greedy"), new InMemoryMetadataStore(), settings)) {
@@ -222,7 +222,8 @@ class InboundOffsetTest {
     /** Here an unknown compression. What was before and behind it is delivered. */
     @Test
     void aBatchThatCanNotBeReadGoesToTheDeadLetterTopicAsItIs() throws Exception {
-        try (TamperedFetch network = new TamperedFetch("strange", Integer.MAX_VALUE, batch -> batch.put(TamperedFetch.COMPRESSION, (byte) 7))) {
+        try (TamperedFetch network =
+                new TamperedFetch("strange", Integer.MAX_VALUE, batch -> batch.put(TamperedFetch.COMPRESSION_OFFSET, (byte) 7))) {
             Map<String, String> settings = new HashMap<>(InboundFixture.BROKER);
             settings.put("advertised.listeners", "PLAINTEXT://" + network.address());
             try (EmbeddedBroker distant = EmbeddedBroker.start(dir.resolve("strange"), new InMemoryMetadataStore(), settings)) {
@@ -234,10 +235,10 @@ class InboundOffsetTest {
                     Wait.until("delivery behind#1", () -> seen.contains("behind#1"));
                     assertThat(seen).containsExactly("before#1", "behind#1");
                 }
-                network.left(0);
+                network.setRemaining(0);
                 ConsumerRecord<String, String> letter = InboundFixture.read(distant, "s.DLT", 1).get(0);
                 assertThat(letter.key()).isNull();
-                assertThat(letter.value()).contains("strange").hasSizeGreaterThan(TamperedFetch.RECORDS);
+                assertThat(letter.value()).contains("strange").hasSizeGreaterThan(TamperedFetch.RECORDS_OFFSET);
                 assertThat(InboundFixture.header(letter, DeadLetter.OFFSET)).isEqualTo("1");
                 assertThat(InboundFixture.header(letter, DeadLetter.LAST_OFFSET)).isEqualTo("1");
                 assertThat(InboundFixture.header(letter, DeadLetter.CAUSE_MESSAGE))

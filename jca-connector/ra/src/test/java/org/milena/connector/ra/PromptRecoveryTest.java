@@ -107,7 +107,7 @@ class PromptRecoveryTest {
     }
 
     /** Rolls back the branches that it found in the previous recovery pass, as WildFly's transaction manager does. */
-    private static final class FakeTransactionManager implements PromptRecovery.Passes {
+    private static final class FakeTransactionManager implements PromptRecovery.RecoveryTrigger {
 
         private final ResourceManager manager;
         private final Cluster cluster;
@@ -121,7 +121,7 @@ class PromptRecoveryTest {
         }
 
         @Override
-        public Future<?> begin() {
+        public Future<?> startPass() {
             passes.incrementAndGet();
             try {
                 for (Xid each : foundInLastPass) {
@@ -154,8 +154,8 @@ class PromptRecoveryTest {
             manager.commit(cluster, own, false);
             FakeTransactionManager txManager = new FakeTransactionManager(manager, cluster);
             try (PromptRecovery recovery = new PromptRecovery(txManager, threads)) {
-                recovery.watch(manager, cluster);
-                recovery.watch(manager, cluster);
+                recovery.recoverInBackground(manager, cluster);
+                recovery.recoverInBackground(manager, cluster);
                 txManager.rolledBack.await();
                 Wait.until("the end of recovery is logged", () -> log.contains("No XA branch of asked is in doubt any longer"));
             }
@@ -174,8 +174,9 @@ class PromptRecoveryTest {
             ResourceManager manager = new ResourceManager(new ServerProcess("corrected", "second"), "i");
             FakeTransactionManager txManager = new FakeTransactionManager(manager, cluster);
             try (PromptRecovery recovery = new PromptRecovery(txManager, threads)) {
-                recovery.watch(manager, clients.acquire(new ClientSettings(broker.bootstrap(), ClientConfig.DEFAULT, refused)).cluster());
-                recovery.watch(manager, cluster);
+                recovery.recoverInBackground(manager, clients.acquire(new ClientSettings(broker.bootstrap(), ClientConfig.DEFAULT, refused))
+                        .cluster());
+                recovery.recoverInBackground(manager, cluster);
                 Wait.until("the end of recovery is logged", () -> log.contains("No XA branch of corrected is in doubt any longer"));
             }
             assertThat(manager.leftInDoubt(cluster)).isEmpty();
@@ -205,7 +206,7 @@ class PromptRecoveryTest {
                 task.run();
                 ended.countDown();
             }))) {
-                recovery.watch(manager, cluster);
+                recovery.recoverInBackground(manager, cluster);
                 ended.await();
             }
             return txManager.passes.get();

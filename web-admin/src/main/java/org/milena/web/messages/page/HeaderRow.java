@@ -14,8 +14,8 @@ public record HeaderRow(String name, Preview value) {
         return headers.stream().map(header -> {
             Content value = Content.of(header);
             String label = Preview.of(value, reader.decode(value, format), 1, "content.null").label();
-            String text = value.isNull() ? "" : reader.show(value, format).text();
-            return new HeaderRow(PlainText.visible(header.name()), new Preview(text, label));
+            String text = value.isNull() ? "" : reader.decodeForDisplay(value, format).text();
+            return new HeaderRow(PlainText.escapeInvisible(header.name()), new Preview(text, label));
         }).toList();
     }
 }

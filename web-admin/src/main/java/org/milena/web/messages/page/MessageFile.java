@@ -15,13 +15,13 @@ import java.time.Instant;
 import java.util.List;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.TopicOperations;
-import org.milena.records.BusyException;
 import org.milena.records.Search;
 import org.milena.records.SearchQuery;
+import org.milena.records.TooManySearchesException;
 import org.milena.records.filter.ExpressionException;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.messages.Export;
-import org.milena.web.page.Answers;
+import org.milena.web.messages.ExportFormat;
+import org.milena.web.page.Await;
 import org.milena.web.page.InputException;
 
 /**
@@ -50,18 +50,18 @@ public class MessageFile extends HttpServlet {
         }
         try {
             SearchQuery query = new SearchParameters(request::getParameter, Instant.now()).query();
-            Answers.of(topics.describe(me.caller(), query.topic()));
+            Await.result(topics.describe(me.caller(), query.topic()));
             Search search = services.searches().find(me.getName(), query).filter(cached -> cached.state() != Search.State.FAILED).orElse(null);
             if (search == null) {
                 search = services.searches().start(me.caller(), query);
                 search.await(WAIT_MS);
             }
-            write(search, request.getServletPath().endsWith(".csv") ? Export.CSV : Export.JSON_LINES, response);
+            write(search, request.getServletPath().endsWith(".csv") ? ExportFormat.CSV : ExportFormat.JSON_LINES, response);
         } catch (InputException | ExpressionException e) {
             response.sendError(HttpServletResponse.SC_BAD_REQUEST, e.getMessage());
         } catch (OperationException e) {
             response.sendError(status(e), e.getMessage());
-        } catch (BusyException e) {
+        } catch (TooManySearchesException e) {
             response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE, e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -69,13 +69,13 @@ public class MessageFile extends HttpServlet {
         }
     }
 
-    private void write(Search search, Export export, HttpServletResponse response) throws IOException {
+    private void write(Search search, ExportFormat export, HttpServletResponse response) throws IOException {
         Search.Progress progress = search.progress();
         if (progress.state() == Search.State.FAILED) {
             response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE, String.join("; ", progress.problems()));
             return;
         }
-        List<String> incomplete = Export.whyIncomplete(progress, search.older().or(search::newer).isPresent());
+        List<String> incomplete = ExportFormat.whyIncomplete(progress, search.older().or(search::newer).isPresent());
         String name = export.fileName(search.query().topic(), Instant.now(), !incomplete.isEmpty());
         response.setContentType(export.contentType());
         response.setHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");

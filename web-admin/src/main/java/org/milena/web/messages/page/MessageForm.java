@@ -24,7 +24,7 @@ import org.milena.web.live.Refresh;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.messages.HeaderLines;
 import org.milena.web.messages.MessageSchemas;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
@@ -140,7 +140,7 @@ public class MessageForm {
         byte[] keyBytes = emptyKey ? new byte[0] : key.isEmpty() ? null : encode(RecordPart.KEY, key, keyFormat, keySchema, sentHeaders);
         byte[] valueBytes = tombstone ? null : encode(RecordPart.VALUE, value, valueFormat, valueSchema, sentHeaders);
         NewRecord message = new NewRecord(partitionIn(name), null, keyBytes, valueBytes, sentHeaders);
-        SentRecord sent = Answers.of(records.send(me.caller(), name, message));
+        SentRecord sent = Await.result(records.send(me.caller(), name, message));
         notices.done(Texts.of(TEXTS, "produce.done", sent.partition(), sent.offset()),
                 CurrentUrl.of("messages", "topic", name, "show", sent.partition() + ":" + sent.offset()));
     }
@@ -151,7 +151,7 @@ public class MessageForm {
         if (input.isEmpty()) {
             return -1;
         }
-        int count = Answers.of(topics.describe(me.caller(), name)).partitions().size();
+        int count = Await.result(topics.describe(me.caller(), name)).partitions().size();
         if (!input.matches("\\d{1,7}") || Integer.parseInt(input) >= count) {
             throw new InputException(Texts.of(TEXTS, "produce.partition.invalid", name, input, count - 1));
         }
@@ -172,7 +172,7 @@ public class MessageForm {
     }
 
     private static String label(Format format) {
-        return Texts.of(TEXTS, "format." + SearchParameters.word(format));
+        return Texts.of(TEXTS, "format." + SearchParameters.formatName(format));
     }
 
     /** Returns the entered headers as they would be produced, for the preview. The list is empty if the headers are invalid. */

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.milena.broker.api.operation.OperationException;
-import org.milena.records.BusyException;
 import org.milena.records.Message;
 import org.milena.records.PageStart;
 import org.milena.records.Search;
 import org.milena.records.SearchQuery;
 import org.milena.records.Tail;
+import org.milena.records.TooManySearchesException;
 import org.milena.records.content.Content;
 import org.milena.records.content.ContentReader;
-import org.milena.records.content.Shown;
+import org.milena.records.content.DecodedContent;
 import org.milena.records.filter.ExpressionException;
 import org.milena.records.filter.Filter;
 import org.milena.records.filter.Skipped;
@@ -94,7 +94,7 @@ public class MessageList {
             SearchQuery query = form.parameters().query();
             columns = new Columns(form.text("columns"));
             if (form.isLive()) {
-                tail = services.tails().follow(me.caller(), query).look();
+                tail = services.tails().follow(me.caller(), query).poll();
             } else {
                 search = search(query);
                 progress = search.progress();
@@ -102,7 +102,7 @@ public class MessageList {
             selectRows(tail != null ? tail.messages() : search.messages(), query.filter());
         } catch (ExpressionException e) {
             mistake = e;
-        } catch (InputException | BusyException | OperationException e) {
+        } catch (InputException | TooManySearchesException | OperationException e) {
             problem = e.getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -111,7 +111,7 @@ public class MessageList {
 
     private Search search(SearchQuery query) throws ExpressionException, InterruptedException {
         Search cached = services.searches().find(me.getName(), query).orElse(null);
-        if (cached != null && (!cached.state().isEnd() || refresh.isAsked() || !form.text("page").isEmpty() || hasOpenMessage(cached)
+        if (cached != null && (!cached.state().isTerminal() || refresh.isAsked() || !form.text("page").isEmpty() || hasOpenMessage(cached)
                 || isReusable(cached) && !cached.id().equals(form.text("again")))) {
             return cached;
         }
@@ -145,7 +145,7 @@ public class MessageList {
         Content key = Content.ofKey(message.stored());
         Content value = Content.ofValue(message.stored());
         ContentReader reader = services.reader(form.getTopic());
-        Shown decoded = reader.decode(value, filter.valueFormat());
+        DecodedContent decoded = reader.decode(value, filter.valueFormat());
         return new Row(message, message.id(), Preview.of(key, reader.decode(key, filter.keyFormat()), KEY_LENGTH, "content.null"),
                 Preview.of(value, decoded, VALUE_LENGTH, "tombstone"), value.size(), columns.cells(decoded), message.id().equals(form.text("show")));
     }
@@ -164,7 +164,7 @@ public class MessageList {
     }
 
     public boolean isRunning() {
-        return progress != null && !progress.state().isEnd();
+        return progress != null && !progress.state().isTerminal();
     }
 
     /** Returns the progress of the search, from 0 to 100. */
@@ -178,7 +178,7 @@ public class MessageList {
             return Texts.of(TEXTS, "summary.live", Format.count(total));
         }
         if (progress.state() == Search.State.WAITING) {
-            return Texts.of(TEXTS, "summary.waiting", Math.max(1, services.searches().place(search)));
+            return Texts.of(TEXTS, "summary.waiting", Math.max(1, services.searches().queuePosition(search)));
         }
         String key = switch (progress.state()) {
             case RUNNING -> "summary.running";
@@ -202,7 +202,7 @@ public class MessageList {
         } else {
             remarks.addAll(progress.problems());
             addRemark(remarks, progress.shortened() ? total : 0, "skipped.memory");
-            addRemark(remarks, progress.heldBack(), "skipped.transaction");
+            addRemark(remarks, progress.unstableOffsets(), "skipped.transaction");
             if (search.older().or(search::newer).filter(start -> !fitsUrl(start)).isPresent()) {
                 remarks.add(Texts.of(TEXTS, "skipped.paging"));
             }
@@ -268,7 +268,7 @@ public class MessageList {
 
     /** Returns the id of a finished search that a reload would reuse, otherwise "". The form submits this id to have the search run again. */
     public String getAgain() {
-        return search != null && search.state().isEnd() && isReusable(search) ? search.id() : "";
+        return search != null && search.state().isTerminal() && isReusable(search) ? search.id() : "";
     }
 
     /** Why the search was not started, or null. */

@@ -20,11 +20,11 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.Message;
 import org.milena.records.content.Content;
 import org.milena.records.content.ContentReader;
+import org.milena.records.content.DecodedContent;
 import org.milena.records.content.Format;
 import org.milena.records.content.PlainText;
-import org.milena.records.content.Shown;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
@@ -90,7 +90,7 @@ public class OpenMessage {
         }
         int partition = Integer.parseInt(parts.group(1));
         long offset = Long.parseLong(parts.group(2));
-        List<StoredRecord> found = Answers.of(records.read(me.caller(), new RecordQuery(form.getTopic(), partition, offset, 1, false))).records();
+        List<StoredRecord> found = Await.result(records.read(me.caller(), new RecordQuery(form.getTopic(), partition, offset, 1, false))).records();
         if (found.isEmpty() || found.get(0).offset() != offset) {
             throw new InputException(Texts.of("Messages", "open.missing", partition, offset));
         }
@@ -102,19 +102,19 @@ public class OpenMessage {
             return new Part(null, null, false, null, -1, null, List.of(), "");
         }
         ContentReader reader = services.reader(form.getTopic());
-        Shown shown = reader.show(content, format);
+        DecodedContent shown = reader.decodeForDisplay(content, format);
         List<String> warnings = new ArrayList<>();
         if (shown.problem() != null) {
             warnings.add(Texts.of("Messages", "open.undecoded", shown.problem()));
         }
-        if (content.isCut()) {
+        if (content.isTruncated()) {
             warnings.add(Texts.of("Messages", "open.truncated"));
         }
         if (shown.text().length() > MAX_SHOWN_LENGTH) {
             warnings.add(Texts.of("Messages", "open.shortened"));
         }
-        String original = Base64.getEncoder().encodeToString(reader.original(content, format).getBytes(StandardCharsets.UTF_8));
-        return new Part(PlainText.abbreviate(shown.text(), MAX_SHOWN_LENGTH, false), SearchParameters.word(shown.format()),
+        String original = Base64.getEncoder().encodeToString(reader.originalText(content, format).getBytes(StandardCharsets.UTF_8));
+        return new Part(PlainText.abbreviate(shown.text(), MAX_SHOWN_LENGTH, false), SearchParameters.formatName(shown.format()),
                 shown.format().isJson(), shown.schema(), content.size(), original, warnings,
                 shown.format() == Format.SCHEMA ? lines(reader.export(content).branches()) : "");
     }
@@ -122,7 +122,7 @@ public class OpenMessage {
     private static String lines(Map<String, String> branches) {
         StringJoiner lines = new StringJoiner("\n");
         branches.forEach((pointer, branch) -> lines.add(pointer.isEmpty() ? branch : pointer + ": " + branch));
-        return PlainText.visible(PlainText.abbreviate(lines.toString(), MAX_SHOWN_LENGTH, false));
+        return PlainText.escapeInvisible(PlainText.abbreviate(lines.toString(), MAX_SHOWN_LENGTH, false));
     }
 
     /** Whether the URL selects a message. */
@@ -152,12 +152,12 @@ public class OpenMessage {
     }
 
     public boolean isHeadersTruncated() {
-        return Content.hasCutHeaders(message.stored());
+        return Content.hasTruncatedHeaders(message.stored());
     }
 
     /** Whether the console has read all bytes of the message. Only then can the message be resent. */
     public boolean isComplete() {
-        return !Content.hasCutPart(message.stored());
+        return !Content.hasTruncatedPart(message.stored());
     }
 
     /** Returns the URL of the form that resends the message. */

@@ -2,8 +2,8 @@ package org.milena.web.messages.page;
 
 import org.milena.records.content.Content;
 import org.milena.records.content.ContentReader;
+import org.milena.records.content.DecodedContent;
 import org.milena.records.content.Format;
-import org.milena.records.content.Shown;
 
 /**
  * A key, a value or a header value in one line.
@@ -14,12 +14,12 @@ import org.milena.records.content.Shown;
 public record Preview(String text, String label) {
 
     /** @param nullLabel the label of null content */
-    static Preview of(Content content, Shown decoded, int length, String nullLabel) {
+    static Preview of(Content content, DecodedContent decoded, int length, String nullLabel) {
         if (content.isNull() || content.size() == 0) {
             return new Preview("", content.isNull() ? nullLabel : "content.empty");
         }
         boolean text = decoded.format() == Format.TEXT || decoded.format().isJson() || decoded.format() == Format.UUID;
-        String label = content.isCut() ? "content.truncated" : text ? null : "format." + SearchParameters.word(decoded.format());
+        String label = content.isTruncated() ? "content.truncated" : text ? null : "format." + SearchParameters.formatName(decoded.format());
         return new Preview(ContentReader.preview(content, decoded, length), label);
     }
 }

@@ -65,7 +65,7 @@ public final class SchemaFields {
         if (branches.isBlank()) {
             return Map.of();
         }
-        if (JsonText.problem(branches) == null && JsonValues.parse(branches) instanceof JsonObject names
+        if (JsonText.findError(branches) == null && JsonValues.parse(branches) instanceof JsonObject names
                 && names.values().stream().allMatch(JsonString.class::isInstance)) {
             return names.keySet().stream().collect(Collectors.toMap(pointer -> pointer, names::getString));
         }
@@ -96,7 +96,7 @@ public final class SchemaFields {
             SchemaContent decoded = reader.decodeWithSchema(content);
             String topicSubject = part.subject(topic);
             RegisteredSchema schema = schemas.forProducing(new SchemaChoice(decoded.schema().id(), topicSubject, null), topicSubject);
-            for (String json : List.of(reader.show(content, Format.SCHEMA).text(), decoded.json())) {
+            for (String json : List.of(reader.decodeForDisplay(content, Format.SCHEMA).text(), decoded.json())) {
                 if (ContentWriter.formatFor(json.getBytes(StandardCharsets.UTF_8)) != Format.BASE64
                         && Arrays.equals(schema.encode(json, decoded.messageName(), decoded.branches()), content.bytes())) {
                     id = String.valueOf(schema.id());

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.records.content.Format;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Times;
@@ -38,7 +38,7 @@ public class SearchForm {
         if (getTopic().isEmpty()) {
             return;
         }
-        Answers.of(topics.describe(me.caller(), getTopic()));
+        Await.result(topics.describe(me.caller(), getTopic()));
         String since = inUtc("since");
         String until = inUtc("until");
         if (!since.equals(text("since")) || !until.equals(text("until"))) {
@@ -110,6 +110,6 @@ public class SearchForm {
     }
 
     public List<String> getFormats() {
-        return Arrays.stream(Format.values()).map(SearchParameters::word).toList();
+        return Arrays.stream(Format.values()).map(SearchParameters::formatName).toList();
     }
 }

@@ -102,15 +102,15 @@ final class SearchParameters {
     Format format(String... names) {
         for (String name : names) {
             if (!text(name).isEmpty()) {
-                return Arrays.stream(Format.values()).filter(format -> word(format).equalsIgnoreCase(text(name))).findFirst()
+                return Arrays.stream(Format.values()).filter(format -> formatName(format).equalsIgnoreCase(text(name))).findFirst()
                         .orElseThrow(() -> invalidParameter("choice", name, text(name),
-                                Arrays.stream(Format.values()).map(SearchParameters::word).collect(Collectors.joining(", "))));
+                                Arrays.stream(Format.values()).map(SearchParameters::formatName).collect(Collectors.joining(", "))));
             }
         }
         return Format.AUTO;
     }
 
-    static String word(Format format) {
+    static String formatName(Format format) {
         return format.name().toLowerCase(Locale.ROOT);
     }
 

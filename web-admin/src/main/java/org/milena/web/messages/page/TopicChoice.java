@@ -10,7 +10,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.Topic;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.ListParameters;
 
 /** The list of topics that the message browser offers if the URL names no topic. */
@@ -31,7 +31,7 @@ public class TopicChoice {
 
     @PostConstruct
     void load() {
-        page = Answers.of(topics.list(me.caller(), new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize())));
+        page = Await.result(topics.list(me.caller(), new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize())));
     }
 
     public Page<Topic> getPage() {

@@ -9,7 +9,7 @@ import java.util.List;
 /** The components and the canonical constructor of a record class, looked up by reflection once per class. */
 final class Components {
 
-    private static final ClassValue<Components> KNOWN = new ClassValue<>() {
+    private static final ClassValue<Components> CACHE = new ClassValue<>() {
         @Override
         protected Components computeValue(Class<?> type) {
             return new Components(type);
@@ -29,7 +29,7 @@ final class Components {
     }
 
     static Components of(Class<?> type) {
-        return KNOWN.get(type);
+        return CACHE.get(type);
     }
 
     List<RecordComponent> all() {

@@ -24,7 +24,7 @@ public class InvalidFieldException extends RuntimeException {
     }
 
     /** Returns the same error with the path of the enclosing object prepended to the field. */
-    InvalidFieldException within(String parentPath) {
+    InvalidFieldException withParentPath(String parentPath) {
         return new InvalidFieldException(parentPath.isEmpty() ? field : parentPath + "." + field, remark);
     }
 }

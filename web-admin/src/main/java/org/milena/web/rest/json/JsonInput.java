@@ -125,19 +125,19 @@ public final class JsonInput {
     private static Object record(String path, JsonObject object, Class<?> type) {
         Components components = Components.of(type);
         object.keySet().stream().filter(name -> !components.has(name)).findFirst().ifPresent(name -> {
-            throw new InvalidFieldException(inside(path, name), "is not a field of this object. Known fields: "
+            throw new InvalidFieldException(childPath(path, name), "is not a field of this object. Known fields: "
                     + components.all().stream().map(RecordComponent::getName).collect(Collectors.joining(", ")));
         });
         Object[] values = components.all().stream()
-                .map(component -> value(inside(path, component.getName()), object.get(component.getName()), component.getGenericType())).toArray();
+                .map(component -> value(childPath(path, component.getName()), object.get(component.getName()), component.getGenericType())).toArray();
         try {
             return components.create(values);
         } catch (InvalidFieldException e) {
-            throw e.within(path);
+            throw e.withParentPath(path);
         }
     }
 
-    private static String inside(String path, String name) {
+    private static String childPath(String path, String name) {
         return path.isEmpty() ? name : path + "." + name;
     }
 
@@ -148,7 +148,7 @@ public final class JsonInput {
             return null;
         } else if (type instanceof ParameterizedType generic) {
             Type elementType = generic.getActualTypeArguments()[generic.getActualTypeArguments().length - 1];
-            return generic.getRawType() == List.class ? list(path, array(path, json), elementType) : texts(path, object(path, json));
+            return generic.getRawType() == List.class ? list(path, array(path, json), elementType) : stringMap(path, object(path, json));
         } else if (((Class<?>) type).isRecord()) {
             return record(path, object(path, json), (Class<?>) type);
         } else if (type == Boolean.class) {
@@ -174,13 +174,13 @@ public final class JsonInput {
     }
 
     /** Reads a map of configs. Numbers and booleans are converted to strings. */
-    private static Map<String, String> texts(String path, JsonObject object) {
+    private static Map<String, String> stringMap(String path, JsonObject object) {
         Map<String, String> texts = new LinkedHashMap<>();
         object.forEach((name, value) -> texts.put(name, switch (value.getValueType()) {
             case NULL -> null;
             case STRING -> ((JsonString) value).getString();
             case NUMBER, TRUE, FALSE -> value.toString();
-            case ARRAY, OBJECT -> throw new InvalidFieldException(inside(path, name), "must be a string, a number, true, false or null");
+            case ARRAY, OBJECT -> throw new InvalidFieldException(childPath(path, name), "must be a string, a number, true, false or null");
         }));
         return texts;
     }
@@ -224,7 +224,8 @@ public final class JsonInput {
         } else if (type == Instant.class) {
             return time(path, string.getString());
         } else if (type.isEnum()) {
-            return Words.find(type, string.getString()).orElseThrow(() -> new InvalidFieldException(path, "must be one of: " + Words.all(type)));
+            return EnumNames.find(type, string.getString())
+                    .orElseThrow(() -> new InvalidFieldException(path, "must be one of: " + EnumNames.all(type)));
         }
         return string.getString();
     }

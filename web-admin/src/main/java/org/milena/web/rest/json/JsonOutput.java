@@ -36,7 +36,7 @@ public final class JsonOutput {
         } else if (value instanceof Record object) {
             json.writeStartObject();
             for (RecordComponent component : Components.of(object.getClass()).all()) {
-                member(json, component.getName(), Components.value(component, object));
+                writeField(json, component.getName(), Components.value(component, object));
             }
             json.writeEnd();
         } else if (value instanceof List<?> list) {
@@ -45,23 +45,23 @@ public final class JsonOutput {
             json.writeEnd();
         } else if (value instanceof Map<?, ?> map) {
             json.writeStartObject();
-            map.forEach((name, each) -> member(json, name.toString(), each));
+            map.forEach((name, each) -> writeField(json, name.toString(), each));
             json.writeEnd();
         } else {
-            plain(json, value);
+            writeScalar(json, value);
         }
     }
 
-    private static void member(JsonGenerator json, String name, Object value) {
+    private static void writeField(JsonGenerator json, String name, Object value) {
         if (value instanceof Optional<?> optional) {
-            optional.ifPresent(present -> member(json, name, present));
+            optional.ifPresent(present -> writeField(json, name, present));
         } else {
             json.writeKey(name);
             write(json, value);
         }
     }
 
-    private static void plain(JsonGenerator json, Object value) {
+    private static void writeScalar(JsonGenerator json, Object value) {
         if (value instanceof JsonValue jsonValue) {
             json.write(jsonValue);
         } else if (value instanceof Boolean bool) {
@@ -71,7 +71,7 @@ public final class JsonOutput {
         } else if (value instanceof Number number) {
             json.write(number.longValue());
         } else if (value instanceof Enum<?> constant) {
-            json.write(Words.of(constant));
+            json.write(EnumNames.of(constant));
         } else if (value instanceof String || value instanceof Instant) {
             json.write(value.toString());
         } else {

@@ -15,6 +15,6 @@ public record AclView(String principal, String host, Acl.Permission permission, 
     }
 
     public static Listed<AclView> all(List<Acl> acls) {
-        return Listed.whole(acls.stream().map(AclView::of).toList());
+        return Listed.unpaged(acls.stream().map(AclView::of).toList());
     }
 }

@@ -22,7 +22,7 @@ public enum ContentFormat {
     /** The bytes as a UTF-8 string. */
     TEXT {
         @Override
-        Optional<JsonValue> show(byte[] content) {
+        Optional<JsonValue> toJson(byte[] content) {
             try {
                 return Optional.of(string(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString()));
             } catch (CharacterCodingException e) {
@@ -31,7 +31,7 @@ public enum ContentFormat {
         }
 
         @Override
-        byte[] read(String field, JsonValue content) {
+        byte[] toBytes(String field, JsonValue content) {
             return utf8(field, text(field, content));
         }
     },
@@ -39,7 +39,7 @@ public enum ContentFormat {
     /** The bytes parsed as a JSON value. */
     JSON {
         @Override
-        Optional<JsonValue> show(byte[] content) {
+        Optional<JsonValue> toJson(byte[] content) {
             try {
                 JsonValue value = JsonInput.parse(content);
                 encode(value.toString()); // only to reject unpaired surrogates
@@ -51,7 +51,7 @@ public enum ContentFormat {
         }
 
         @Override
-        byte[] read(String field, JsonValue content) {
+        byte[] toBytes(String field, JsonValue content) {
             return utf8(field, content.toString());
         }
     },
@@ -59,25 +59,25 @@ public enum ContentFormat {
     /** The bytes in Base64. */
     BASE64 {
         @Override
-        Optional<JsonValue> show(byte[] content) {
+        Optional<JsonValue> toJson(byte[] content) {
             return Optional.of(string(Base64.getEncoder().encodeToString(content)));
         }
 
         @Override
-        byte[] read(String field, JsonValue content) {
-            return decoded(field, text(field, content));
+        byte[] toBytes(String field, JsonValue content) {
+            return decodeBase64(field, text(field, content));
         }
     },
 
     /** An eight-byte number, as Kafka's LongSerializer writes it. */
     LONG {
         @Override
-        Optional<JsonValue> show(byte[] content) {
+        Optional<JsonValue> toJson(byte[] content) {
             return content.length == Long.BYTES ? Optional.of(PROVIDER.createValue(ByteBuffer.wrap(content).getLong())) : Optional.empty();
         }
 
         @Override
-        byte[] read(String field, JsonValue content) {
+        byte[] toBytes(String field, JsonValue content) {
             return number(field, content, Format.LONG);
         }
     },
@@ -85,12 +85,12 @@ public enum ContentFormat {
     /** A four-byte number, as Kafka's IntegerSerializer writes it. */
     INTEGER {
         @Override
-        Optional<JsonValue> show(byte[] content) {
+        Optional<JsonValue> toJson(byte[] content) {
             return content.length == Integer.BYTES ? Optional.of(PROVIDER.createValue(ByteBuffer.wrap(content).getInt())) : Optional.empty();
         }
 
         @Override
-        byte[] read(String field, JsonValue content) {
+        byte[] toBytes(String field, JsonValue content) {
             return number(field, content, Format.INTEGER);
         }
     },
@@ -98,20 +98,20 @@ public enum ContentFormat {
     /** JSON that {@link SchemaDecoder} and {@link SchemaEncoder} convert from and to the schema registry's wire format. */
     SCHEMA {
         @Override
-        Optional<JsonValue> show(byte[] content) {
-            return JSON.show(content);
+        Optional<JsonValue> toJson(byte[] content) {
+            return JSON.toJson(content);
         }
 
         @Override
-        byte[] read(String field, JsonValue content) {
-            return JSON.read(field, content);
+        byte[] toBytes(String field, JsonValue content) {
+            return JSON.toBytes(field, content);
         }
     };
 
     private static final JsonProvider PROVIDER = JsonProvider.provider();
 
     /** Converts bytes to JSON. Returns empty if they are not valid in this format. */
-    abstract Optional<JsonValue> show(byte[] content);
+    abstract Optional<JsonValue> toJson(byte[] content);
 
     /**
      * Converts JSON to bytes.
@@ -119,7 +119,7 @@ public enum ContentFormat {
      * @param field   the path in the request body, for error messages
      * @param content neither null nor a JSON null
      */
-    abstract byte[] read(String field, JsonValue content);
+    abstract byte[] toBytes(String field, JsonValue content);
 
     static JsonValue string(String text) {
         return PROVIDER.createValue(text);
@@ -141,7 +141,7 @@ public enum ContentFormat {
         }
     }
 
-    static byte[] decoded(String field, String base64) {
+    static byte[] decodeBase64(String field, String base64) {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {

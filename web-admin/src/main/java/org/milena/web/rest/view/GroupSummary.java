@@ -21,7 +21,7 @@ public record GroupSummary(String name, String type, String state, int members, 
     public static GroupSummary of(GroupRow row, Deliveries deliveries) {
         GroupOverview group = row.group();
         return new GroupSummary(group.name(), group.type(), group.state(), group.members(), group.topics(), row.lag().records(),
-                Known.orNull(row.lag().ageMs()), row.lag().trend().direction(), deliveries == null ? null : (Long) deliveries.inFlight(),
+                ViewNumbers.orNull(row.lag().ageMs()), row.lag().trend().direction(), deliveries == null ? null : (Long) deliveries.inFlight(),
                 deliveries == null ? null : (Long) deliveries.redeliveries());
     }
 }

@@ -45,8 +45,8 @@ public record GroupView(String name, String type, String state, String assignor,
     public record GroupOffset(String topic, int partition, long offset, Long endOffset, Long lag, Long lagMs, boolean held, Long stalledMs) {
 
         static GroupOffset of(Progress progress, LagHistory history) {
-            return new GroupOffset(progress.topic(), progress.partition(), progress.offset(), Known.orNull(progress.end()),
-                    Known.orNull(progress.lag()), progress.age() == null ? null : (Long) progress.age().toMillis(), progress.held(),
+            return new GroupOffset(progress.topic(), progress.partition(), progress.offset(), ViewNumbers.orNull(progress.end()),
+                    ViewNumbers.orNull(progress.lag()), progress.age() == null ? null : (Long) progress.age().toMillis(), progress.held(),
                     history.stalls().stream().filter(stall -> stall.matches(progress)).findFirst().map(stall -> stall.duration().toMillis())
                             .orElse(null));
         }
@@ -58,8 +58,8 @@ public record GroupView(String name, String type, String state, String assignor,
 
     public static GroupView of(GroupDescription group, List<Progress> progress, LagHistory history) {
         LagSummary lag = LagSummary.of(progress, history, Instant.now());
-        return new GroupView(group.name(), group.type(), group.state(), group.assignor(), lag.records(), Known.orNull(lag.ageMs()),
-                lag.trend().direction(), Known.orNull(lag.trend().catchUpMs()), group.members().stream().map(GroupMember::of).toList(),
+        return new GroupView(group.name(), group.type(), group.state(), group.assignor(), lag.records(), ViewNumbers.orNull(lag.ageMs()),
+                lag.trend().direction(), ViewNumbers.orNull(lag.trend().catchUpMs()), group.members().stream().map(GroupMember::of).toList(),
                 progress.stream().map(each -> GroupOffset.of(each, history)).toList(),
                 history.samples().stream().map(sample -> new LagSample(sample.at(), sample.lag())).toList());
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 public record Listed<T>(List<T> items, int total, Optional<String> next) {
 
     /** Returns a single page that holds all items. */
-    public static <T> Listed<T> whole(List<T> items) {
+    public static <T> Listed<T> unpaged(List<T> items) {
         return new Listed<>(items, items.size(), Optional.empty());
     }
 }

@@ -40,7 +40,7 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
 
         Header header(String field) {
             return new Header(name, value == null ? NewRecordInput.bytes(field, null, valueBase64, ContentFormat.TEXT)
-                    : ContentFormat.TEXT.read(field, ContentFormat.string(value)));
+                    : ContentFormat.TEXT.toBytes(field, ContentFormat.string(value)));
         }
     }
 
@@ -96,6 +96,6 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
     }
 
     private static byte[] bytes(String field, JsonValue content, String base64, ContentFormat format) {
-        return isGiven(content) ? format.read(field, content) : base64 == null ? null : ContentFormat.decoded(field + "Base64", base64);
+        return isGiven(content) ? format.toBytes(field, content) : base64 == null ? null : ContentFormat.decodeBase64(field + "Base64", base64);
     }
 }

@@ -13,7 +13,7 @@ import org.milena.broker.api.operation.GroupOperations.Remark;
 public record OffsetChange(String topic, int partition, Long before, Long after, Remark remark) {
 
     public static OffsetChange of(PlannedOffset planned) {
-        return new OffsetChange(planned.topic(), planned.partition(), Known.orNull(planned.before()), Known.orNull(planned.after()),
+        return new OffsetChange(planned.topic(), planned.partition(), ViewNumbers.orNull(planned.before()), ViewNumbers.orNull(planned.after()),
                 planned.remark());
     }
 }

@@ -17,7 +17,7 @@ public record PartitionView(int partition, Integer leader, List<Integer> replica
 
     /** @param offsets null if unavailable */
     public static PartitionView of(Partition partition, Offsets offsets, Long bytes) {
-        return new PartitionView(partition.index(), Known.orNull(partition.leader()), partition.replicas(), partition.inSync(),
+        return new PartitionView(partition.index(), ViewNumbers.orNull(partition.leader()), partition.replicas(), partition.inSync(),
                 offsets == null ? null : (Long) offsets.first(), offsets == null ? null : (Long) offsets.end(), bytes);
     }
 }

@@ -50,7 +50,7 @@ public record RecordView(int partition, long offset, Instant timestamp, Optional
                 return new Field(Optional.of(JsonValue.NULL), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
             }
             if (format != ContentFormat.SCHEMA) {
-                Optional<JsonValue> shown = content.isCut() ? Optional.empty() : format.show(content.bytes());
+                Optional<JsonValue> shown = content.isTruncated() ? Optional.empty() : format.toJson(content.bytes());
                 return shown.isPresent() ? new Field(shown, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
                         : inBase64(content, Optional.empty());
             }
@@ -65,7 +65,7 @@ public record RecordView(int partition, long offset, Instant timestamp, Optional
 
         private static Field inBase64(Content content, Optional<String> error) {
             return new Field(Optional.empty(), Optional.of(Base64.getEncoder().encodeToString(content.bytes())),
-                    content.isCut() ? Optional.of(content.size()) : Optional.empty(), Optional.empty(), error);
+                    content.isTruncated() ? Optional.of(content.size()) : Optional.empty(), Optional.empty(), error);
         }
     }
 
@@ -74,6 +74,6 @@ public record RecordView(int partition, long offset, Instant timestamp, Optional
         Field value = Field.of(Content.ofValue(record), values, decoder);
         return new RecordView(partition, record.offset(), record.timestamp(), key.shown(), key.base64(), key.bytes(), value.shown(), value.base64(),
                 value.bytes(), record.headers().stream().map(HeaderView::of).toList(),
-                Content.hasCutHeaders(record) ? Optional.of(true) : Optional.empty(), key.schema(), key.error(), value.schema(), value.error());
+                Content.hasTruncatedHeaders(record) ? Optional.of(true) : Optional.empty(), key.schema(), key.error(), value.schema(), value.error());
     }
 }

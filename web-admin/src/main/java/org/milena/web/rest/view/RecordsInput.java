@@ -6,11 +6,11 @@ import org.milena.web.rest.json.InvalidFieldException;
 /** The records to produce, in order. */
 public record RecordsInput(List<NewRecordInput> records) {
 
-    static final int MOST = 1000;
+    static final int MAX_RECORDS = 1000;
 
     public RecordsInput {
-        if (records == null || records.isEmpty() || records.size() > MOST) {
-            throw new InvalidFieldException("records", "must contain 1 to " + MOST + " records");
+        if (records == null || records.isEmpty() || records.size() > MAX_RECORDS) {
+            throw new InvalidFieldException("records", "must contain 1 to " + MAX_RECORDS + " records");
         }
     }
 }

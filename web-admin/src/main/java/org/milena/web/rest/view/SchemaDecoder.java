@@ -32,7 +32,7 @@ public final class SchemaDecoder {
         byte[] json = decoded.json().getBytes(StandardCharsets.UTF_8);
         length += json.length;
         decoded.branches().forEach((pointer, branch) -> length += pointer.length() + branch.length());
-        return ContentFormat.SCHEMA.show(json).orElseThrow(
+        return ContentFormat.SCHEMA.toJson(json).orElseThrow(
                 () -> new InvalidPayloadException("The decoded content is null, or cannot be represented in this response without loss"));
     }
 }

@@ -38,8 +38,8 @@ public record ShareGroupView(String name, String state, long lag, ShareDeliverie
     public record SharePartition(String topic, int partition, long startOffset, Long endOffset, Long lag, Long lagMs, ShareDeliveries deliveries) {
 
         static SharePartition of(Progress progress, Deliveries counts) {
-            return new SharePartition(progress.topic(), progress.partition(), progress.offset(), Known.orNull(progress.end()),
-                    Known.orNull(progress.lag()), progress.age() == null ? null : (Long) progress.age().toMillis(), ShareDeliveries.of(counts));
+            return new SharePartition(progress.topic(), progress.partition(), progress.offset(), ViewNumbers.orNull(progress.end()),
+                    ViewNumbers.orNull(progress.lag()), progress.age() == null ? null : (Long) progress.age().toMillis(), ShareDeliveries.of(counts));
         }
     }
 

@@ -35,15 +35,17 @@ public record TopicSummary(String name, String id, boolean internal, int partiti
     public record Keeping(boolean delete, boolean compact, Long ms, Long bytes) {
 
         static Keeping of(Retention retention) {
-            return retention == null ? null : new Keeping(retention.delete() && !retention.held(), retention.compact(), Known.orNull(retention.ms()),
-                    Known.orNull(retention.bytes()));
+            return retention == null ? null
+                    : new Keeping(retention.delete() && !retention.held(), retention.compact(), ViewNumbers.orNull(retention.ms()),
+                    ViewNumbers.orNull(retention.bytes()));
         }
     }
 
     public static TopicSummary of(TopicOverview topic) {
         return new TopicSummary(topic.name(), topic.id(), topic.internal(), topic.partitions(), topic.replicationFactor(), topic.withoutLeader(),
-                topic.underReplicated(), Known.orNull(topic.messages()), topic.bytes(),
-                Known.rounded(topic.recordsPerSecond()), Known.rounded(topic.bytesPerSecond()), Keeping.of(topic.retention()), topic.lag(),
+                topic.underReplicated(), ViewNumbers.orNull(topic.messages()), topic.bytes(),
+                ViewNumbers.rounded(topic.recordsPerSecond()), ViewNumbers.rounded(topic.bytesPerSecond()), Keeping.of(topic.retention()),
+                topic.lag(),
                 topic.readers().stream().map(GroupLag::of).toList());
     }
 }

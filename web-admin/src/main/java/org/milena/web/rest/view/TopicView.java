@@ -8,6 +8,6 @@ public record TopicView(String name, String id, boolean internal, int partitions
 
     public static TopicView of(TopicOverview topic) {
         return new TopicView(topic.name(), topic.id(), topic.internal(), topic.partitions(), topic.replicationFactor(), topic.withoutLeader(),
-                topic.underReplicated(), Known.orNull(topic.messages()), topic.bytes());
+                topic.underReplicated(), ViewNumbers.orNull(topic.messages()), topic.bytes());
     }
 }

@@ -11,7 +11,7 @@ import org.milena.broker.api.security.AclMode;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.api.security.Verdict;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.InputException;
 import org.milena.web.security.Typed;
 import org.omnifaces.util.Faces;
@@ -33,7 +33,7 @@ public class AccessCheckPage {
     private Verdict verdict;
 
     public void load() {
-        enforced = Answers.of(acls.status(me.caller())).mode() == AclMode.ENFORCE;
+        enforced = Await.result(acls.status(me.caller())).mode() == AclMode.ENFORCE;
         Map<String, String> asked = Faces.getRequestParameterMap();
         if (!asked.containsKey("principal")) {
             return;
@@ -41,7 +41,7 @@ public class AccessCheckPage {
         try {
             access = Typed.access(asked.get("principal"), asked.get("host"), asked.get("operation"), asked.get("resourceType"),
                     asked.get("resourceName"));
-            verdict = Answers.of(acls.check(me.caller(), access));
+            verdict = Await.result(acls.check(me.caller(), access));
         } catch (InputException | OperationException e) { // The form must stay visible.
             Messages.addGlobalError("{0}", e.getMessage());
         }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
@@ -56,13 +56,13 @@ public class AclButtons {
 
     public void grant() {
         Acl acl = parse(Faces.getRequestParameter("grant"));
-        Answers.of(acls.create(me.caller(), List.of(acl)));
+        Await.result(acls.create(me.caller(), List.of(acl)));
         notices.done(Texts.of("Security", "acl.created", acl), back());
     }
 
     public void delete() {
         Acl acl = parse(Faces.getRequestParameter("delete"));
-        int deleted = Answers.of(acls.delete(me.caller(), List.of(acl)));
+        int deleted = Await.result(acls.delete(me.caller(), List.of(acl)));
         notices.done(Texts.of("Security", deleted == 0 ? "acl.gone" : "acl.deleted", acl), back());
     }
 

@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.Csv;
 import org.milena.web.security.AllAcls;
 
@@ -35,12 +35,12 @@ public class AclFile extends HttpServlet {
             response.sendError(HttpServletResponse.SC_FORBIDDEN);
             return;
         }
-        List<Acl> found = Answers.of(AllAcls.matching(acls, me.caller(), Objects.requireNonNullElse(request.getParameter("q"), "").strip()));
+        List<Acl> found = Await.result(AllAcls.matching(acls, me.caller(), Objects.requireNonNullElse(request.getParameter("q"), "").strip()));
         response.setContentType("text/csv;charset=UTF-8");
         response.setHeader("Content-Disposition", "attachment; filename=\"milena-acls.csv\"");
         response.setHeader("Cache-Control", "no-store");
         Writer out = response.getWriter();
-        out.write(Csv.BEGIN + Csv.line("principal", "host", "permission", "operation", "resourceType", "patternType", "resourceName"));
+        out.write(Csv.BOM + Csv.line("principal", "host", "permission", "operation", "resourceType", "patternType", "resourceName"));
         for (Acl acl : found) {
             out.write(Csv.line(acl.principal(), acl.host(), acl.permission().name(), acl.operation().name(), acl.resourceType().name(),
                     acl.patternType().name(), acl.resourceName()));

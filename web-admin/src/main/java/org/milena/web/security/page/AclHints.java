@@ -13,7 +13,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.Topic;
 import org.milena.broker.api.security.Acl;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.Texts;
 import org.milena.web.security.AclWarnings;
 
@@ -46,7 +46,7 @@ public class AclHints {
         }
         try {
             Page<Topic> found = searches.computeIfAbsent(name,
-                    search -> Answers.of(topics.list(me.caller(), new ListQuery(search, 0, ListQuery.MAX_SIZE))));
+                    search -> Await.result(topics.list(me.caller(), new ListQuery(search, 0, ListQuery.MAX_SIZE))));
             return found.total() == found.entries().size() && found.entries().stream().map(Topic::name)
                     .noneMatch(topic -> acl.patternType() == Acl.PatternType.PREFIXED ? topic.startsWith(name) : topic.equals(name));
         } catch (OperationException e) {

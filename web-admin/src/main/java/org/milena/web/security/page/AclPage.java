@@ -10,7 +10,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.ListParameters;
 import org.milena.web.page.Notices;
@@ -38,14 +38,14 @@ public class AclPage {
     private Page<Acl> page;
 
     public void load() {
-        page = Answers.of(acls.list(me.caller(), new ListQuery(asked.getSearch(), asked.getFrom(), asked.getSize())));
+        page = Await.result(acls.list(me.caller(), new ListQuery(asked.getSearch(), asked.getFrom(), asked.getSize())));
     }
 
     /** Then shows the principal's ACLs, so that the new one and its warning are not on a later page. */
     public void create() {
         Acl acl = Typed.acl(field("principal"), field("host"), field("permission"), field("operation"), field("resourceType"), field("patternType"),
                 field("resourceName"));
-        Answers.of(acls.create(me.caller(), List.of(acl)));
+        Await.result(acls.create(me.caller(), List.of(acl)));
         notices.done(Texts.of("Security", "acl.created", acl), CurrentUrl.of("acls", "q", acl.principal()));
     }
 

@@ -14,7 +14,7 @@ import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.api.security.Denial;
 import org.milena.broker.api.security.RecentDenials;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.ListParameters;
 import org.milena.web.security.DenialSearch;
@@ -38,8 +38,8 @@ public class DenialPage {
     private Page<Denial> page;
 
     public void load() {
-        off = Answers.of(acls.status(me.caller())).mode() == AclMode.OFF;
-        RecentDenials recent = DenialSearch.since(Answers.of(acls.denials(me.caller())), null, Instant.now());
+        off = Await.result(acls.status(me.caller())).mode() == AclMode.OFF;
+        RecentDenials recent = DenialSearch.since(Await.result(acls.denials(me.caller())), null, Instant.now());
         missingBrokers = recent.missingBrokers();
         page = Pages.cut(DenialSearch.filter(recent.denials(), asked.getSearch()).stream()
                 .sorted(Comparator.comparing(Denial::first).reversed().thenComparing(denial -> denial.access().toString())).toList(), asked);

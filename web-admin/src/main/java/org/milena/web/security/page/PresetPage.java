@@ -10,7 +10,7 @@ import java.util.Map;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
@@ -38,7 +38,7 @@ public class PresetPage {
     private List<Acl> preview = List.of();
 
     public void load() {
-        Answers.of(acls.status(me.caller())); // Refuses users who are not administrators.
+        Await.result(acls.status(me.caller())); // Refuses users who are not administrators.
         try {
             preset = Typed.keyword("preset", Faces.getRequestParameter("preset"), Preset.PRODUCER);
             if (Faces.getRequestParameter("preview") != null) {
@@ -59,7 +59,7 @@ public class PresetPage {
         if (preview.isEmpty()) {
             return;
         }
-        Answers.of(acls.create(me.caller(), preview));
+        Await.result(acls.create(me.caller(), preview));
         String principal = preview.get(0).principal();
         notices.done(Texts.of("Security", "preset.created", preview.size(), principal), CurrentUrl.of("acls", "q", principal));
     }

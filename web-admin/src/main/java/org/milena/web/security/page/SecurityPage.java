@@ -16,7 +16,7 @@ import org.milena.broker.api.security.AclMode;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.api.security.AclStatus;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Answers;
+import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.ListParameters;
 import org.milena.web.page.Notices;
@@ -59,18 +59,18 @@ public class SecurityPage {
     private List<ClientConnections> connected = List.of();
 
     public void load() {
-        status = Answers.of(acls.status(me.caller()));
+        status = Await.result(acls.status(me.caller()));
         wanted = Typed.keyword("mode", Faces.getRequestParameter("mode"), status.mode());
         listeners = configuration.listeners();
         connected = ClientConnections.of(listeners, configuration.connections());
         if (isChanging() && wanted == AclMode.ENFORCE) {
-            impact = Answers.of(EnforcementImpact.assess(acls, me.caller(), connected, users, null));
+            impact = Await.result(EnforcementImpact.assess(acls, me.caller(), connected, users, null));
         }
     }
 
     public void change() {
         AclMode mode = Typed.keyword("mode", Faces.getRequestParameter("mode"), AclMode.class);
-        Answers.of(acls.setMode(me.caller(), mode));
+        Await.result(acls.setMode(me.caller(), mode));
         notices.done(Texts.of("Security", "mode.changed", Texts.of("Security", "mode." + mode)), CurrentUrl.of("security"));
     }
 

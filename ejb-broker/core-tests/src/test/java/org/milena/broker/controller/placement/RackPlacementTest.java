@@ -88,8 +88,8 @@ class RackPlacementTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             Random random = randomCluster(seed, true);
             int factor = 2 + random.nextInt(brokers.size() - 1);
-            Map<Integer, List<Integer>> more = new MoreReplicas(image(), brokers)
-                    .of(topic(brokers.stream().map(broker -> List.of(broker.id())).toList()), factor);
+            Map<Integer, List<Integer>> more = new ReplicationFactorPlanner(image(), brokers)
+                    .plan(topic(brokers.stream().map(broker -> List.of(broker.id())).toList()), factor);
             for (BrokerImage broker : brokers) {
                 assertSpans(more.get(broker.id()), factor, brokers, seed);
                 assertThat(more.get(broker.id())).as("seed " + seed).contains(broker.id());
@@ -106,7 +106,7 @@ class RackPlacementTest {
             int factor = 1 + random.nextInt(staying.size());
             TopicImage topic = topic(IntStream.range(0, 10)
                     .mapToObj(index -> random.ints(0, brokers.size()).distinct().limit(factor).boxed().toList()).toList());
-            Map<TopicPartition, List<Integer>> moves = PartitionBalance.of(image(), List.of(topic), leaving);
+            Map<TopicPartition, List<Integer>> moves = PartitionBalance.plan(image(), List.of(topic), leaving);
             for (PartitionImage partition : topic.partitions()) {
                 assertSpans(moves.getOrDefault(new TopicPartition("orders", partition.index()), partition.replicas()), factor, staying, seed);
             }

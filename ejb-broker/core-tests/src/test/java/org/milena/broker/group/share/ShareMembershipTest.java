@@ -190,7 +190,7 @@ class ShareMembershipTest {
                 .setRebalanceTimeoutMs(1_000).setSubscribedTopicNames(List.of("t")).setTopicPartitions(List.of()))).errorCode())
                 .isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
         assertThat(f.groups.commit("", -1, "t", 0, 5)).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
-        assertThat(f.error(coordinator.resetOffsets(new OffsetReset(GROUP, OffsetReset.Members.REJOIN, Map.of()))))
+        assertThat(f.error(coordinator.resetOffsets(new OffsetReset(GROUP, OffsetReset.MemberHandling.REJOIN, Map.of()))))
                 .isEqualTo(Errors.GROUP_ID_NOT_FOUND);
     }
 }

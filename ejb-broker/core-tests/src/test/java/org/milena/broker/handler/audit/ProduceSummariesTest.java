@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ProduceSummariesTest {
 
     private final List<String> entries = new ArrayList<>();
-    private final AuditLog log = new AuditLog(FormerState.UNKNOWN, changes -> changes.stream().map(AuditedChange::entry)
+    private final AuditLog log = new AuditLog(PreviousState.UNKNOWN, changes -> changes.stream().map(AuditedChange::entry)
             .forEach(entry -> entries.add(String.join(" | ", entry.user(), entry.subject(), entry.after(), entry.result()))));
 
     @Test

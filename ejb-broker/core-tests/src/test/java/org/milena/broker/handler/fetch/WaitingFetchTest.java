@@ -116,7 +116,7 @@ class WaitingFetchTest {
 
     @Test
     void whatComesDuringEachReadMakesOneMoreEach() {
-        duringARead = partition::changed;
+        duringARead = partition::wakeWaiters;
         fetch();
         for (int i = 0; i < 100; i++) {
             assertThat(onTheLoop).hasSize(1);
@@ -127,7 +127,7 @@ class WaitingFetchTest {
         duringARead = () -> { };
         onTheLoop.remove().run();
         assertThat(onTheLoop).isEmpty();
-        partition.changed();
+        partition.wakeWaiters();
         assertThat(onTheLoop).hasSize(1);
     }
 
@@ -152,7 +152,7 @@ class WaitingFetchTest {
         for (int i = 0; i < 100; i++) {
             assertThat(inTheDirectory).hasSize(1);
             inTheDirectory.remove().run();
-            partition.changed();
+            partition.wakeWaiters();
             while (!onTheLoop.isEmpty()) {
                 onTheLoop.remove().run();
             }

@@ -34,7 +34,7 @@ class ServerNameCheckTest {
         @Override
         public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
             return names.containsKey(broker)
-                    ? CompletableFuture.completedFuture(OtherNames.answer(new ResourceManagerNames(), names.get(broker), request))
+                    ? CompletableFuture.completedFuture(RemoteNameLookup.buildResponse(new ResourceManagerNames(), names.get(broker), request))
                     : CompletableFuture.failedFuture(new DisconnectException());
         }
     }
@@ -47,7 +47,7 @@ class ServerNameCheckTest {
 
     private List<String> warnings(String name, Map<Integer, String> others) {
         try (Logged log = new Logged(ServerNameCheck.class.getName())) {
-            metadata.addListener(new ServerNameCheck(4, name, new OtherNames(4, metadata::image, new FakePeers(others))));
+            metadata.addListener(new ServerNameCheck(4, name, new RemoteNameLookup(4, metadata::image, new FakePeers(others))));
             publish(1, 2, 3);
             assertThat(log.messages()).as("broker 4 has not joined yet").isEmpty();
             publish(1, 2, 3, 4);

@@ -38,7 +38,7 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.cluster.EnvelopeApi;
-import org.milena.broker.handler.member.Members;
+import org.milena.broker.handler.member.BrokerAuthenticator;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.network.BrokerServer;
@@ -68,7 +68,7 @@ class EnvelopeTest {
 
     private void start(Authorizer authorizer, boolean servesEnvelopes) throws IOException {
         ApiRegistry registry = new ApiRegistry(authorizer, new AuditLog());
-        registry.register(new Members(RECEIVER, () -> CLUSTER, SECRET, BrokerClock.SYSTEM).api())
+        registry.register(new BrokerAuthenticator(RECEIVER, () -> CLUSTER, SECRET, BrokerClock.SYSTEM).api())
                 .register(TestApis.api(ApiKeys.API_VERSIONS, (context, request) -> context.reply(versions(registry))))
                 .register(TestApis.api(ApiKeys.DELETE_TOPICS, (RequestContext context, DeleteTopicsRequestData request) -> {
                     received.add(context);
@@ -88,12 +88,12 @@ class EnvelopeTest {
         peers = new PeerClient(new PeerClient.Settings(1, "PLAINTEXT", false, 1 << 20), loops, Runnable::run, () -> image, List.of(SECRET),
                 new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
             @Override
-            public void refused(int broker) {
+            public void onConnectionRefused(int broker) {
                 // the request fails, too
             }
 
             @Override
-            public void lost(int broker) {
+            public void onConnectionLost(int broker) {
                 // the request fails, too
             }
         });

@@ -55,7 +55,7 @@ class FetchBuffersTest {
     @Test
     void aStoppedDecoderDoesNotWriteToTheBufferOfAnIncompleteResponse() {
         ByteBuffer response = ByteBuffer.allocate(8);
-        AnswerDecoder decoder = new AnswerDecoder(8, bytes -> response);
+        ResponseDecoder decoder = new ResponseDecoder(8, bytes -> response);
         EmbeddedChannel channel = new EmbeddedChannel(decoder);
         channel.writeInbound(Unpooled.copyInt(8, 1));
         decoder.stop();

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.member.Meeting;
 import org.milena.broker.handler.member.MemberMessages;
+import org.milena.broker.handler.member.MembershipHandshake;
 import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.Address;
@@ -113,10 +113,10 @@ class InterBrokerTlsTest {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {new PinnedCertificate(brokers.calledTls.fingerprint())}, null);
         try (Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", brokers.tlsPort())) {
-            byte[] challenge = Meeting.newChallenge();
-            Meeting meeting = new Meeting(TwoBrokers.CLUSTER, CALLER, CALLED, challenge,
+            byte[] challenge = MembershipHandshake.newChallenge();
+            MembershipHandshake meeting = new MembershipHandshake(TwoBrokers.CLUSTER, CALLER, CALLED, challenge,
                     call(socket, MemberMessages.challenge(CALLER, challenge)).challenge(), key);
-            return call(socket, MemberMessages.proof(CALLER, meeting.proof(Meeting.Side.CALLER, TwoBrokers.SECRET))).error();
+            return call(socket, MemberMessages.proof(CALLER, meeting.proof(MembershipHandshake.Side.CALLER, TwoBrokers.SECRET))).error();
         }
     }
 
@@ -124,13 +124,13 @@ class InterBrokerTlsTest {
         Call<Struct> call = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, request, 0);
         socket.getOutputStream().write(call.frame().array());
         DataInputStream in = new DataInputStream(socket.getInputStream());
-        call.answered(ByteBuffer.wrap(in.readNBytes(in.readInt())));
-        return MemberMessages.response(call.answer().join());
+        call.handleResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())));
+        return MemberMessages.response(call.response().join());
     }
 
     @Test
     void duringARotationTheCallerUsesTheSecretThatTheOtherBrokerHas() throws Exception {
-        byte[] other = Meeting.newChallenge();
+        byte[] other = MembershipHandshake.newChallenge();
         try (TwoBrokers brokers = new TwoBrokers(TlsProvider.JDK, List.of(other, TwoBrokers.SECRET))) {
             assertThat(exchange(brokers).member()).isEqualTo(CALLER);
         }

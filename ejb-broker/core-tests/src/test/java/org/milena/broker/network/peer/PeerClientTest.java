@@ -47,8 +47,8 @@ import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.fetch.FetchApi;
+import org.milena.broker.handler.member.BrokerAuthenticator;
 import org.milena.broker.handler.member.MemberMessages;
-import org.milena.broker.handler.member.Members;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -90,7 +90,7 @@ class PeerClientTest {
     }
 
     private void startServer(int requestedPort, String cluster) throws IOException {
-        Members members = new Members(OTHER, () -> cluster, SECRET, BrokerClock.SYSTEM);
+        BrokerAuthenticator members = new BrokerAuthenticator(OTHER, () -> cluster, SECRET, BrokerClock.SYSTEM);
         ApiRegistry registry = new ApiRegistry();
         registry.register(members.api())
                 .register(Api.interBroker(PrivateApiKey.PING, Routing.addressed(), (context, request) ->
@@ -179,12 +179,12 @@ class PeerClientTest {
                         Map.of()),
                 List.of(secret), new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
                             @Override
-                            public void refused(int broker) {
+                            public void onConnectionRefused(int broker) {
                                 peerEvents.add("refused " + broker);
                             }
 
                             @Override
-                            public void lost(int broker) {
+                            public void onConnectionLost(int broker) {
                                 peerEvents.add("lost " + broker);
                             }
                         });
@@ -254,7 +254,7 @@ class PeerClientTest {
 
     @Test
     void aWrongSecretIsRejectedAndLoggedOnce() throws Exception {
-        try (Logged serverLog = new Logged(Members.class.getName()); Logged clientLog = new Logged(Peer.class.getName())) {
+        try (Logged serverLog = new Logged(BrokerAuthenticator.class.getName()); Logged clientLog = new Logged(Peer.class.getName())) {
             byte[] wrongSecret = SECRET.clone();
             wrongSecret[0]++;
             PeerClient client = client(wrongSecret, 20_000);
@@ -270,13 +270,13 @@ class PeerClientTest {
                 try (WireClient outsider = new WireClient(port)) {
                     Call<Struct> challenge = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.challenge(7, new byte[32]), 0);
                     outsider.send(challenge.frame());
-                    challenge.answered(outsider.receive());
-                    assertThat(MemberMessages.response(get(challenge.answer())).error()).isEqualTo(Errors.NONE);
+                    challenge.handleResponse(outsider.receive());
+                    assertThat(MemberMessages.response(get(challenge.response())).error()).isEqualTo(Errors.NONE);
 
                     Call<Struct> proof = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.proof(7, new byte[32]), 0);
                     outsider.send(proof.frame());
-                    proof.answered(outsider.receive());
-                    assertThat(MemberMessages.response(get(proof.answer())).error()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
+                    proof.handleResponse(outsider.receive());
+                    assertThat(MemberMessages.response(get(proof.response())).error()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
                 }
             }
             assertThat(serverLog.messages()).singleElement().asString()

@@ -17,7 +17,7 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.cluster.EnvelopeApi;
-import org.milena.broker.handler.member.Members;
+import org.milena.broker.handler.member.BrokerAuthenticator;
 import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.Address;
@@ -58,7 +58,8 @@ final class TwoBrokers implements AutoCloseable {
     TwoBrokers(TlsProvider provider, List<byte[]> callerSecrets) throws IOException {
         calledTls = new InterBrokerTls(provider);
         ApiRegistry registry = new ApiRegistry(Authorizer.ALLOW_ALL, new AuditLog());
-        registry.register(new Members(CALLED, () -> CLUSTER, SECRET, calledTls.fingerprint(), caller -> acceptsPlaintext, BrokerClock.SYSTEM).api())
+        registry.register(new BrokerAuthenticator(CALLED, () -> CLUSTER, SECRET, calledTls.fingerprint(), caller -> acceptsPlaintext,
+                BrokerClock.SYSTEM).api())
                 .register(EnvelopeApi.api())
                 .register(TestApis.api(ApiKeys.API_VERSIONS, (context, request) -> context.reply(versions(registry))))
                 .register(TestApis.api(ApiKeys.HEARTBEAT, (context, request) -> received.add(context)))

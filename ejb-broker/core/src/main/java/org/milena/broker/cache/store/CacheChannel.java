@@ -31,13 +31,13 @@ import org.jgroups.util.SocketFactory;
  */
 final class CacheChannel implements JGroupsChannelConfigurator {
 
-    private static final long SILENCE_MS = 10_000;
+    private static final long FAILURE_TIMEOUT_MS = 10_000;
     private static final long HEARTBEAT_MS = 2_000;
-    private static final long JOIN_MS = 2_000;
+    private static final long JOIN_TIMEOUT_MS = 2_000;
     private static final int JOIN_ATTEMPTS = 4;
-    private static final long RESEND_MS = 500;
+    private static final long RETRANSMIT_INTERVAL_MS = 500;
     private static final long CREDIT_BYTES = 4 << 20;
-    private static final int MOST_THREADS = 32;
+    private static final int MAX_THREADS = 32;
 
     private final CacheLink link;
     private final ThreadFactory threads;
@@ -48,11 +48,11 @@ final class CacheChannel implements JGroupsChannelConfigurator {
     }
 
     /** A discovery protocol that contacts the brokers of the current metadata image. */
-    private final class Brokers extends TCPPING {
+    private final class BrokerDiscovery extends TCPPING {
 
-        Brokers() {
+        BrokerDiscovery() {
             setId(ClassConfigurator.getProtocolId(TCPPING.class));
-            setInitialHosts2(List.of(PeerTransport.address(link.self())));
+            setInitialHosts2(List.of(PeerTransport.address(link.brokerId())));
         }
 
         @Override
@@ -68,17 +68,18 @@ final class CacheChannel implements JGroupsChannelConfigurator {
         transport.setBindAddress(InetAddress.getLoopbackAddress()); // nothing is bound; if unset, JGroups searches the interfaces and logs a warning
         transport.setBindPort(1);
         transport.useVirtualThreads(false);
-        transport.getThreadPool().setMaxThreads(MOST_THREADS);
+        transport.getThreadPool().setMaxThreads(MAX_THREADS);
         transport.setThreadFactory(new DefaultThreadFactory("jgroups", true) {
             @Override
             protected Thread newThread(Runnable task, String threadName, String address, String cluster) {
                 return threads.newThread(task);
             }
         });
-        return new JChannel(transport, new Brokers(), new MERGE3().setMinInterval(HEARTBEAT_MS).setMaxInterval(2 * HEARTBEAT_MS),
-                new FD_ALL3().setTimeout(SILENCE_MS).setInterval(HEARTBEAT_MS), new VERIFY_SUSPECT2(),
-                new NAKACK2().useMcastXmit(false).setXmitInterval(RESEND_MS).logDiscardMessages(false), new UNICAST3().setXmitInterval(RESEND_MS),
-                new STABLE(), new GMS().printLocalAddress(false).setJoinTimeout(JOIN_MS).setMaxJoinAttempts(JOIN_ATTEMPTS),
+        return new JChannel(transport, new BrokerDiscovery(), new MERGE3().setMinInterval(HEARTBEAT_MS).setMaxInterval(2 * HEARTBEAT_MS),
+                new FD_ALL3().setTimeout(FAILURE_TIMEOUT_MS).setInterval(HEARTBEAT_MS), new VERIFY_SUSPECT2(),
+                new NAKACK2().useMcastXmit(false).setXmitInterval(RETRANSMIT_INTERVAL_MS).logDiscardMessages(false),
+                new UNICAST3().setXmitInterval(RETRANSMIT_INTERVAL_MS),
+                new STABLE(), new GMS().printLocalAddress(false).setJoinTimeout(JOIN_TIMEOUT_MS).setMaxJoinAttempts(JOIN_ATTEMPTS),
                 new UFC().setMaxCredits(CREDIT_BYTES), new MFC().setMaxCredits(CREDIT_BYTES), new FRAG4());
     }
 

@@ -34,13 +34,13 @@ public final class CacheLink {
     private static final Logger LOG = System.getLogger(CacheLink.class.getName());
 
     /** The limit of unacknowledged bytes per broker, above which packets are dropped. It is higher than the credits of JGroups' flow control. */
-    private static final long MOST_BYTES_UNDER_WAY = 8 << 20;
+    private static final long MAX_IN_FLIGHT_BYTES = 8 << 20;
 
-    private final int self;
+    private final int brokerId;
     private final Peers peers;
     private final Supplier<MetadataImage> metadata;
     private final Executor deliveries;
-    private final Map<Integer, AtomicLong> underWay = new ConcurrentHashMap<>();
+    private final Map<Integer, AtomicLong> inFlightBytes = new ConcurrentHashMap<>();
     /** Null while JGroups is not running on this broker. */
     private volatile ObjIntConsumer<byte[]> receiver;
 
@@ -50,7 +50,7 @@ public final class CacheLink {
      */
     public CacheLink(int self, Peers peers, Supplier<MetadataImage> metadata, Executor deliveries) {
         this.deliveries = deliveries;
-        this.self = self;
+        this.brokerId = self;
         this.peers = peers;
         this.metadata = metadata;
     }
@@ -72,8 +72,8 @@ public final class CacheLink {
         });
     }
 
-    int self() {
-        return self;
+    int brokerId() {
+        return brokerId;
     }
 
     /** Returns the ids of the live brokers in the metadata image. */
@@ -82,14 +82,14 @@ public final class CacheLink {
     }
 
     /** @param newReceiver is called with each packet and the id of its sender; null to discard packets */
-    void deliverTo(ObjIntConsumer<byte[]> newReceiver) {
+    void setReceiver(ObjIntConsumer<byte[]> newReceiver) {
         receiver = newReceiver;
     }
 
     /** Never blocks. The bytes are copied before it returns. */
     void send(int broker, byte[] data, int offset, int length) {
-        AtomicLong bytes = underWay.computeIfAbsent(broker, id -> new AtomicLong());
-        if (bytes.get() < MOST_BYTES_UNDER_WAY && brokers().contains(broker)) {
+        AtomicLong bytes = inFlightBytes.computeIfAbsent(broker, id -> new AtomicLong());
+        if (bytes.get() < MAX_IN_FLIGHT_BYTES && brokers().contains(broker)) {
             bytes.addAndGet(length);
             peers.send(broker, PrivateApiKey.CACHE_PACKET, new Struct(PACKET_REQUEST).set(PACKET.name, ByteBuffer.wrap(data, offset, length).slice()))
                     .whenComplete((response, error) -> bytes.addAndGet(-length));

@@ -33,10 +33,10 @@ final class Grid implements AutoCloseable {
      * any of them do not share caches.
      */
     private static final int FORMAT = 1;
-    private static final long ANSWER_SECONDS = 5;
-    private static final long TRANSFER_SECONDS = 60;
+    private static final long RESPONSE_TIMEOUT_SECONDS = 5;
+    private static final long TRANSFER_TIMEOUT_SECONDS = 60;
     /** The number of chunks in one state transfer message. */
-    private static final int CHUNKS_AT_ONCE = 8;
+    private static final int CHUNKS_PER_MESSAGE = 8;
 
     /** The number of running instances in this class loader. It exceeds one only if several brokers share the class loader. */
     private static int running;
@@ -55,10 +55,10 @@ final class Grid implements AutoCloseable {
 
     Grid(CacheLink link, String clusterId, ThreadFactory threads) {
         GlobalConfigurationBuilder global = new GlobalConfigurationBuilder().classLoader(Grid.class.getClassLoader()).cacheManagerName("milena");
-        global.transport().defaultTransport().nodeName("broker-" + link.self())
+        global.transport().defaultTransport().nodeName("broker-" + link.brokerId())
                 .clusterName("milena-" + clusterId + "-" + FORMAT + "-infinispan-" + org.infinispan.commons.util.Version.getMajorMinor()
                         + "-jgroups-" + Version.major + "." + Version.minor)
-                .distributedSyncTimeout(ANSWER_SECONDS, TimeUnit.SECONDS)
+                .distributedSyncTimeout(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .addProperty(JGroupsTransport.CHANNEL_CONFIGURATOR, new CacheChannel(link, threads));
         global.jmx().disable();
         global.metrics().gauges(false).histograms(false);
@@ -69,7 +69,7 @@ final class Grid implements AutoCloseable {
         global.listenerThreadPool().threadFactory(threads);
         this.link = link;
         manager = new DefaultCacheManager(global.build(), false);
-        useSchedulers(1);
+        updateSchedulerUsers(1);
         try {
             manager.start();
             ensureNoSockets();
@@ -80,7 +80,7 @@ final class Grid implements AutoCloseable {
     }
 
     /** Stops RxJava's schedulers with the last instance. Their static thread would retain the application's class loader after an undeploy. */
-    private static synchronized void useSchedulers(int delta) {
+    private static synchronized void updateSchedulerUsers(int delta) {
         running += delta;
         if (running == 0) {
             Schedulers.shutdown();
@@ -109,8 +109,9 @@ final class Grid implements AutoCloseable {
         String name = brokers.stream().map(String::valueOf).collect(Collectors.joining("-", "replicas-", ""));
         ConfigurationBuilder cache = new ConfigurationBuilder();
         // With a single hash segment, a joining broker receives everything from one member, whose chunks are consecutive.
-        cache.clustering().cacheMode(CacheMode.REPL_SYNC).remoteTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).hash().numSegments(1);
-        cache.clustering().stateTransfer().awaitInitialTransfer(false).chunkSize(CHUNKS_AT_ONCE).timeout(TRANSFER_SECONDS, TimeUnit.SECONDS);
+        cache.clustering().cacheMode(CacheMode.REPL_SYNC).remoteTimeout(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).hash().numSegments(1);
+        cache.clustering().stateTransfer().awaitInitialTransfer(false).chunkSize(CHUNKS_PER_MESSAGE)
+                .timeout(TRANSFER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         cache.clustering().partitionHandling().whenSplit(PartitionHandling.ALLOW_READ_WRITES).mergePolicy(MergePolicy.NONE);
         cache.encoding().mediaType(MediaType.APPLICATION_OCTET_STREAM_TYPE);
         cache.memory().storage(StorageType.OFF_HEAP).maxSize(String.valueOf(maxBytes));
@@ -125,7 +126,7 @@ final class Grid implements AutoCloseable {
     }
 
     void stop(GroupStore store) {
-        store.shut();
+        store.close();
         manager.stopCache(store.name());
         manager.undefineConfiguration(store.name());
     }
@@ -138,7 +139,7 @@ final class Grid implements AutoCloseable {
             }
             manager.stop();
         } finally {
-            useSchedulers(-1);
+            updateSchedulerUsers(-1);
         }
     }
 
@@ -146,6 +147,6 @@ final class Grid implements AutoCloseable {
         JChannel channel = channel();
         View view = channel == null ? null : channel.getView();
         return view != null && channel.down(new Event(Event.GET_PHYSICAL_ADDRESS, view.getCoord())) instanceof IpAddress address
-                && PeerTransport.broker(address) != link.self() && !link.brokers().contains(PeerTransport.broker(address));
+                && PeerTransport.broker(address) != link.brokerId() && !link.brokers().contains(PeerTransport.broker(address));
     }
 }

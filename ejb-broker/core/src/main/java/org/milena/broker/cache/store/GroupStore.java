@@ -36,10 +36,10 @@ final class GroupStore implements ChunkStore {
 
     private final AdvancedCache<byte[], byte[]> cache;
     private final InternalDataContainer<WrappedBytes, WrappedBytes> container;
-    /** Every access holds the read lock and {@link #shut} takes the write lock, so that no thread accesses memory that is being freed. */
-    private final ReadWriteLock use = new ReentrantReadWriteLock();
-    private final AtomicBoolean hasComplained = new AtomicBoolean();
-    private boolean isShut;
+    /** Every access holds the read lock and {@link #close} takes the write lock, so that no thread accesses memory that is being freed. */
+    private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
+    private final AtomicBoolean hasLoggedFailure = new AtomicBoolean();
+    private boolean isClosed;
 
     @SuppressWarnings("unchecked") // a container holds keys and values as they are stored
     GroupStore(AdvancedCache<byte[], byte[]> cache) {
@@ -58,7 +58,7 @@ final class GroupStore implements ChunkStore {
     }
 
     /** Returns the number of brokers that currently hold this cache, including this one. */
-    int members() {
+    int memberCount() {
         return cache.getDistributionManager().getCacheTopology().getMembers().size();
     }
 
@@ -107,14 +107,15 @@ final class GroupStore implements ChunkStore {
     }
 
     private <T> T whileOpen(T fallback, Supplier<T> access) {
-        Lock readLock = use.readLock();
+        Lock readLock = closeLock.readLock();
         if (!readLock.tryLock()) {
             return fallback;
         }
         try {
-            return isShut ? fallback : access.get();
+            return isClosed ? fallback : access.get();
         } catch (RuntimeException e) {
-            LOG.log(hasComplained.getAndSet(true) ? Level.DEBUG : Level.WARNING, "Infinispan cannot access part " + name() + " of the segment cache. "
+            LOG.log(hasLoggedFailure.getAndSet(true) ? Level.DEBUG : Level.WARNING,
+                    "Infinispan cannot access part " + name() + " of the segment cache. "
                     + "Its records are read from the segment files instead, so no data is lost. Further failures are logged at level DEBUG", e);
             return fallback;
         } finally {
@@ -123,12 +124,12 @@ final class GroupStore implements ChunkStore {
     }
 
     /** Makes the store appear empty and refuse writes, after which Infinispan may free its memory. */
-    void shut() {
-        use.writeLock().lock();
+    void close() {
+        closeLock.writeLock().lock();
         try {
-            isShut = true;
+            isClosed = true;
         } finally {
-            use.writeLock().unlock();
+            closeLock.writeLock().unlock();
         }
     }
 }

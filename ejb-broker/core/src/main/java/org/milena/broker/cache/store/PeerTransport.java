@@ -37,12 +37,12 @@ final class PeerTransport extends TP {
     @Override
     public void start() throws Exception {
         super.start();
-        link.deliverTo((packet, sender) -> receive(address(sender), packet, 0, packet.length));
+        link.setReceiver((packet, sender) -> receive(address(sender), packet, 0, packet.length));
     }
 
     @Override
     public void stop() {
-        link.deliverTo(null);
+        link.setReceiver(null);
         super.stop();
     }
 
@@ -53,13 +53,13 @@ final class PeerTransport extends TP {
 
     @Override
     protected PhysicalAddress getPhysicalAddress() {
-        return address(link.self());
+        return address(link.brokerId());
     }
 
     @Override
     public void sendUnicast(PhysicalAddress destination, byte[] data, int offset, int length) {
         int broker = broker((IpAddress) destination);
-        if (broker != link.self()) { // a packet for this broker's own address is meant for an earlier incarnation
+        if (broker != link.brokerId()) { // a packet for this broker's own address is meant for an earlier incarnation
             link.send(broker, data, offset, length);
         }
     }

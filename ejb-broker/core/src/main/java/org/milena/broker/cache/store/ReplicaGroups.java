@@ -25,23 +25,23 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
  *
  * <p>Threading: {@link #review} and {@link #close} wait for other brokers, and run on one dedicated thread.
  */
-public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
+public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(ReplicaGroups.class.getName());
 
     /** Only the groups with the most partitions get a cache, because each cache takes a tenth of a second to start and uses some memory. */
-    private static final int MOST_GROUPS = 32;
+    private static final int MAX_GROUPS = 32;
     /** Infinispan refuses a size that does not hold its own hash table, or that overflows. */
     private static final long MIN_GROUP_BYTES = 1 << 20;
     private static final long MAX_GROUP_BYTES = 1L << 40;
     /** The number of calls to {@link #review} that are skipped after a failure. */
-    private static final int REST_AFTER_FAILURE = 20;
+    private static final int BACKOFF_REVIEWS = 20;
 
     private final SegmentCache cache;
     private final ChunkStore local;
     private final CacheLink link;
     private final Supplier<MetadataImage> metadata;
-    private final SegmentCache.Logs logs;
+    private final SegmentCache.LogLookup logs;
     private final ThreadFactory threads;
     private final Map<List<Integer>, GroupStore> started = new HashMap<>();
     /** The caches that have completed their state transfer and are in use. */
@@ -51,13 +51,13 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
     /** Null until there is a replica group, and while the segment cache is disabled. */
     private Grid grid;
     private Map<Uuid, TopicImage> seenTopics;
-    private List<List<Integer>> wanted = List.of();
+    private List<List<Integer>> targetGroups = List.of();
     /** The segment cache's size limit at the time that the Infinispan caches were started. */
     private long limit;
-    private int rest;
+    private int reviewsToSkip;
     private boolean hasFailed;
 
-    public ReplicaGroups(SegmentCache cache, ChunkStore local, CacheLink link, Supplier<MetadataImage> metadata, SegmentCache.Logs logs,
+    public ReplicaGroups(SegmentCache cache, ChunkStore local, CacheLink link, Supplier<MetadataImage> metadata, SegmentCache.LogLookup logs,
             ThreadFactory threads) {
         this.cache = cache;
         this.local = local;
@@ -68,7 +68,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
     }
 
     @Override
-    public ChunkStore of(Uuid topicId, int partition) {
+    public ChunkStore storeFor(Uuid topicId, int partition) {
         TopicImage topic = metadata.get().topic(topicId);
         GroupStore store = topic == null || partition >= topic.partitions().size() ? null : ready.get(group(topic.partitions().get(partition)));
         return store == null ? local : store;
@@ -76,7 +76,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
 
     /** Uses the target replicas of a reassignment, so that no cache is started for the intermediate replica set. */
     private static List<Integer> group(PartitionImage partition) {
-        return partition.reassignment().after(partition.replicas()).stream().sorted().toList();
+        return partition.reassignment().targetReplicas(partition.replicas()).stream().sorted().toList();
     }
 
     /**
@@ -84,18 +84,18 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
      * have sent.
      */
     public void review() {
-        if (rest > 0) {
-            rest--;
+        if (reviewsToSkip > 0) {
+            reviewsToSkip--;
             return;
         }
         try {
-            follow();
+            updateCaches();
             hasFailed = false;
         } catch (RuntimeException | LinkageError e) {
             LOG.log(hasFailed ? Level.DEBUG : Level.WARNING, "The segment cache cannot be shared with other brokers. This broker caches only the "
                     + "records that it appends, and will retry. No data is lost", e);
             hasFailed = true;
-            rest = REST_AFTER_FAILURE;
+            reviewsToSkip = BACKOFF_REVIEWS;
             closeAfterFailure();
         }
     }
@@ -109,7 +109,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         }
     }
 
-    private void follow() {
+    private void updateCaches() {
         if (limit != cache.limit()) { // an Infinispan cache cannot be resized after it has started
             stopAllBut(List.of());
             limit = cache.limit();
@@ -121,23 +121,23 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         MetadataImage image = metadata.get();
         if (image.topicsById() != seenTopics) {
             seenTopics = image.topicsById();
-            wanted = groups(image);
+            targetGroups = groups(image);
         }
-        stopAllBut(wanted);
+        stopAllBut(targetGroups);
         boolean isSettled = true;
         for (Map.Entry<List<Integer>, GroupStore> each : started.entrySet()) {
             isSettled &= reconcile(each.getKey(), each.getValue()) || ready.containsKey(each.getKey());
         }
         if (isSettled) { // start one cache at a time, because each may receive as many bytes as the whole limit
-            wanted.stream().filter(group -> !started.containsKey(group)).findFirst().ifPresent(group -> start(group, image.clusterId()));
+            targetGroups.stream().filter(group -> !started.containsKey(group)).findFirst().ifPresent(group -> start(group, image.clusterId()));
         }
     }
 
     private List<List<Integer>> groups(MetadataImage image) {
         Map<List<Integer>, Long> partitionCounts = image.topicsById().values().stream().flatMap(topic -> topic.partitions().stream())
-                .map(ReplicaGroups::group).filter(group -> group.size() > 1 && group.contains(link.self()))
+                .map(ReplicaGroups::group).filter(group -> group.size() > 1 && group.contains(link.brokerId()))
                 .collect(Collectors.groupingBy(group -> group, Collectors.counting()));
-        return partitionCounts.keySet().stream().sorted(Comparator.comparing(partitionCounts::get).reversed()).limit(MOST_GROUPS).toList();
+        return partitionCounts.keySet().stream().sorted(Comparator.comparing(partitionCounts::get).reversed()).limit(MAX_GROUPS).toList();
     }
 
     private void start(List<Integer> group, String clusterId) {
@@ -174,7 +174,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
 
     /** Returns, for each cache in use, the broker ids of its replica group and the number of brokers that currently hold the cache. */
     public Map<List<Integer>, Integer> members() {
-        return ready.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().members()));
+        return ready.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().memberCount()));
     }
 
     /** Stops Infinispan; a later {@link #review} starts it again. */
@@ -182,7 +182,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
     public void close() {
         ready.clear();
         cache.rearrange().join();
-        started.values().forEach(GroupStore::shut);
+        started.values().forEach(GroupStore::close);
         started.clear();
         reconciled.clear();
         Grid stopping = grid;

@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
-import org.milena.broker.replication.InSyncChange;
+import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.time.Timer;
 import org.milena.protocol.PrivateApiKey;
 
@@ -30,9 +30,9 @@ public final class ControllerChannel {
 
     private final Peers peers;
     private final Timer timer;
-    private final Function<List<InSyncChange>, CompletableFuture<List<Errors>>> localAlterIsr;
-    private final Consumer<InSyncChange> onIsrRefused;
-    private final List<InSyncChange> pendingChanges = new ArrayList<>();
+    private final Function<List<IsrProposal>, CompletableFuture<List<Errors>>> localAlterIsr;
+    private final Consumer<IsrProposal> onIsrRefused;
+    private final List<IsrProposal> pendingChanges = new ArrayList<>();
     private boolean isRequestInFlight;
     /** The id of the controller, which may be this broker; null while no controller is known. */
     private volatile Integer controller;
@@ -46,7 +46,7 @@ public final class ControllerChannel {
      * @param onIsrRefused  notified of each change that fails with INELIGIBLE_REPLICA. After other errors, the leader waits for a newer state
      */
     public ControllerChannel(int self, long incarnation, Peers peers, Timer timer,
-            Function<List<InSyncChange>, CompletableFuture<List<Errors>>> localAlterIsr, Consumer<InSyncChange> onIsrRefused) {
+            Function<List<IsrProposal>, CompletableFuture<List<Errors>>> localAlterIsr, Consumer<IsrProposal> onIsrRefused) {
         this.self = self;
         this.incarnation = incarnation;
         this.peers = peers;
@@ -56,13 +56,13 @@ public final class ControllerChannel {
     }
 
     /** @param newController the id of the controller that receives all further requests, or -1 if there is none */
-    public void to(int newController, long epoch) {
+    public void setController(int newController, long epoch) {
         controllerEpoch = epoch;
         controller = newController < 0 ? null : newController;
     }
 
     /** Returns the stamp for the next request whose order matters; see {@link RequestOrder}. */
-    public Stamp stamp() {
+    public Stamp nextStamp() {
         return new Stamp(self, incarnation, controllerEpoch, requestNumbers.incrementAndGet());
     }
 
@@ -70,7 +70,7 @@ public final class ControllerChannel {
      * Sends a request to the controller, and retries until it is delivered. The request is dropped if there is no controller, if it is this broker,
      * or if it changes meanwhile: a new controller receives a full report anyway.
      */
-    public void tell(PrivateApiKey api, Struct request) {
+    public void sendWithRetries(PrivateApiKey api, Struct request) {
         Integer destination = controller;
         if (destination == null || destination == self) {
             return;
@@ -79,7 +79,7 @@ public final class ControllerChannel {
             // A newly elected broker returns NOT_CONTROLLER until it has become active.
             boolean isDelivered = error == null && !ControllerMessages.errors(response).contains(Errors.NOT_CONTROLLER);
             if (!isDelivered && destination.equals(controller)) {
-                timer.schedule(RETRY_MS, () -> tell(api, request));
+                timer.schedule(RETRY_MS, () -> sendWithRetries(api, request));
             }
         });
     }
@@ -87,7 +87,7 @@ public final class ControllerChannel {
     // ---- ISR changes
 
     /** Queues an ISR change. It is sent, to any later controller as well, until a controller has accepted or refused it. */
-    public void propose(InSyncChange change) {
+    public void propose(IsrProposal change) {
         synchronized (this) {
             pendingChanges.add(change);
         }
@@ -95,7 +95,7 @@ public final class ControllerChannel {
     }
 
     private void sendPendingChanges() {
-        List<InSyncChange> changes;
+        List<IsrProposal> changes;
         Integer destination = controller;
         synchronized (this) {
             if (isRequestInFlight || pendingChanges.isEmpty()) {
@@ -106,12 +106,12 @@ public final class ControllerChannel {
         }
         CompletableFuture<List<Errors>> results = destination == null ? CompletableFuture.failedFuture(Errors.NOT_CONTROLLER.exception())
                 : destination == self ? localAlterIsr.apply(changes)
-                : peers.send(destination, PrivateApiKey.ALTER_ISR, ControllerMessages.write(stamp(), changes))
+                : peers.send(destination, PrivateApiKey.ALTER_ISR, ControllerMessages.write(nextStamp(), changes))
                         .thenApply(ControllerMessages::errors);
         results.whenComplete((errors, error) -> onAlterIsrResponse(changes, errors, error));
     }
 
-    private void onAlterIsrResponse(List<InSyncChange> changes, List<Errors> errors, Throwable error) {
+    private void onAlterIsrResponse(List<IsrProposal> changes, List<Errors> errors, Throwable error) {
         boolean isDecided = error == null && errors.size() == changes.size() && !errors.contains(Errors.NOT_CONTROLLER);
         synchronized (this) {
             isRequestInFlight = false;

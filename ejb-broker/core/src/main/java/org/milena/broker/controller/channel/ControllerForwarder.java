@@ -46,7 +46,7 @@ public final class ControllerForwarder implements ControllerRequests {
     }
 
     @Override
-    public boolean areHere() {
+    public boolean isLocalController() {
         return image.get().controllerId() == self;
     }
 
@@ -62,7 +62,7 @@ public final class ControllerForwarder implements ControllerRequests {
 
     private CompletableFuture<ApiMessage> send(Peers route, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
         CompletableFuture<ApiMessage> result = new CompletableFuture<>();
-        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(PATIENCE_MS, timeoutMs)));
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(MAX_WAIT_MS, timeoutMs)));
         new Attempt(route, api, version, request, clock.nanoTime() + timeoutNanos, result).run();
         // A failure to catch up is ignored: a client that sees stale metadata only has to retry.
         return result.thenCompose(response -> awaitCatchUp().handle((ignored, error) -> response));

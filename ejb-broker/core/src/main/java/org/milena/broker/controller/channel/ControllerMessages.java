@@ -48,7 +48,7 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.HeldReplica;
-import org.milena.broker.replication.InSyncChange;
+import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.replication.PartitionReports.Opened;
 
 /** Reads and writes the messages between brokers and their controller. */
@@ -60,11 +60,11 @@ public final class ControllerMessages {
     /**
      * A ReportReplicas request: all logs that a broker has open.
      *
-     * @param seen      the number of the last metadata change that the broker has read
+     * @param lastReadChange      the number of the last metadata change that the broker has read
      * @param intact    whether the broker's last shutdown has lost no acknowledged record
      * @param allOnline whether all log directories of the broker are online
      */
-    public record Held(int broker, long incarnation, long seen, boolean intact, boolean allOnline, List<HeldReplica> logs) {
+    public record ReplicaReport(int broker, long incarnation, long lastReadChange, boolean intact, boolean allOnline, List<HeldReplica> logs) {
     }
 
     /**
@@ -73,11 +73,11 @@ public final class ControllerMessages {
      * @param complete false if some logs were in no log directory; they may be on a disk that is not mounted
      * @param failure  the reason why some logs remain, or null
      */
-    public record Removed(int broker, Uuid topicId, boolean complete, String failure) {
+    public record RemovedLogs(int broker, Uuid topicId, boolean complete, String failure) {
     }
 
     /** A ReportLogSize request: the total size of a broker's logs. */
-    public record Size(int broker, long bytes) {
+    public record LogSizeReport(int broker, long bytes) {
     }
 
     private static Struct stamped(Schema schema, Stamp stamp) {
@@ -85,36 +85,36 @@ public final class ControllerMessages {
                 .set(CONTROLLER_EPOCH.name, stamp.controllerEpoch()).set(NUMBER.name, stamp.number());
     }
 
-    public static Stamp stamp(Struct request) {
+    public static Stamp readStamp(Struct request) {
         return new Stamp(request.getInt(BROKER.name), request.getLong(INCARNATION.name), request.getLong(CONTROLLER_EPOCH.name),
                 request.getLong(NUMBER.name));
     }
 
-    public static Struct write(Size size) {
+    public static Struct write(LogSizeReport size) {
         return new Struct(SIZE_REQUEST).set(BROKER.name, size.broker).set(BYTES.name, size.bytes);
     }
 
-    public static Size size(Struct request) {
-        return new Size(request.getInt(BROKER.name), request.getLong(BYTES.name));
+    public static LogSizeReport readLogSize(Struct request) {
+        return new LogSizeReport(request.getInt(BROKER.name), request.getLong(BYTES.name));
     }
 
-    public static Struct write(Stamp stamp, Held report) {
-        Struct request = stamped(REPLICAS_REQUEST, stamp).set(SEEN.name, report.seen).set(INTACT.name, report.intact)
+    public static Struct write(Stamp stamp, ReplicaReport report) {
+        Struct request = stamped(REPLICAS_REQUEST, stamp).set(SEEN.name, report.lastReadChange).set(INTACT.name, report.intact)
                 .set(ALL_ONLINE.name, report.allOnline);
         return request.set(LOGS.name, report.logs.stream().map(log -> request.instance(LOGS.name).set(TOPIC.name, log.topicId())
-                .set(PARTITION.name, log.partition()).set(LATEST_EPOCH.name, log.latestEpoch()).set(LOG_END.name, log.logEnd())
-                .set(LED_EPOCH.name, log.ledEpoch()).set(WRITABLE.name, log.writable()).set(COPIES.name, log.copies())).toArray());
+                .set(PARTITION.name, log.partition()).set(LATEST_EPOCH.name, log.latestEpoch()).set(LOG_END.name, log.logEndOffset())
+                .set(LED_EPOCH.name, log.ledEpoch()).set(WRITABLE.name, log.writable()).set(COPIES.name, log.canReplicate())).toArray());
     }
 
-    public static Held held(Struct request) {
-        return new Held(request.getInt(BROKER.name), request.getLong(INCARNATION.name), request.getLong(SEEN.name),
+    public static ReplicaReport readReplicaReport(Struct request) {
+        return new ReplicaReport(request.getInt(BROKER.name), request.getLong(INCARNATION.name), request.getLong(SEEN.name),
                 (Boolean) request.get(INTACT.name), (Boolean) request.get(ALL_ONLINE.name),
                 array(request, LOGS).map(log -> new HeldReplica((Uuid) log.get(TOPIC.name), log.getInt(PARTITION.name), log.getInt(LATEST_EPOCH.name),
                         log.getLong(LOG_END.name), log.getInt(LED_EPOCH.name), (Boolean) log.get(WRITABLE.name), (Boolean) log.get(COPIES.name)))
                         .toList());
     }
 
-    public static Struct write(Collection<Opened> opened, Collection<Removed> removed) {
+    public static Struct write(Collection<Opened> opened, Collection<RemovedLogs> removed) {
         Struct request = new Struct(LOGS_REQUEST);
         request.set(OPENED.name, opened.stream()
                 .map(log -> request.instance(OPENED.name).set(BROKER.name, log.broker()).set(TOPIC.name, log.topicId())
@@ -125,15 +125,15 @@ public final class ControllerMessages {
                 .set(COMPLETE.name, topic.complete()).set(ERROR.name, topic.failure())).toArray());
     }
 
-    public static List<Opened> opened(Struct request) {
+    public static List<Opened> readOpened(Struct request) {
         return array(request, OPENED).map(log ->
                 new Opened(log.getInt(BROKER.name), (Uuid) log.get(TOPIC.name), log.getInt(PARTITION.name), log.getInt(LATEST_EPOCH.name),
                 failure(log))).toList();
     }
 
-    public static List<Removed> removed(Struct request) {
+    public static List<RemovedLogs> readRemoved(Struct request) {
         return array(request, REMOVED)
-                .map(topic -> new Removed(topic.getInt(BROKER.name), (Uuid) topic.get(TOPIC.name), (Boolean) topic.get(COMPLETE.name),
+                .map(topic -> new RemovedLogs(topic.getInt(BROKER.name), (Uuid) topic.get(TOPIC.name), (Boolean) topic.get(COMPLETE.name),
                         topic.getString(ERROR.name)))
                 .toList();
     }
@@ -142,32 +142,32 @@ public final class ControllerMessages {
         return log.getString(ERROR.name) == null ? null : new KafkaStorageException(log.getString(ERROR.name));
     }
 
-    static Struct write(Stamp stamp, Collection<InSyncChange> changes) {
+    static Struct write(Stamp stamp, Collection<IsrProposal> changes) {
         Struct request = stamped(ISR_REQUEST, stamp);
         return request.set(CHANGES.name, changes.stream().map(change -> {
             Struct entry = request.instance(CHANGES.name);
             return entry.set(TOPIC.name, change.topicId()).set(NAME.name, change.partition().topic())
                     .set(PARTITION.name, change.partition().partition())
-                    .set(LEADER_EPOCH.name, change.leaderEpoch()).set(VERSION.name, change.version()).set(REPLICAS.name, change.inSync().stream()
+                    .set(LEADER_EPOCH.name, change.leaderEpoch()).set(VERSION.name, change.version()).set(REPLICAS.name, change.isr().stream()
                             .map(replica -> entry.instance(REPLICAS.name).set(BROKER.name, replica.broker())
                                     .set(INCARNATION.name, replica.incarnation()))
                             .toArray());
         }).toArray());
     }
 
-    public static List<InSyncChange> inSync(Struct request) {
-        return array(request, CHANGES).map(entry -> new InSyncChange(new TopicPartition(entry.getString(NAME.name), entry.getInt(PARTITION.name)),
+    public static List<IsrProposal> readIsrChanges(Struct request) {
+        return array(request, CHANGES).map(entry -> new IsrProposal(new TopicPartition(entry.getString(NAME.name), entry.getInt(PARTITION.name)),
                 (Uuid) entry.get(TOPIC.name), entry.getInt(LEADER_EPOCH.name), entry.getLong(VERSION.name),
                 array(entry, REPLICAS).map(replica -> new Follower(replica.getInt(BROKER.name), replica.getLong(INCARNATION.name))).toList()))
                 .toList();
     }
 
     /** A request that holds only the id of its sender: Ping or MetadataChanged. */
-    public static Struct news(int sender) {
+    public static Struct senderRequest(int sender) {
         return new Struct(SENDER_REQUEST).set(BROKER.name, sender);
     }
 
-    public static Struct answer(Collection<Errors> errors) {
+    public static Struct response(Collection<Errors> errors) {
         return new Struct(RESPONSE).set(ERRORS.name, errors.stream().map(Errors::code).toArray());
     }
 

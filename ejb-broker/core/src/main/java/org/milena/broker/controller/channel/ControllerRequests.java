@@ -10,12 +10,12 @@ import org.milena.broker.authorizer.Authorization;
 public interface ControllerRequests {
 
     /** The longest wait for a controller. It is longer than a controller failover takes, and shorter than the request timeout of clients. */
-    int PATIENCE_MS = 15_000;
+    int MAX_WAIT_MS = 15_000;
 
     /** A standalone broker is its own controller, and has no other broker to send to. */
     ControllerRequests STANDALONE = new ControllerRequests() {
         @Override
-        public boolean areHere() {
+        public boolean isLocalController() {
             return true;
         }
 
@@ -31,13 +31,13 @@ public interface ControllerRequests {
     };
 
     /** Whether this broker is the controller, and so serves these requests itself. */
-    boolean areHere();
+    boolean isLocalController();
 
     /**
      * Sends a request of this broker to the controller. When the response arrives, or very soon after, this broker's image includes the change, so
      * a client that has created a topic finds it in this broker's metadata.
      *
-     * @param timeoutMs how long to wait for a controller, up to {@value #PATIENCE_MS}
+     * @param timeoutMs how long to wait for a controller, up to {@value #MAX_WAIT_MS}
      * @return fails with {@link NotControllerException}, which clients retry, if there is no controller or this broker has become it
      */
     CompletableFuture<ApiMessage> send(ApiKeys api, short version, ApiMessage request, int timeoutMs);

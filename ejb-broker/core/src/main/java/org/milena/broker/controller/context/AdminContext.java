@@ -12,7 +12,7 @@ import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataStore;
-import org.milena.broker.replication.PartitionFollower;
+import org.milena.broker.replication.ReplicaReconciler;
 
 /**
  * What topic administration works with.
@@ -24,7 +24,7 @@ import org.milena.broker.replication.PartitionFollower;
  * @param deletions lets topics be deleted, or not
  */
 public record AdminContext(Supplier<BrokerConfig> config, MetadataStore store, MetadataCache cache, LogManager logs,
-                           PartitionFollower broker, Executor serial, Function<LogDirectory, Executor> disks,
+                           ReplicaReconciler broker, Executor serial, Function<LogDirectory, Executor> disks,
                            DeletionGuard deletions) {
 
     /** Somebody may still need what a topic holds. */

@@ -124,7 +124,7 @@ public final class RegisteredBrokers implements SecurityLevel {
         } else if (now.state() == Member.State.STARTING) {
             reason = "it cannot reach any other broker";
         } else {
-            reason = "its port refuses connections, or it has sent no heartbeat for " + Membership.SESSION_MS + " ms";
+            reason = "its port refuses connections, or it has sent no heartbeat for " + Membership.SESSION_TIMEOUT_MS + " ms";
         }
         LOG.log(Level.WARNING, "Broker {0} is offline: {1}. In-sync replicas on other brokers take over its partitions. Check its log and its "
                 + "network", String.valueOf(was.id()), reason);

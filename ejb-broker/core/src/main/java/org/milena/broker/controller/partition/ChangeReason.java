@@ -41,7 +41,7 @@ interface ChangeReason {
                 reasons.add("broker " + after.leader() + " is online and " + (before.isr().contains(after.leader()) ? "in the ISR"
                         : "has all committed records"));
             }
-            failed.forEach(broker -> reasons.add("broker " + broker + " " + failover.problem(broker, topic, before.index())));
+            failed.forEach(broker -> reasons.add("broker " + broker + " " + failover.describeProblem(broker, topic, before.index())));
             if (after.leader() < 0 && after.isr().stream().anyMatch(failover::awaitsReport)) {
                 reasons.add("another ISR member is elected as soon as it has reported its logs to this controller");
             }

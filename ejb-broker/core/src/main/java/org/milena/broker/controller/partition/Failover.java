@@ -15,13 +15,13 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.controller.channel.ControllerMessages.Held;
+import org.milena.broker.controller.channel.ControllerMessages.ReplicaReport;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.HeldReplica;
-import org.milena.broker.replication.InSyncChange;
+import org.milena.broker.replication.IsrProposal;
 
 /**
  * Decides the leaders and ISRs of existing partitions when brokers fail, return or report a disk problem, and applies the ISR changes that leaders
@@ -98,7 +98,7 @@ public final class Failover {
     }
 
     /** Sets the live brokers, each with its incarnation. The next report or {@link #reviewIfDue} acts on a change. */
-    public void lives(Map<Integer, Long> brokers) {
+    public void setLiveBrokers(Map<Integer, Long> brokers) {
         if (brokers.equals(liveBrokers)) {
             return;
         }
@@ -129,7 +129,7 @@ public final class Failover {
      *                  lacks a partition for which the broker is in the ISR or eligible
      * @return false if the report is refused and the broker has to send another
      */
-    public boolean report(Held report, boolean isCurrent) {
+    public boolean onReplicaReport(ReplicaReport report, boolean isCurrent) {
         int broker = report.broker();
         long incarnation = report.incarnation();
         if (!Long.valueOf(incarnation).equals(liveBrokers.get(broker))) {
@@ -152,7 +152,7 @@ public final class Failover {
             if (!log.writable()) {
                 replicas.diskFull.add(key);
             }
-            if (!log.copies()) {
+            if (!log.canReplicate()) {
                 replicas.unableToReplicate.add(key);
             }
             if (log.ledEpoch() != p.leaderEpoch()) {
@@ -179,25 +179,25 @@ public final class Failover {
      *
      * @return the error of each proposal, or NONE
      */
-    public List<Errors> change(List<InSyncChange> proposals) {
+    public List<Errors> alterIsr(List<IsrProposal> proposals) {
         List<Errors> results = new ArrayList<>();
-        StateChanges changes = new StateChanges(context, this, ChangeReason.REPLICATION);
-        for (InSyncChange proposal : proposals) {
+        PartitionBatch changes = new PartitionBatch(context, this, ChangeReason.REPLICATION);
+        for (IsrProposal proposal : proposals) {
             TopicImage topic = changes.topic(proposal.topicId());
             Errors error = validate(topic, proposal);
             results.add(error);
             if (error == Errors.NONE) {
                 PartitionImage current = topic.partitions().get(proposal.partition().partition());
-                List<Integer> isr = proposal.inSync().stream().map(Follower::broker).toList();
-                proposal.inSync().forEach(member -> reports.get(member.broker()).missing.remove(new PartitionKey(topic.id(), current.index())));
+                List<Integer> isr = proposal.isr().stream().map(Follower::broker).toList();
+                proposal.isr().forEach(member -> reports.get(member.broker()).missing.remove(new PartitionKey(topic.id(), current.index())));
                 changes.change(topic, current, current.leader(), current.leaderEpoch(), current.replicas(), isr, isrAndEligible(current));
             }
         }
-        changes.store();
+        changes.commit();
         return results;
     }
 
-    private Errors validate(TopicImage topic, InSyncChange proposal) {
+    private Errors validate(TopicImage topic, IsrProposal proposal) {
         if (topic == null || proposal.partition().partition() >= topic.partitions().size()) {
             return Errors.UNKNOWN_TOPIC_ID;
         }
@@ -213,12 +213,12 @@ public final class Failover {
         }
         PartitionKey key = new PartitionKey(topic.id(), current.index());
         // A replica that joins the ISR must be able to replicate, must be live and not shutting down, and must not have restarted since it caught up.
-        boolean eligible = proposal.inSync().stream().allMatch(member -> current.replicas().contains(member.broker())
+        boolean eligible = proposal.isr().stream().allMatch(member -> current.replicas().contains(member.broker())
                 && reports.containsKey(member.broker())
                 && (current.isr().contains(member.broker()) || !cannotReplicate(member.broker(), key))
                 && (current.isr().contains(member.broker()) || liveBrokers.containsKey(member.broker())
                 && member.incarnation() == reports.get(member.broker()).incarnation));
-        return eligible && proposal.inSync().stream().anyMatch(member -> member.broker() == current.leader())
+        return eligible && proposal.isr().stream().anyMatch(member -> member.broker() == current.leader())
                 ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
     }
 
@@ -230,7 +230,7 @@ public final class Failover {
      */
     private void review(int uncleanBroker) {
         isReviewDue = false;
-        StateChanges changes = new StateChanges(context, this, ChangeReason.failover(this));
+        PartitionBatch changes = new PartitionBatch(context, this, ChangeReason.failover(this));
         Set<TopicPartition> leaderless = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
         Set<TopicPartition> lost = new TreeSet<>(Comparator.comparing(TopicPartition::toString));
         for (TopicImage topic : context.image().topicsById().values()) {
@@ -247,7 +247,7 @@ public final class Failover {
                 }
             }
         }
-        changes.store();
+        changes.commit();
         changeLog.offline(leaderless, lost);
     }
 
@@ -265,7 +265,7 @@ public final class Failover {
     }
 
     /** Keeps the leader if it is available, and otherwise elects one. Returns the new state of the partition. */
-    private PartitionImage review(TopicImage topic, PartitionImage partition, int uncleanBroker, StateChanges changes) {
+    private PartitionImage review(TopicImage topic, PartitionImage partition, int uncleanBroker, PartitionBatch changes) {
         PartitionKey key = new PartitionKey(topic.id(), partition.index());
         if (isOlderThanLogs(topic.id(), partition)) {
             return electLongestLog(topic, partition, key, changes);
@@ -317,14 +317,14 @@ public final class Failover {
         return logs;
     }
 
-    private PartitionImage electLongestLog(TopicImage topic, PartitionImage partition, PartitionKey key, StateChanges changes) {
+    private PartitionImage electLongestLog(TopicImage topic, PartitionImage partition, PartitionKey key, PartitionBatch changes) {
         Map<Integer, HeldReplica> logs = newerLogsByBroker(key);
         logs.keySet().retainAll(partition.replicas());
         if (logs.isEmpty() || !partition.replicas().stream().allMatch(member -> reports.containsKey(member) && liveBrokers.containsKey(member))) {
             return changes.change(topic, partition, -1, partition.leaderEpoch(), partition.replicas(), partition.isr(), isrAndEligible(partition));
         }
         int leader = Collections.max(logs.entrySet(), Comparator.comparingInt((Map.Entry<Integer, HeldReplica> log) -> log.getValue().latestEpoch())
-                .thenComparingLong(log -> log.getValue().logEnd())).getKey();
+                .thenComparingLong(log -> log.getValue().logEndOffset())).getKey();
         int epoch = Math.max(partition.leaderEpoch(), latestEpoch(key)) + 1;
         return changes.change(topic, partition, leader, epoch, partition.replicas(), List.of(leader), List.of(leader));
     }
@@ -359,7 +359,7 @@ public final class Failover {
     }
 
     /** Whether the broker can lead the partition, and has reported that its disk has space for produce requests. */
-    boolean canTakeRecords(int broker, Uuid topic, int partition) {
+    boolean canAcceptWrites(int broker, Uuid topic, int partition) {
         return canLead(broker, topic, partition) && hasSpace(broker, new PartitionKey(topic, partition));
     }
 
@@ -386,7 +386,7 @@ public final class Failover {
     }
 
     /** Records that the broker has been elected uncleanly, and therefore creates the log if it has none. */
-    void createsLog(int broker, Uuid topic, int partition) {
+    void onUncleanElection(int broker, Uuid topic, int partition) {
         reports.get(broker).missing.remove(new PartitionKey(topic, partition));
     }
 
@@ -402,7 +402,7 @@ public final class Failover {
     }
 
     /** Describes why a review has taken the leadership from a broker or removed it from the ISR. The text follows "broker N" in the log. */
-    String problem(int broker, Uuid topic, int partition) {
+    String describeProblem(int broker, Uuid topic, int partition) {
         PartitionKey key = new PartitionKey(topic, partition);
         if (!liveBrokers.containsKey(broker)) {
             return "is offline";
@@ -413,7 +413,7 @@ public final class Failover {
         return isLogMissing(broker, key) ? "has lost its log" : "has restarted and may lack records";
     }
 
-    StateChangeLog log() {
+    StateChangeLog changeLog() {
         return changeLog;
     }
 }

@@ -34,7 +34,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Reassignment;
 
 /**
- * Starts, cancels and lists partition reassignments (KIP-455). A reassignment adds the new replicas first. {@link StateChanges} removes the old
+ * Starts, cancels and lists partition reassignments (KIP-455). A reassignment adds the new replicas first. {@link PartitionBatch} removes the old
  * ones in the change that brings the new ones into the ISR. Error messages are copied from Kafka.
  *
  * <p>Called on the serial executor, except for {@link #list}.
@@ -58,7 +58,7 @@ public final class Reassignments {
     public AlterPartitionReassignmentsResponseData alter(AlterPartitionReassignmentsRequestData request) {
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData().setErrorMessage(null)
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
-        StateChanges changes = new StateChanges(context, failover, ChangeReason.REASSIGNMENT);
+        PartitionBatch changes = new PartitionBatch(context, failover, ChangeReason.REASSIGNMENT);
         Placement placement = new Placement(context.image(), registered.all(), broker -> 0);
         Set<TopicPartition> seen = new HashSet<>();
         request.topics().forEach(topic -> {
@@ -79,11 +79,11 @@ public final class Reassignments {
             });
             response.responses().add(results);
         });
-        changes.store();
+        changes.commit();
         return response;
     }
 
-    private void alter(String name, ReassignablePartition target, boolean allowFactorChange, Placement placement, StateChanges changes) {
+    private void alter(String name, ReassignablePartition target, boolean allowFactorChange, Placement placement, PartitionBatch changes) {
         TopicImage topic = context.image().topic(name);
         if (topic == null) {
             throw new UnknownTopicOrPartitionException("Unable to find a topic named " + name + ".");
@@ -97,7 +97,7 @@ public final class Reassignments {
             return;
         }
         placement.checkManual(target.replicas(), partition.replicas());
-        int factor = partition.reassignment().after(partition.replicas()).size();
+        int factor = partition.reassignment().targetReplicas(partition.replicas()).size();
         if (!allowFactorChange && factor != target.replicas().size()) {
             throw new InvalidReplicationFactorException("The replication factor is changed from " + factor + " to " + target.replicas().size());
         }
@@ -115,15 +115,15 @@ public final class Reassignments {
      * @param targets the target replicas, by partition index
      */
     public void reassign(TopicImage topic, Map<Integer, List<Integer>> targets) {
-        StateChanges changes = new StateChanges(context, failover, ChangeReason.REASSIGNMENT);
+        PartitionBatch changes = new PartitionBatch(context, failover, ChangeReason.REASSIGNMENT);
         new TreeMap<>(targets).forEach((index, target) -> reassign(topic, topic.partitions().get(index), target, changes));
-        changes.store();
+        changes.commit();
     }
 
-    private void reassign(TopicImage topic, PartitionImage partition, List<Integer> target, StateChanges changes) {
+    private void reassign(TopicImage topic, PartitionImage partition, List<Integer> target, PartitionBatch changes) {
         List<Integer> complete = isrAndEligible(partition);
-        Reassignment next = partition.reassignment().turnTo(target, partition.replicas(), complete);
-        List<Integer> replicas = next.until(target);
+        Reassignment next = partition.reassignment().withTarget(target, partition.replicas(), complete);
+        List<Integer> replicas = next.interimReplicas(target);
         if (next.isUnderway()) {
             LOG.log(Level.INFO, "Reassigning partition {0}-{1} from replicas {3} to {2}", topic.name(), String.valueOf(partition.index()), target,
                     partition.replicas());
@@ -131,19 +131,19 @@ public final class Reassignments {
         changes.change(topic, partition, partition.leader(), nextLeaderEpoch(partition, replicas), replicas, next, partition.isr(), complete);
     }
 
-    private void cancel(TopicImage topic, PartitionImage partition, StateChanges changes) {
+    private void cancel(TopicImage topic, PartitionImage partition, PartitionBatch changes) {
         if (!partition.reassignment().isUnderway()) {
             throw new NoReassignmentInProgressException(Errors.NO_REASSIGNMENT_IN_PROGRESS.message());
         }
-        List<Integer> replicas = partition.reassignment().before(partition.replicas());
+        List<Integer> replicas = partition.reassignment().originalReplicas(partition.replicas());
         List<Integer> isr = partition.isr().stream().filter(replicas::contains).toList();
         int leader = partition.leader() < 0 || replicas.contains(partition.leader()) ? partition.leader()
-                : changes.leader(topic, partition, -1, replicas, isr);
+                : changes.chooseLeader(topic, partition, -1, replicas, isr);
         if (isr.isEmpty() || leader < 0 && partition.leader() >= 0) {
             throw new InvalidReplicaAssignmentException("Unable to revert partition assignment for " + topic.name() + ":" + partition.index()
                     + " because it would require an unclean leader election.");
         }
-        if (isr.size() < Math.min(changes.minInSync(topic), replicas.size())) {
+        if (isr.size() < Math.min(changes.minIsr(topic), replicas.size())) {
             LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is cancelled. The added replicas are removed when enough of the original "
                     + "replicas {2} are in the ISR", topic.name(), String.valueOf(partition.index()), replicas);
             reassign(topic, partition, replicas, changes);

@@ -70,7 +70,7 @@ public final class UncleanElections {
     }
 
     private Set<TopicPartition> elect(BiPredicate<TopicImage, PartitionImage> allowed, String cause) {
-        StateChanges changes = new StateChanges(context, failover, Level.WARNING, (topic, before, after) -> "unclean election (" + cause
+        PartitionBatch changes = new PartitionBatch(context, failover, Level.WARNING, (topic, before, after) -> "unclean election (" + cause
                 + "): broker " + after.leader() + " was not in sync or has lost its log, so committed records may be lost");
         Set<TopicPartition> elected = new HashSet<>();
         for (TopicImage topic : context.image().topicsById().values()) {
@@ -78,12 +78,12 @@ public final class UncleanElections {
                 int leader = partition.leader() < 0 && allowed.test(topic, partition) ? candidate(topic, partition) : -1;
                 if (leader >= 0) {
                     changes.change(topic, partition, leader, partition.leaderEpoch() + 1, partition.replicas(), List.of(leader), List.of(leader));
-                    failover.createsLog(leader, topic.id(), partition.index());
+                    failover.onUncleanElection(leader, topic.id(), partition.index());
                     elected.add(new TopicPartition(topic.name(), partition.index()));
                 }
             }
         }
-        changes.store();
+        changes.commit();
         count.add(elected.size());
         return elected;
     }

@@ -8,7 +8,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.channel.ControllerMessages;
-import org.milena.broker.controller.channel.ControllerMessages.Size;
+import org.milena.broker.controller.channel.ControllerMessages.LogSizeReport;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.time.BrokerClock;
@@ -36,13 +36,13 @@ public final class BrokerSizes {
     }
 
     /** Reports this broker's size to the controller, if the interval has passed. */
-    public void tell() {
+    public void reportIfDue() {
         int controller = context.image().controllerId();
         if (controller < 0 || clock.nanoTime() - lastReportNanos < INTERVAL_NANOS) {
             return;
         }
         lastReportNanos = clock.nanoTime();
-        Size own = new Size(context.config().get().nodeId(), context.logs().logs().stream().mapToLong(PartitionLog::size).sum());
+        LogSizeReport own = new LogSizeReport(context.config().get().nodeId(), context.logs().logs().stream().mapToLong(PartitionLog::size).sum());
         bytesByBroker.put(own.broker(), own.bytes());
         if (controller != own.broker()) {
             peers.send(controller, PrivateApiKey.REPORT_LOG_SIZE, ControllerMessages.write(own));
@@ -50,14 +50,14 @@ public final class BrokerSizes {
     }
 
     /** Serves the ReportLogSize request of another broker. */
-    public Struct take(Struct request) {
-        Size size = ControllerMessages.size(request);
+    public Struct onReport(Struct request) {
+        LogSizeReport size = ControllerMessages.readLogSize(request);
         bytesByBroker.put(size.broker(), size.bytes());
-        return ControllerMessages.answer(List.of(Errors.NONE));
+        return ControllerMessages.response(List.of(Errors.NONE));
     }
 
     /** Returns the size in bytes, or 0 if the broker has not reported yet. */
-    public long of(int broker) {
+    public long sizeOf(int broker) {
         return bytesByBroker.getOrDefault(broker, 0L);
     }
 }

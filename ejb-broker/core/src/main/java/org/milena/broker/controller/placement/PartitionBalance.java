@@ -56,7 +56,7 @@ public final class PartitionBalance {
      * @throws BrokerNotAvailableException       if another broker with replicas is offline, since it may only be restarting
      * @throws InvalidReplicationFactorException if fewer brokers remain than the replication factor of a topic
      */
-    public static Map<TopicPartition, List<Integer>> of(MetadataImage image, List<TopicImage> topics, Set<Integer> leaving) {
+    public static Map<TopicPartition, List<Integer>> plan(MetadataImage image, List<TopicImage> topics, Set<Integer> leaving) {
         return new PartitionBalance(image, leaving).choose(topics);
     }
 
@@ -77,7 +77,7 @@ public final class PartitionBalance {
         int[] topicCounts = new int[brokerOrder.size()];
         List<Choice> choices = new ArrayList<>();
         for (PartitionImage partition : topic.partitions()) {
-            List<Integer> replicas = partition.reassignment().after(partition.replicas());
+            List<Integer> replicas = partition.reassignment().targetReplicas(partition.replicas());
             checkBrokers(topic.name(), replicas);
             Choice choice = new Choice(new TopicPartition(topic.name(), partition.index()), replicas, topicCounts);
             choice.group = IntStream.range(0, brokerOrder.size()).boxed().min(Comparator.comparingInt((Integer group) -> cost(choice, group))

@@ -37,14 +37,14 @@ public final class FormerRoles {
      *
      * @return whether the metadata must be read again, because a hidden role may belong to this incarnation by now
      */
-    public boolean end() {
+    public boolean onReportAccepted() {
         boolean needsReload = !isReportAccepted && hasHiddenLeaders;
         isReportAccepted = true;
         return needsReload;
     }
 
     /** Returns the topic with leader -1 for each partition in which this broker must neither lead nor follow yet. */
-    public TopicRow without(TopicRow topic) {
+    public TopicRow hideFormerRoles(TopicRow topic) {
         if (isReportAccepted || topic.partitions().stream().noneMatch(partition -> mustHideLeader(topic, partition))) {
             return topic;
         }

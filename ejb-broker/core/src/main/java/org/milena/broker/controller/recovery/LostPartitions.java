@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.topic.TopicChanges;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataImage;
@@ -35,9 +35,9 @@ public final class LostPartitions {
 
     private final AdminContext context;
     private final TopicChanges changes;
-    private final PartitionChanges partitions;
+    private final PendingPartitions partitions;
 
-    public LostPartitions(AdminContext context, TopicChanges changes, PartitionChanges partitions) {
+    public LostPartitions(AdminContext context, TopicChanges changes, PendingPartitions partitions) {
         this.context = context;
         this.changes = changes;
         this.partitions = partitions;
@@ -94,8 +94,8 @@ public final class LostPartitions {
         if (lost.partitions().isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<Void> led = partitions.start(lost);
-        context.broker().makeAnew(lost);
+        CompletableFuture<Void> led = partitions.awaitLeaders(lost);
+        context.broker().recreateLostLogs(lost);
         return led.thenAccept(shown -> {
             List<Integer> indexes = lost.partitions().stream().map(PartitionImage::index).toList();
             LOG.log(WARNING, "Partitions {0} of topic {1} were recreated with empty logs at the request of an operator, "

@@ -129,7 +129,7 @@ public final class RestoredLogs {
 
     private List<PartitionLog> restored(Member last) {
         return context.logs().logs().stream().filter(log -> log.directory().online())
-                .filter(log -> marks.isOutdated(log.directory().path(), last.incarnation(), last.beats())
+                .filter(log -> marks.isOutdated(log.directory().path(), last.incarnation(), last.heartbeats())
                         || log.logEndOffset() < log.directory().checkpointedRecoveryPoint(log.topicPartition()))
                 .toList();
     }
@@ -161,13 +161,13 @@ public final class RestoredLogs {
     /** After {@link #check}, and before the new incarnation registers. */
     public void begin(long newIncarnation) {
         incarnation = newIncarnation;
-        heartbeats = registered.map(Member::beats).orElse(0L);
+        heartbeats = registered.map(Member::heartbeats).orElse(0L);
         online().forEach(directory -> marks.begin(directory.path(), incarnation, heartbeats));
     }
 
     /** Records the heartbeat that returned this view. */
     public void heartbeat(ClusterView view) {
-        view.members().stream().filter(member -> member.id() == self).forEach(member -> heartbeats = member.beats());
+        view.members().stream().filter(member -> member.id() == self).forEach(member -> heartbeats = member.heartbeats());
         for (LogDirectory directory : online()) {
             if (writing.add(directory)) {
                 execute(directory, () -> {

@@ -29,7 +29,7 @@ public final class RestoredMetadata {
      *
      * @param maxLostChange an upper bound of the change numbers that the store has lost; numbering continues above it
      */
-    public static void doubt(AdminContext context, Snapshot stored, long maxLostChange) {
+    public static void resetPartitions(AdminContext context, Snapshot stored, long maxLostChange) {
         List<PartitionUpdate> updates = new ArrayList<>();
         for (TopicRow topic : stored.topics()) {
             topic.partitions().stream().filter(p -> p.leaderEpoch() >= 0).forEach(p -> updates.add(new PartitionUpdate(topic.id(),

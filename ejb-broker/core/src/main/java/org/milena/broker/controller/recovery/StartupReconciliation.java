@@ -23,7 +23,7 @@ import org.milena.broker.config.LogConfigs;
 import org.milena.broker.controller.config.SettingsBesideLogs;
 import org.milena.broker.controller.config.UnknownSettings;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.Elections;
+import org.milena.broker.controller.partition.InitialElections;
 import org.milena.broker.controller.placement.InternalTopics;
 import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.log.LogConfig;
@@ -41,7 +41,7 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
 /**
  * Brings database and log directories together when the broker starts. The database leads; what only the directories know is
  * registered again, with its settings where they lie beside the logs, else held; unless it is a leftover of a topic that was
- * deleted: that is removed. Nobody leads yet: {@link Elections} follow when the broker has opened what it has.
+ * deleted: that is removed. Nobody leads yet: {@link InitialElections} follow when the broker has opened what it has.
  */
 public final class StartupReconciliation {
 

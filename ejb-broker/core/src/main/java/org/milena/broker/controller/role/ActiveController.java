@@ -12,18 +12,18 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.controller.channel.ControllerMessages.Held;
-import org.milena.broker.controller.channel.ControllerMessages.Removed;
+import org.milena.broker.controller.channel.ControllerMessages.RemovedLogs;
+import org.milena.broker.controller.channel.ControllerMessages.ReplicaReport;
 import org.milena.broker.controller.channel.RequestOrder;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.partition.Failover;
-import org.milena.broker.controller.partition.LeaderChoices;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.PendingPartitions;
+import org.milena.broker.controller.partition.PreferredElections;
 import org.milena.broker.controller.partition.Reassignments;
 import org.milena.broker.controller.partition.StateChangeLog;
 import org.milena.broker.controller.partition.UncleanElections;
-import org.milena.broker.replication.InSyncChange;
+import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.replication.PartitionReports.Opened;
 import org.milena.protocol.PrivateApiKey;
 
@@ -42,16 +42,16 @@ final class ActiveController {
      * @param changeLog        remembers its warnings, and is flushed after the epoch has ended as well
      * @param uncleanElections counts since the broker's start
      */
-    record Shared(AdminContext context, PartitionChanges partitions, Upkeep upkeep, StateChangeLog changeLog, LongAdder uncleanElections) {
+    record Shared(AdminContext context, PendingPartitions partitions, PeriodicChecks upkeep, StateChangeLog changeLog, LongAdder uncleanElections) {
     }
 
     private final AdminContext context;
-    private final PartitionChanges partitions;
-    private final Upkeep upkeep;
+    private final PendingPartitions partitions;
+    private final PeriodicChecks upkeep;
     private final MetadataFollower metadata;
     private final RequestOrder order;
     private final Failover failover;
-    private final LeaderChoices preferred;
+    private final PreferredElections preferred;
     private final UncleanElections unclean;
     private final Reassignments reassignments;
 
@@ -62,7 +62,7 @@ final class ActiveController {
         this.metadata = metadata;
         this.order = new RequestOrder(epoch);
         this.failover = new Failover(context, shared.changeLog());
-        this.preferred = new LeaderChoices(context, failover);
+        this.preferred = new PreferredElections(context, failover);
         this.unclean = new UncleanElections(context, failover, shared.uncleanElections());
         this.reassignments = new Reassignments(context, failover, partitions.registered());
     }
@@ -73,8 +73,8 @@ final class ActiveController {
      * @param onWriteFailure called later if their first leaders cannot be stored
      */
     void resumePlannedPartitions(Consumer<RuntimeException> onWriteFailure) {
-        context.image().underway().planned().values().forEach(planned -> partitions.resume(planned, onWriteFailure));
-        context.broker().makePlanned(context.image());
+        context.image().underway().planned().values().forEach(planned -> partitions.resumeCreation(planned, onWriteFailure));
+        context.broker().createPlannedLogs(context.image());
     }
 
     /**
@@ -85,11 +85,11 @@ final class ActiveController {
      */
     void onHeartbeat(HeartbeatResult heartbeat, Runnable reportOwnReplicas) {
         Map<Integer, Long> live = heartbeat.incarnations();
-        failover.lives(live);
+        failover.setLiveBrokers(live);
         reportOwnReplicas.run();
         failover.reviewIfDue();
         unclean.whereEnabled();
-        upkeep.look(live, preferred, reassignments);
+        upkeep.runDueChecks(live, preferred, reassignments);
     }
 
     /** Whether a request is meant for this epoch and has not been overtaken by a later one of its sender. */
@@ -98,32 +98,32 @@ final class ActiveController {
     }
 
     /** @return STALE_BROKER_EPOCH if the broker has to report again */
-    Errors onReplicaReport(Held report) {
-        upkeep.again();
-        return failover.report(report, report.seen() >= metadata.highestChange()) ? Errors.NONE : Errors.STALE_BROKER_EPOCH;
+    Errors onReplicaReport(ReplicaReport report) {
+        upkeep.postpone();
+        return failover.onReplicaReport(report, report.lastReadChange() >= metadata.highestChange()) ? Errors.NONE : Errors.STALE_BROKER_EPOCH;
     }
 
     void onLogsOpened(List<Opened> logs) {
-        partitions.opened(logs);
+        partitions.onLogsOpened(logs);
     }
 
-    void onLogsRemoved(List<Removed> topics) {
-        topics.forEach(topic -> partitions.removed(topic.broker(), topic.topicId(), topic.complete(),
+    void onLogsRemoved(List<RemovedLogs> topics) {
+        topics.forEach(topic -> partitions.onLogsRemoved(topic.broker(), topic.topicId(), topic.complete(),
                 topic.failure() == null ? null : new KafkaStorageException(topic.failure())));
     }
 
     /** @return one result for each proposal */
-    List<Errors> alterIsr(List<InSyncChange> proposals) {
-        return failover.change(proposals);
+    List<Errors> alterIsr(List<IsrProposal> proposals) {
+        return failover.alterIsr(proposals);
     }
 
     /** @return the partitions that have a new leader */
     Set<TopicPartition> electLeaders(ElectionType type, Predicate<TopicPartition> requested) {
-        return type == ElectionType.PREFERRED ? preferred.prefer(requested) : unclean.onRequest(requested);
+        return type == ElectionType.PREFERRED ? preferred.elect(requested) : unclean.onRequest(requested);
     }
 
     AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
-        upkeep.again(); // The partitions may have other preferred leaders afterwards.
+        upkeep.postpone(); // The partitions may have other preferred leaders afterwards.
         return reassignments.alter(request);
     }
 }

@@ -23,17 +23,17 @@ import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.channel.ControllerChannel;
 import org.milena.broker.controller.channel.ControllerMessages;
-import org.milena.broker.controller.channel.ControllerMessages.Removed;
+import org.milena.broker.controller.channel.ControllerMessages.RemovedLogs;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.partition.StateChangeLog;
 import org.milena.broker.controller.partition.UncleanElections;
 import org.milena.broker.controller.placement.BrokerSizes;
 import org.milena.broker.controller.role.ControllerState.Recovering;
 import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.replication.InSyncChange;
+import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.replication.PartitionReports;
 import org.milena.broker.replication.PartitionReports.Opened;
 import org.milena.broker.time.BrokerClock;
@@ -50,7 +50,7 @@ import org.milena.protocol.PrivateApiKey;
  * <p>Any thread may call the public methods, except where noted. State changes only on the serial executor, and a heartbeat that is still waiting
  * there is replaced by the next one.
  */
-public final class Controllership implements Membership.Part, InSyncChange.Proposals {
+public final class Controllership implements Membership.Listener, IsrProposal.Sender {
 
     private final AdminContext context;
     private final BrokerStart start;
@@ -72,13 +72,14 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
      * @param onIsrRefused     notified of each ISR change of this broker that the controller refuses
      * @param requestHeartbeat causes a heartbeat now, ahead of its schedule
      */
-    public Controllership(AdminContext context, PartitionChanges partitions, BrokerStart start, Peers peers, Timer timer, BrokerClock clock,
-            Consumer<InSyncChange> onIsrRefused, Runnable requestHeartbeat) {
+    public Controllership(AdminContext context, PendingPartitions partitions, BrokerStart start, Peers peers, Timer timer, BrokerClock clock,
+            Consumer<IsrProposal> onIsrRefused, Runnable requestHeartbeat) {
         this.context = context;
         this.start = start;
         this.peers = peers;
         this.requestHeartbeat = requestHeartbeat;
-        this.shared = new ActiveController.Shared(context, partitions, new Upkeep(context, partitions.registered(), clock), new StateChangeLog(),
+        this.shared = new ActiveController.Shared(context, partitions, new PeriodicChecks(context, partitions.registered(), clock),
+                new StateChangeLog(),
                 new LongAdder());
         this.machine = new ControllerStateMachine(start.brokerId());
         this.metadata = new MetadataFollower(context, start.formerRoles());
@@ -87,7 +88,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
         this.reporter = new ReplicaReporter(context, start, machine, metadata, channel, peers, requestHeartbeat);
         this.sizes = new BrokerSizes(context, peers, clock);
         metadata.writeInEpoch(ControllerState.NO_EPOCH);
-        partitions.beside(sizes::of);
+        partitions.setBrokerSizes(sizes::sizeOf);
         UncleanElections.warnIfEnabled(context.config().get());
     }
 
@@ -114,7 +115,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
     // ---- heartbeats
 
     @Override
-    public void play(ClusterView view, Map<Integer, Member> live, long ownEpoch) {
+    public void onHeartbeat(ClusterView view, Map<Integer, Member> live, long ownEpoch) {
         start.restoredLogs().heartbeat(view);
         if (pendingHeartbeat.getAndSet(new HeartbeatResult(view, live, ownEpoch)) == null) {
             context.executeUnlessStopping(() -> process(pendingHeartbeat.getAndSet(null)));
@@ -131,7 +132,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
             advance(heartbeat);
             machine.heartbeatProcessed();
             reportIfNeeded(heartbeat);
-            sizes.tell();
+            sizes.reportIfDue();
         } catch (RuntimeException e) {
             if (heartbeat.isElected()) {
                 endEpoch(e);
@@ -194,7 +195,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
             read(heartbeat);
         }
         if (isNewController) {
-            context.broker().makePlanned(context.image());
+            context.broker().createPlannedLogs(context.image());
         }
     }
 
@@ -253,17 +254,17 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
     }
 
     @Override
-    public boolean takesOver() {
+    public boolean mustTakeOver() {
         return machine.state() instanceof Recovering recovering && recovering.recovery().claimsControl();
     }
 
     @Override
-    public void startForgotten() {
+    public void onRegistrationLost() {
         context.store().newIncarnation(start.brokerId(), start.incarnation());
     }
 
     @Override
-    public void rolledBack() {
+    public void onProcessRolledBack() {
         start.restoredLogs().rolledBack();
     }
 
@@ -271,11 +272,11 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
 
     @Override
     public CompletableFuture<?> ping(int broker) {
-        return peers.send(broker, PrivateApiKey.PING, ControllerMessages.news(start.brokerId()));
+        return peers.send(broker, PrivateApiKey.PING, ControllerMessages.senderRequest(start.brokerId()));
     }
 
     @Override
-    public void propose(InSyncChange change) {
+    public void propose(IsrProposal change) {
         channel.propose(change);
     }
 
@@ -288,13 +289,13 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
     }
 
     /** Makes the other brokers read the metadata store now. Called after this broker has recorded its shutdown or resignation there. */
-    public void tellOthers() {
+    public void notifyOtherBrokers() {
         notifyBrokers(context.image());
     }
 
     private void notifyBrokers(MetadataImage image) {
         image.brokers().stream().filter(broker -> broker.id() != start.brokerId())
-                .forEach(broker -> peers.send(broker.id(), PrivateApiKey.METADATA_CHANGED, ControllerMessages.news(start.brokerId())));
+                .forEach(broker -> peers.send(broker.id(), PrivateApiKey.METADATA_CHANGED, ControllerMessages.senderRequest(start.brokerId())));
     }
 
     // ---- admin requests
@@ -316,13 +317,13 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
      *
      * @return fails with {@link NotControllerException} if the request needs the active controller and this broker is not it
      */
-    public CompletableFuture<Struct> answer(PrivateApiKey api, Struct request) {
+    public CompletableFuture<Struct> handle(PrivateApiKey api, Struct request) {
         return switch (api) {
             case REPORT_REPLICAS ->
-                inOrder(api, request, controller -> List.of(controller.onReplicaReport(ControllerMessages.held(request))));
-            case ALTER_ISR -> inOrder(api, request, controller -> controller.alterIsr(ControllerMessages.inSync(request)));
-            case REPORT_LOGS -> onLogReport(ControllerMessages.opened(request), ControllerMessages.removed(request));
-            case REPORT_LOG_SIZE -> submit(controller -> sizes.take(request));
+                inOrder(api, request, controller -> List.of(controller.onReplicaReport(ControllerMessages.readReplicaReport(request))));
+            case ALTER_ISR -> inOrder(api, request, controller -> controller.alterIsr(ControllerMessages.readIsrChanges(request)));
+            case REPORT_LOGS -> onLogReport(ControllerMessages.readOpened(request), ControllerMessages.readRemoved(request));
+            case REPORT_LOG_SIZE -> submit(controller -> sizes.onReport(request));
             case PING -> CompletableFuture.completedFuture(success());
             case METADATA_CHANGED -> {
                 requestHeartbeat.run();
@@ -334,12 +335,12 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
 
     /** NOT_CONTROLLER suits both refusals: the sender no longer waits for an overtaken request, and resends one that was meant for another epoch. */
     private CompletableFuture<Struct> inOrder(PrivateApiKey api, Struct request, Function<ActiveController, List<Errors>> operation) {
-        Stamp stamp = ControllerMessages.stamp(request);
+        Stamp stamp = ControllerMessages.readStamp(request);
         return submit(controller -> controller.admit(api, stamp) ? operation.apply(controller) : List.of(Errors.NOT_CONTROLLER))
-                .thenApply(ControllerMessages::answer);
+                .thenApply(ControllerMessages::response);
     }
 
-    private CompletableFuture<Struct> onLogReport(List<Opened> opened, List<Removed> removed) {
+    private CompletableFuture<Struct> onLogReport(List<Opened> opened, List<RemovedLogs> removed) {
         return submit(controller -> {
             controller.onLogsOpened(opened);
             controller.onLogsRemoved(removed);
@@ -348,7 +349,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
     }
 
     private static Struct success() {
-        return ControllerMessages.answer(List.of(Errors.NONE));
+        return ControllerMessages.response(List.of(Errors.NONE));
     }
 
     private <T> CompletableFuture<T> submit(Function<ActiveController, T> operation) {

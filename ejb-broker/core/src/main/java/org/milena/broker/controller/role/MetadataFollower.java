@@ -34,7 +34,7 @@ final class MetadataFollower {
 
     /** Whether the image lacks a change, the controller or a broker that the heartbeat has found. */
     boolean isBehind(HeartbeatResult heartbeat) {
-        return heartbeat.view().changes() != position || heartbeat.view().controller() != context.image().controllerId()
+        return heartbeat.view().changeNumber() != position || heartbeat.view().controller() != context.image().controllerId()
                 || hasOtherBrokers(heartbeat);
     }
 
@@ -50,11 +50,12 @@ final class MetadataFollower {
             throw new IllegalStateException("The metadata database was rolled back from change " + highestChange + " to " + stored.changes());
         }
         highestChange = stored.changes();
-        Changes visible = new Changes(stored.changes(), stored.whole(), stored.topics().stream().map(formerRoles::without).toList(), stored.gone(),
+        Changes visible = new Changes(stored.changes(), stored.whole(), stored.topics().stream().map(formerRoles::hideFormerRoles).toList(),
+                stored.gone(),
                 stored.settings(), stored.deleted(), stored.acls());
         Set<Uuid> newlyDeleted = new HashSet<>(stored.deleted());
         newlyDeleted.removeAll(deletedTopics);
-        context.broker().removeUnseen(newlyDeleted);
+        context.broker().removeUnseenTopics(newlyDeleted);
         context.cache().publish(MetadataImages.apply(context.image(), visible, heartbeat.view().controller(), heartbeat.brokers()));
         position = stored.changes();
         deletedTopics = stored.deleted();
@@ -81,7 +82,7 @@ final class MetadataFollower {
     boolean isStoreRolledBack(ClusterView view, boolean isRecovering) {
         long highest = highestChange();
         return view.controllerEpoch() < highestEpoch
-                || lacksChanges(view.changes(), isRecovering) && lacksChanges(context.store().changesSince(highest).changes(), isRecovering);
+                || lacksChanges(view.changeNumber(), isRecovering) && lacksChanges(context.store().changesSince(highest).changes(), isRecovering);
     }
 
     /** A write-back counts changes too, so during a recovery only the leap at its end shows that the store is complete. */

@@ -9,8 +9,8 @@ import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.channel.ControllerChannel;
 import org.milena.broker.controller.channel.ControllerMessages;
-import org.milena.broker.controller.channel.ControllerMessages.Held;
-import org.milena.broker.controller.channel.ControllerMessages.Removed;
+import org.milena.broker.controller.channel.ControllerMessages.RemovedLogs;
+import org.milena.broker.controller.channel.ControllerMessages.ReplicaReport;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.replication.HeldReplica;
 import org.milena.broker.replication.PartitionReports;
@@ -52,7 +52,7 @@ final class ReplicaReporter implements PartitionReports {
     /** Directs all further requests to the controller of this view, which needs a full report. */
     void attach(ClusterView view) {
         isAccepted = false;
-        channel.to(view.controller(), view.controllerEpoch());
+        channel.setController(view.controller(), view.controllerEpoch());
     }
 
     /** Sends the full report unless the controller has accepted it. */
@@ -76,7 +76,8 @@ final class ReplicaReporter implements PartitionReports {
     private void report() {
         long highestChange = metadata.highestChange();
         List<HeldReplica> replicas = start.replicas().get(); // Before allOnline: a directory that fails in between explains the missing replicas.
-        Held report = new Held(start.brokerId(), start.incarnation(), highestChange, start.lastStop().isIntact(), context.allOnline(), replicas);
+        ReplicaReport report = new ReplicaReport(start.brokerId(), start.incarnation(), highestChange, start.lastStop().isIntact(),
+                context.allOnline(), replicas);
         machine.active().ifPresentOrElse(controller -> {
             if (controller.onReplicaReport(report) == Errors.NONE) {
                 onAccepted();
@@ -84,36 +85,36 @@ final class ReplicaReporter implements PartitionReports {
         }, () -> send(report));
     }
 
-    private void send(Held report) {
+    private void send(ReplicaReport report) {
         long sentInEpoch = machine.state().epoch();
         int sentAfterChanges = logDirChanges;
-        peers.send(context.image().controllerId(), PrivateApiKey.REPORT_REPLICAS, ControllerMessages.write(channel.stamp(), report))
+        peers.send(context.image().controllerId(), PrivateApiKey.REPORT_REPLICAS, ControllerMessages.write(channel.nextStamp(), report))
                 .whenComplete((response, error) -> context.executeUnlessStopping(() -> {
                     if (error == null && machine.state().epoch() == sentInEpoch && logDirChanges == sentAfterChanges
                             && ControllerMessages.errors(response).equals(List.of(Errors.NONE))) {
                         onAccepted();
                         // Reports of single logs carry no epoch, so the controller may have discarded one while it was still in its previous epoch.
-                        context.broker().makePlanned(context.image());
+                        context.broker().createPlannedLogs(context.image());
                     }
                 }));
     }
 
     private void onAccepted() {
         isAccepted = true;
-        if (start.formerRoles().end() && !machine.isActive()) {
+        if (start.formerRoles().onReportAccepted() && !machine.isActive()) {
             metadata.rewind();
             requestHeartbeat.run();
         }
         if (!isLastStopReported) {
             isLastStopReported = true;
-            start.lastStop().reckonedWith();
+            start.lastStop().markReported();
         }
         onTopicsDeleted(metadata.deletedTopics());
     }
 
     /**
      * Reports the deleted topics of which this broker has no logs, because it never had any or removed them at its start. Topics whose deletion is
-     * under way in the image are reported by {@link #removed} instead.
+     * under way in the image are reported by {@link #onLogsRemoved} instead.
      */
     void onTopicsDeleted(Set<Uuid> topics) {
         if (!isAccepted) {
@@ -126,24 +127,24 @@ final class ReplicaReporter implements PartitionReports {
         }
         start.replicas().get().forEach(replica -> absent.remove(replica.topicId()));
         if (!absent.isEmpty()) {
-            reportRemoved(absent.stream().map(id -> new Removed(start.brokerId(), id, true, null)).toList());
+            reportRemoved(absent.stream().map(id -> new RemovedLogs(start.brokerId(), id, true, null)).toList());
         }
     }
 
     @Override
-    public void opened(List<Opened> logs) {
+    public void onLogsOpened(List<Opened> logs) {
         context.executeUnlessStopping(() -> machine.active().ifPresentOrElse(controller -> controller.onLogsOpened(logs),
-                () -> channel.tell(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(logs, List.of()))));
+                () -> channel.sendWithRetries(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(logs, List.of()))));
     }
 
     @Override
-    public void removed(int broker, Uuid topicId, boolean complete, Throwable failure) {
+    public void onLogsRemoved(int broker, Uuid topicId, boolean complete, Throwable failure) {
         String message = failure == null ? null : String.valueOf(failure.getMessage());
-        context.executeUnlessStopping(() -> reportRemoved(List.of(new Removed(broker, topicId, complete, message))));
+        context.executeUnlessStopping(() -> reportRemoved(List.of(new RemovedLogs(broker, topicId, complete, message))));
     }
 
-    private void reportRemoved(List<Removed> topics) {
+    private void reportRemoved(List<RemovedLogs> topics) {
         machine.active().ifPresentOrElse(controller -> controller.onLogsRemoved(topics),
-                () -> channel.tell(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(List.of(), topics)));
+                () -> channel.sendWithRetries(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(List.of(), topics)));
     }
 }

@@ -18,7 +18,7 @@ final class RollbackRecovery {
     static final int LEAP = 1_000;
 
     /** The number of heartbeats for which the write-back is left to the last active controller. */
-    static final int GRACE_HEARTBEATS = (int) (Membership.SESSION_MS / Membership.INTERVAL_MS) + 1;
+    static final int GRACE_HEARTBEATS = (int) (Membership.SESSION_TIMEOUT_MS / Membership.HEARTBEAT_INTERVAL_MS) + 1;
 
     private final AdminContext context;
     private final BrokerStart start;
@@ -51,7 +51,7 @@ final class RollbackRecovery {
         new WriteBack(context.store(), context.image(), isImageComplete, heartbeat.live().keySet()).run();
         long highestIncarnation = context.image().brokers().stream().mapToLong(BrokerImage::incarnation).max().orElse(0);
         context.store().newIncarnation(start.brokerId(), Math.max(start.incarnation(), highestIncarnation));
-        context.store().countAbove(Math.max(metadata.highestChange(), heartbeat.view().changes()) + LEAP,
+        context.store().countAbove(Math.max(metadata.highestChange(), heartbeat.view().changeNumber()) + LEAP,
                 Math.max(metadata.highestEpoch(), heartbeat.ownEpoch()) + LEAP);
         claimsControl = false;
     }

@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.log.NoSpaceException;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -34,9 +34,9 @@ public final class PartitionCreation {
 
     private final AdminContext context;
     private final TopicChanges changes;
-    private final PartitionChanges partitions;
+    private final PendingPartitions partitions;
 
-    public PartitionCreation(AdminContext context, TopicChanges changes, PartitionChanges partitions) {
+    public PartitionCreation(AdminContext context, TopicChanges changes, PendingPartitions partitions) {
         this.context = context;
         this.changes = changes;
         this.partitions = partitions;

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
@@ -21,14 +21,14 @@ import org.milena.broker.metadata.MetadataImages;
 final class Publication {
 
     private final AdminContext context;
-    private final PartitionChanges changes;
+    private final PendingPartitions changes;
     private final Map<Uuid, TopicImage> planned = new HashMap<>();
     private final Map<Uuid, TopicImage> deleted = new HashMap<>();
     private final List<TopicImage> hidden = new ArrayList<>();
     /** Changes that may still add something; the request itself is the first. */
     private int open = 1;
 
-    Publication(AdminContext context, PartitionChanges changes) {
+    Publication(AdminContext context, PendingPartitions changes) {
         this.context = context;
         this.changes = changes;
     }
@@ -51,12 +51,12 @@ final class Publication {
     }
 
     /**
-     * Has the logs of new partitions made; see {@link PartitionChanges#start}. When they can't be led, all is taken back.
+     * Has the logs of new partitions made; see {@link PendingPartitions#awaitLeaders}. When they can't be led, all is taken back.
      *
      * @param forget takes them out of the metadata store; when that fails, the next attempt or the next start finds them
      */
     CompletableFuture<Void> plan(TopicImage partitions, Runnable forget) {
-        CompletableFuture<Void> led = changes.start(partitions);
+        CompletableFuture<Void> led = changes.awaitLeaders(partitions);
         planned.put(partitions.id(), partitions);
         publish();
         return led.handleAsync((done, error) -> error == null ? led : undo(partitions, forget, TopicChanges.cause(error)), context.serial())
@@ -64,7 +64,7 @@ final class Publication {
     }
 
     private CompletableFuture<Void> undo(TopicImage partitions, Runnable forget, Throwable cause) {
-        if (cause instanceof PartitionChanges.LedUnseenException) {
+        if (cause instanceof PendingPartitions.CreationInDoubtException) {
             return CompletableFuture.failedFuture(cause);
         }
         CompletableFuture<Void> undone;
@@ -82,7 +82,7 @@ final class Publication {
         });
     }
 
-    /** Hides a topic and has its logs removed; see {@link PartitionChanges#remove}. */
+    /** Hides a topic and has its logs removed; see {@link PendingPartitions#awaitRemoval}. */
     CompletableFuture<Void> delete(TopicImage topic) {
         hidden.add(topic);
         return takeBack(topic);
@@ -90,7 +90,7 @@ final class Publication {
 
     /** Has logs removed of partitions that clients have not seen. */
     CompletableFuture<Void> takeBack(TopicImage partitions) {
-        CompletableFuture<Void> gone = changes.remove(partitions);
+        CompletableFuture<Void> gone = changes.awaitRemoval(partitions);
         deleted.put(partitions.id(), partitions);
         publish();
         return gone;
@@ -121,8 +121,8 @@ final class Publication {
         try {
             context.cache().publish(next);
         } catch (RuntimeException | Error e) { // nobody else hears of it
-            begun.forEach(topic -> changes.fail(topic, e));
-            ended.forEach(topic -> changes.removed(context.config().get().nodeId(), topic.id(), false, e));
+            begun.forEach(topic -> changes.failCreation(topic, e));
+            ended.forEach(topic -> changes.onLogsRemoved(context.config().get().nodeId(), topic.id(), false, e));
         }
     }
 }

@@ -29,7 +29,7 @@ import org.milena.broker.config.ConfigValidation;
 import org.milena.broker.controller.config.NewTopicConfigs;
 import org.milena.broker.controller.config.SchemaTopicGuard;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.log.NoSpaceException;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -44,11 +44,11 @@ public final class TopicCreation {
 
     private final AdminContext context;
     private final TopicChanges changes;
-    private final PartitionChanges partitions;
+    private final PendingPartitions partitions;
     /** Names whose logs are being made, by their form without collision characters. */
     private final Map<String, String> beingMade = new HashMap<>();
 
-    public TopicCreation(AdminContext context, TopicChanges changes, PartitionChanges partitions) {
+    public TopicCreation(AdminContext context, TopicChanges changes, PendingPartitions partitions) {
         this.context = context;
         this.changes = changes;
         this.partitions = partitions;

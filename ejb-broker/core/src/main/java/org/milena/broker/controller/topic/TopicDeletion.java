@@ -21,7 +21,7 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.OutcomeUnknownException;
 import org.milena.broker.metadata.SchemaTopic;
@@ -33,9 +33,9 @@ public final class TopicDeletion {
 
     private final AdminContext context;
     private final TopicChanges changes;
-    private final PartitionChanges partitions;
+    private final PendingPartitions partitions;
 
-    public TopicDeletion(AdminContext context, TopicChanges changes, PartitionChanges partitions) {
+    public TopicDeletion(AdminContext context, TopicChanges changes, PendingPartitions partitions) {
         this.context = context;
         this.changes = changes;
         this.partitions = partitions;

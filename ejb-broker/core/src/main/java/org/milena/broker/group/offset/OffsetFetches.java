@@ -21,7 +21,7 @@ import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupActivity.Commit;
 import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.group.ShardContext;
-import org.milena.broker.group.Unread;
+import org.milena.broker.group.UnreadRecords;
 import org.milena.broker.group.record.GroupValue.OffsetCommit;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
@@ -126,7 +126,7 @@ public final class OffsetFetches {
      * @param readable of a partition whose topic has this id, or any where the offset knows none; null when there is no such partition, or nothing
      *                 is known of it: it is left out
      */
-    public Unread unread(String groupId, BiFunction<TopicPartition, Uuid, Readable> readable) {
+    public UnreadRecords unread(String groupId, BiFunction<TopicPartition, Uuid, Readable> readable) {
         Map<String, Long> lag = new HashMap<>();
         Map<String, Long> missed = new HashMap<>(0);
         long[] standing = {Long.MAX_VALUE};
@@ -143,7 +143,7 @@ public final class OffsetFetches {
                 }
             }
         });
-        return new Unread(lag, missed, standing[0] == Long.MAX_VALUE ? -1 : Math.max(0, context.clock().monotonicMillis() - standing[0]));
+        return new UnreadRecords(lag, missed, standing[0] == Long.MAX_VALUE ? -1 : Math.max(0, context.clock().monotonicMillis() - standing[0]));
     }
 
     /** False: the topic was deleted and made again, the offset says nothing about the new one. Who asks by name only means the one that is there. */

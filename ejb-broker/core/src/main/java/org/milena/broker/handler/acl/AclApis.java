@@ -28,7 +28,7 @@ public final class AclApis {
     }
 
     static <Q extends ApiMessage> Routing<Q> toController(TopicAdministration administration) {
-        return Routing.controller(administration.controller(), request -> ControllerRequests.PATIENCE_MS);
+        return Routing.controller(administration.controller(), request -> ControllerRequests.MAX_WAIT_MS);
     }
 
     /**

@@ -44,7 +44,7 @@ final class AlterClientQuotasHandler implements RequestHandler<AlterClientQuotas
 
     Api<AlterClientQuotasRequestData, AlterClientQuotasResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.ALTER_CLIENT_QUOTAS, 0, 1),
-                Routing.controller(administration.controller(), request -> ControllerRequests.PATIENCE_MS,
+                Routing.controller(administration.controller(), request -> ControllerRequests.MAX_WAIT_MS,
                         request -> administration.securityLevel().require("Setting quotas")),
                 AccessRule.onCluster(Operation.ALTER_SECURITY_CONFIGS),
                 ResponseFilter.none(),

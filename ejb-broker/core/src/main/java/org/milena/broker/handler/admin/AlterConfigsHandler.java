@@ -38,7 +38,7 @@ final class AlterConfigsHandler implements RequestHandler<AlterConfigsRequestDat
 
     Api<AlterConfigsRequestData, AlterConfigsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.ALTER_CONFIGS, 0, 2),
-                Routing.controller(administration.controller(), request -> ControllerRequests.PATIENCE_MS, this::requireSecurityLevel),
+                Routing.controller(administration.controller(), request -> ControllerRequests.MAX_WAIT_MS, this::requireSecurityLevel),
                 AccessRule.of(AlterConfigsHandler::authorize),
                 ResponseFilter.none(),
                 Audit.always(AlterConfigsHandler::changes, AlterConfigsHandler::results),

@@ -25,10 +25,10 @@ import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.handler.audit.AuditConfigFormat;
 import org.milena.broker.handler.audit.Changes;
 import org.milena.broker.handler.audit.Intent;
 import org.milena.broker.handler.audit.Results;
-import org.milena.broker.handler.audit.SettingsInWords;
 
 /** CreateTopics (key 19). */
 final class CreateTopicsHandler implements RequestHandler<CreateTopicsRequestData> {
@@ -78,7 +78,7 @@ final class CreateTopicsHandler implements RequestHandler<CreateTopicsRequestDat
         for (CreatableTopic topic : request.topics()) {
             Map<String, String> configs = new HashMap<>();
             topic.configs().forEach(config -> configs.put(config.name(), config.value()));
-            changes.add(topic.name(), Intent.onTopic(topic.name(), "", SettingsInWords.topic(topic.numPartitions(), configs)));
+            changes.add(topic.name(), Intent.onTopic(topic.name(), "", AuditConfigFormat.topic(topic.numPartitions(), configs)));
         }
     }
 

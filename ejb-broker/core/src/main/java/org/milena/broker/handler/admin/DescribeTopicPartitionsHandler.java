@@ -79,7 +79,7 @@ final class DescribeTopicPartitionsHandler implements RequestHandler<DescribeTop
         check(cursor, names, all);
         int left = Math.max(Math.min(config.get().intValue("max.request.partition.size.limit"), request.responsePartitionLimit()), 1);
         Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.DESCRIBE);
-        LivingBrokers living = LivingBrokers.of(new AdvertisedBrokers(context, image));
+        ReachableBrokers living = ReachableBrokers.of(new AdvertisedBrokers(context, image));
         DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
         for (String name : cursor == null ? names : names.tailSet(cursor.topicName())) {
             int from = cursor != null && name.equals(cursor.topicName()) ? cursor.partitionIndex() : 0;
@@ -131,7 +131,7 @@ final class DescribeTopicPartitionsHandler implements RequestHandler<DescribeTop
                 .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
     }
 
-    private static DescribeTopicPartitionsResponseTopic topic(TopicImage topic, LivingBrokers living, int from, int to) {
+    private static DescribeTopicPartitionsResponseTopic topic(TopicImage topic, ReachableBrokers living, int from, int to) {
         DescribeTopicPartitionsResponseTopic result = new DescribeTopicPartitionsResponseTopic().setName(topic.name()).setTopicId(topic.id())
                 .setIsInternal(topic.internal()).setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
         for (int index = from; index < to; index++) {
@@ -141,7 +141,7 @@ final class DescribeTopicPartitionsHandler implements RequestHandler<DescribeTop
                     .setErrorCode((leader < 0 ? Errors.LEADER_NOT_AVAILABLE : Errors.NONE).code())
                     .setLeaderId(leader).setLeaderEpoch(partition.leaderEpoch()).setReplicaNodes(partition.replicas())
                     .setIsrNodes(partition.isr()).setEligibleLeaderReplicas(partition.eligible()).setLastKnownElr(List.of())
-                    .setOfflineReplicas(living.offline(partition)));
+                    .setOfflineReplicas(living.offlineReplicas(partition)));
         }
         return result;
     }

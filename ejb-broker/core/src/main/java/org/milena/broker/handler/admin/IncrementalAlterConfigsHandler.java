@@ -40,7 +40,7 @@ final class IncrementalAlterConfigsHandler implements RequestHandler<Incremental
 
     Api<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1),
-                Routing.controller(administration.controller(), request -> ControllerRequests.PATIENCE_MS, this::requireSecurityLevel),
+                Routing.controller(administration.controller(), request -> ControllerRequests.MAX_WAIT_MS, this::requireSecurityLevel),
                 AccessRule.of(IncrementalAlterConfigsHandler::authorize),
                 ResponseFilter.none(),
                 Audit.always(IncrementalAlterConfigsHandler::changes, IncrementalAlterConfigsHandler::results),

@@ -100,7 +100,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
             response.brokers().add(new MetadataResponseBroker().setNodeId(broker.id()).setHost(address.host()).setPort(address.port())
                     .setRack(broker.rack()));
         }
-        LivingBrokers living = LivingBrokers.of(advertised);
+        ReachableBrokers living = ReachableBrokers.of(advertised);
         boolean operations = version >= 8 && request.includeTopicAuthorizedOperations();
         if (allTopics(request, version)) {
             image.topicsByName().values().forEach(topic -> response.topics().add(topic(topic, living, operations)));
@@ -131,7 +131,8 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         }
     }
 
-    private void named(RequestContext context, MetadataRequestData request, MetadataImage image, MetadataResponseData response, LivingBrokers living,
+    private void named(RequestContext context, MetadataRequestData request, MetadataImage image, MetadataResponseData response,
+                       ReachableBrokers living,
                        boolean operations) {
         Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.DESCRIBE);
         Set<String> names = new LinkedHashSet<>();
@@ -206,7 +207,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         });
     }
 
-    private static MetadataResponseTopic topic(TopicImage topic, LivingBrokers living, boolean operations) {
+    private static MetadataResponseTopic topic(TopicImage topic, ReachableBrokers living, boolean operations) {
         MetadataResponseTopic result = new MetadataResponseTopic().setName(topic.name()).setTopicId(topic.id()).setIsInternal(topic.internal());
         for (PartitionImage partition : topic.partitions()) {
             int leader = living.leader(partition);
@@ -214,7 +215,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
                     .setErrorCode(living.error(partition).code())
                     .setLeaderId(leader).setLeaderEpoch(partition.leaderEpoch())
                     .setReplicaNodes(partition.replicas()).setIsrNodes(partition.isr())
-                    .setOfflineReplicas(living.offline(partition)));
+                    .setOfflineReplicas(living.offlineReplicas(partition)));
         }
         return operations ? result.setTopicAuthorizedOperations(AuthorizedOperations.TOPIC) : result;
     }

@@ -9,7 +9,7 @@ import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.authorizer.Operation;
-import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.handler.AccessRule;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiSpec;
@@ -35,7 +35,7 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
         boolean unregister(int broker, long incarnation);
     }
 
-    private final Supplier<List<Seen>> members;
+    private final Supplier<List<MemberStatus>> members;
     private final Registrations registrations;
     private final Executor databaseExecutor;
 
@@ -43,7 +43,7 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
      * @param members          the registered brokers, including this one
      * @param databaseExecutor runs calls that block on the metadata store
      */
-    public UnregisterBrokerHandler(Supplier<List<Seen>> members, Registrations registrations, Executor databaseExecutor) {
+    public UnregisterBrokerHandler(Supplier<List<MemberStatus>> members, Registrations registrations, Executor databaseExecutor) {
         this.members = members;
         this.registrations = registrations;
         this.databaseExecutor = databaseExecutor;
@@ -63,10 +63,10 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
     @Override
     public void handle(RequestContext context, UnregisterBrokerRequestData request) {
         int id = request.brokerId();
-        Seen broker = members.get().stream().filter(each -> each.member().id() == id).findAny().orElse(null);
+        MemberStatus broker = members.get().stream().filter(each -> each.member().id() == id).findAny().orElse(null);
         if (broker == null) {
             context.reply(errorResponse(Errors.BROKER_ID_NOT_REGISTERED, "Broker ID " + id + " is not currently registered"));
-        } else if (broker.beats()) {
+        } else if (broker.isAlive()) {
             context.reply(errorResponse(Errors.INVALID_REQUEST,
                     "Broker " + id + " is running. Reassign its replicas to other brokers, then stop it"));
         } else {

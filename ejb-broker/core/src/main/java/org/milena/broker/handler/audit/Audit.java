@@ -15,7 +15,7 @@ public final class Audit<Q, R> {
 
     @FunctionalInterface
     private interface Reader<Q, R> {
-        AuditedRequest<R> read(String api, Q request, FormerState former);
+        AuditedRequest<R> read(String api, Q request, PreviousState former);
     }
 
     private final Scope scope;
@@ -71,7 +71,7 @@ public final class Audit<Q, R> {
         return scope == Scope.ALL || scope == Scope.OPERATORS && byOperator;
     }
 
-    AuditedRequest<R> read(String api, Q request, FormerState former) {
+    AuditedRequest<R> read(String api, Q request, PreviousState former) {
         return reader.read(api, request, former);
     }
 }

@@ -34,16 +34,16 @@ public final class AuditLog {
     private static final int MAX_VALUE_LENGTH = 10_000;
 
     private final ProduceSummaries produceSummaries = new ProduceSummaries();
-    private final FormerState previousState;
+    private final PreviousState previousState;
     private final Consumer<List<AuditedChange>> trail;
 
     /** Creates an audit log that only logs lines, without an audit trail. */
     public AuditLog() {
-        this(FormerState.UNKNOWN, changes -> { });
+        this(PreviousState.UNKNOWN, changes -> { });
     }
 
     /** @param trail receives the entries for the audit trail; it is called on any thread and must not block */
-    public AuditLog(FormerState previousState, Consumer<List<AuditedChange>> trail) {
+    public AuditLog(PreviousState previousState, Consumer<List<AuditedChange>> trail) {
         this.previousState = previousState;
         this.trail = trail;
     }
@@ -57,7 +57,7 @@ public final class AuditLog {
     public void record(Requester requester, AuditedRequest<?> request, List<Outcome> allOutcomes) {
         boolean produce = request.operation().equals(ApiKeys.PRODUCE.name);
         List<Outcome> outcomes = allOutcomes.stream()
-                .filter(outcome -> !outcome.comesAgain() && !(produce && produceSummaries.count(requester, outcome))).toList();
+                .filter(outcome -> !outcome.willBeRetried() && !(produce && produceSummaries.count(requester, outcome))).toList();
         if (outcomes.isEmpty()) {
             return;
         }
@@ -77,10 +77,12 @@ public final class AuditLog {
 
     private static AuditedChange toEntry(Instant now, Requester requester, String operation, Outcome outcome, String before) {
         Intent intent = outcome.intent();
-        return new AuditedChange(new Entry(0, now, OneLine.of(requester.principal().getName()), requester.address().getHostAddress(),
-                OneLine.of(requester.listener()), operation, OneLine.of(outcome.name() + intent.owner(), MAX_SUBJECT_LENGTH),
-                before == null ? null : OneLine.of(before, MAX_VALUE_LENGTH),
-                intent.after() == null ? null : OneLine.of(intent.after(), MAX_VALUE_LENGTH), outcome.result()), intent.topic(), intent.group());
+        return new AuditedChange(new Entry(0, now, LogSanitizer.sanitize(requester.principal().getName()), requester.address().getHostAddress(),
+                LogSanitizer.sanitize(requester.listener()), operation,
+                LogSanitizer.sanitize(outcome.name() + intent.subjectSuffix(), MAX_SUBJECT_LENGTH),
+                before == null ? null : LogSanitizer.sanitize(before, MAX_VALUE_LENGTH),
+                intent.newValue() == null ? null : LogSanitizer.sanitize(intent.newValue(), MAX_VALUE_LENGTH), outcome.result()), intent.topic(),
+                intent.group());
     }
 
     /**
@@ -90,21 +92,22 @@ public final class AuditLog {
      */
     public void record(Caller caller, String operation, String subject, String before, String after, String result) {
         String origin = caller.origin().name().toLowerCase(Locale.ROOT);
-        String address = caller.address() == null ? "" : OneLine.of(caller.address());
+        String address = caller.address() == null ? "" : LogSanitizer.sanitize(caller.address());
         String from = address.isEmpty() ? "" : " from " + address;
-        LOG.log(Level.INFO, operation + " by User:" + OneLine.of(caller.name()) + from + " through " + origin + ": " + result + " "
-                + OneLine.quoted(subject));
-        trail.accept(List.of(new AuditedChange(new Entry(0, Instant.now(), OneLine.of(caller.name()), address, origin, operation,
-                OneLine.of(subject, MAX_SUBJECT_LENGTH), before == null ? null : OneLine.of(before, MAX_VALUE_LENGTH),
-                after == null ? null : OneLine.of(after, MAX_VALUE_LENGTH), result), null, null)));
+        LOG.log(Level.INFO, operation + " by User:" + LogSanitizer.sanitize(caller.name()) + from + " through " + origin + ": " + result + " "
+                + LogSanitizer.quoted(subject));
+        trail.accept(List.of(new AuditedChange(new Entry(0, Instant.now(), LogSanitizer.sanitize(caller.name()), address, origin, operation,
+                LogSanitizer.sanitize(subject, MAX_SUBJECT_LENGTH), before == null ? null : LogSanitizer.sanitize(before, MAX_VALUE_LENGTH),
+                after == null ? null : LogSanitizer.sanitize(after, MAX_VALUE_LENGTH), result), null, null)));
     }
 
     private static void log(Requester requester, String operation, List<Outcome> outcomes) {
         for (int from = 0; from < outcomes.size(); from += MAX_OUTCOMES_PER_LINE) {
-            StringBuilder line = new StringBuilder(operation).append(" by ").append(OneLine.of(requester.principal().toString()))
-                    .append(" from ").append(requester.address().getHostAddress()).append(" through ").append(OneLine.of(requester.listener()));
+            StringBuilder line = new StringBuilder(operation).append(" by ").append(LogSanitizer.sanitize(requester.principal().toString()))
+                    .append(" from ").append(requester.address().getHostAddress()).append(" through ")
+                    .append(LogSanitizer.sanitize(requester.listener()));
             if (requester.clientId() != null) {
-                line.append(", client ").append(OneLine.quoted(requester.clientId()));
+                line.append(", client ").append(LogSanitizer.quoted(requester.clientId()));
             }
             line.append(": ").append(format(outcomes.subList(from, Math.min(outcomes.size(), from + MAX_OUTCOMES_PER_LINE))));
             LOG.log(Level.INFO, line.toString());
@@ -117,7 +120,7 @@ public final class AuditLog {
         IntStream.range(0, outcomes.size()).forEach(i -> {
             Outcome outcome = outcomes.get(i);
             boolean sameResult = i > 0 && outcomes.get(i - 1).result().equals(outcome.result());
-            text.append(sameResult ? ", " : (i > 0 ? "; " : "") + outcome.result() + " ").append(OneLine.quoted(outcome.what()));
+            text.append(sameResult ? ", " : (i > 0 ? "; " : "") + outcome.result() + " ").append(LogSanitizer.quoted(outcome.description()));
         });
         return text.toString();
     }

@@ -19,6 +19,6 @@ public record AuditedRequest<R>(String operation, CompletableFuture<Map<String, 
 
     /** Without values from before the request, other than those in the outcomes. */
     public AuditedRequest(String operation, Function<R, List<Outcome>> onResponse, Function<Errors, List<Outcome>> onFailure) {
-        this(operation, FormerState.NOTHING, onResponse, onFailure);
+        this(operation, PreviousState.NO_VALUES, onResponse, onFailure);
     }
 }

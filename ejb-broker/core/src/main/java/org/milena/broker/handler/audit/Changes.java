@@ -19,7 +19,7 @@ public final class Changes {
     private static final Logger LOG = System.getLogger(AuditLog.CATEGORY);
 
     private final Map<String, Intent> intents = new LinkedHashMap<>();
-    private final Map<String, Function<FormerState, String>> lookups = new HashMap<>();
+    private final Map<String, Function<PreviousState, String>> lookups = new HashMap<>();
     private OffsetFetchRequestGroup offsets;
 
     Changes() {
@@ -30,7 +30,7 @@ public final class Changes {
     }
 
     /** @param before returns the current value, or null if there is none */
-    public void add(String name, Intent intent, Function<FormerState, String> before) {
+    public void add(String name, Intent intent, Function<PreviousState, String> before) {
         add(name, intent);
         lookups.put(name, before);
     }
@@ -38,9 +38,9 @@ public final class Changes {
     /** @param values by key; null stands for the default */
     public void addConfigs(byte resourceType, String name, Map<String, String> values) {
         ConfigResource.Type type = ConfigResource.Type.forId(resourceType);
-        Intent intent = new Intent(": " + String.join(", ", new TreeSet<>(values.keySet())), "", SettingsInWords.of(type, values),
+        Intent intent = new Intent(": " + String.join(", ", new TreeSet<>(values.keySet())), "", AuditConfigFormat.of(type, values),
                 type == ConfigResource.Type.TOPIC ? name : null, type == ConfigResource.Type.GROUP ? name : null);
-        add(SettingsInWords.resource(resourceType, name), intent, former -> former.configs(type, name, values.keySet()));
+        add(AuditConfigFormat.resource(resourceType, name), intent, former -> former.configs(type, name, values.keySet()));
     }
 
     /** @param offset the new committed offset; null if it is deleted */
@@ -54,10 +54,10 @@ public final class Changes {
     }
 
     /** If the previous values cannot be read, the changes are recorded without them. */
-    CompletableFuture<Map<String, String>> before(FormerState former) {
+    CompletableFuture<Map<String, String>> before(PreviousState former) {
         try {
             if (former.metadata().get() == null) {
-                return FormerState.NOTHING;
+                return PreviousState.NO_VALUES;
             }
             if (offsets != null) {
                 return former.committedOffsets(offsets);
@@ -67,7 +67,7 @@ public final class Changes {
             return CompletableFuture.completedFuture(before);
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "The previous values could not be read, so the audit entry of this change omits them", e);
-            return FormerState.NOTHING;
+            return PreviousState.NO_VALUES;
         }
     }
 

@@ -9,7 +9,7 @@ package org.milena.broker.handler.audit;
  * @param topic         the affected topic, or null
  * @param group         the affected group, or null
  */
-public record Intent(String words, String owner, String after, String topic, String group) {
+public record Intent(String logSuffix, String subjectSuffix, String newValue, String topic, String group) {
 
     public static Intent other(String logSuffix) {
         return new Intent(logSuffix, "", null, null, null);

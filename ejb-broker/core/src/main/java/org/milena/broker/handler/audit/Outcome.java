@@ -21,13 +21,13 @@ public record Outcome(String name, Intent intent, String result, String before) 
         this(name, intent, result, null);
     }
 
-    boolean comesAgain() {
+    boolean willBeRetried() {
         return RETRIED_ERRORS.contains(result);
     }
 
     /** Returns the resource's name and the requested change, for the log line. */
-    String what() {
-        return name + intent.words();
+    String description() {
+        return name + intent.logSuffix();
     }
 
     public static Outcome of(String name, Intent intent, short errorCode) {

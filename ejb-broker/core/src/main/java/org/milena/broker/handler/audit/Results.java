@@ -22,7 +22,7 @@ public final class Results {
     }
 
     public void addConfigs(byte resourceType, String name, short errorCode) {
-        add(SettingsInWords.resource(resourceType, name), errorCode);
+        add(AuditConfigFormat.resource(resourceType, name), errorCode);
     }
 
     /** Sets the result of all changes that have none of their own: the response's top-level error. */

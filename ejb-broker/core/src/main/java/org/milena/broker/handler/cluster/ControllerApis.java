@@ -25,7 +25,7 @@ public final class ControllerApis {
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** Makes the sender retry. It is returned both if another broker is the controller and if this one cannot reach the metadata store. */
-    private static final Struct RETRY_RESPONSE = ControllerMessages.answer(List.of(Errors.NOT_CONTROLLER));
+    private static final Struct RETRY_RESPONSE = ControllerMessages.response(List.of(Errors.NOT_CONTROLLER));
 
     private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
     private final BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller;
@@ -34,7 +34,7 @@ public final class ControllerApis {
         this.controller = controller;
     }
 
-    /** @param controller returns the response to a request, as {@link org.milena.broker.controller.role.Controllership#answer} does */
+    /** @param controller returns the response to a request, as {@link org.milena.broker.controller.role.Controllership#handle} does */
     public static void register(ApiRegistry registry, BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
         ControllerApis apis = new ControllerApis(controller);
         registry.register(apis.api(PrivateApiKey.REPORT_REPLICAS))

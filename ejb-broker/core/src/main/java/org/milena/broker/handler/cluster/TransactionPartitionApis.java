@@ -6,7 +6,7 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.Routing;
-import org.milena.broker.handler.transaction.OtherNames;
+import org.milena.broker.handler.transaction.RemoteNameLookup;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
 import org.milena.broker.replication.PartitionRequests;
 import org.milena.broker.replication.ReplicaManager;
@@ -30,11 +30,11 @@ public final class TransactionPartitionApis {
      */
     public static void register(ApiRegistry registry, ReplicaManager replicas, TransactionDurability durability,
                                 TransactionCoordinator coordinator, ResourceManagerNames names, String serverName) {
-        registry.register(api(PrivateApiKey.FLUSH_REPLICA, request -> PartitionRequests.flush(replicas, request)))
-                .register(api(PrivateApiKey.SECURE_TRANSACTION, request -> PartitionRequests.secure(durability, request)))
+        registry.register(api(PrivateApiKey.FLUSH_REPLICA, request -> PartitionRequests.handleFlush(replicas, request)))
+                .register(api(PrivateApiKey.SECURE_TRANSACTION, request -> PartitionRequests.handleSecure(durability, request)))
                 .register(api(PrivateApiKey.COORDINATE_TRANSACTIONS, coordinator::answer))
                 .register(api(PrivateApiKey.FIND_RESOURCE_MANAGER, request ->
-                        CompletableFuture.completedFuture(OtherNames.answer(names, serverName, request))));
+                        CompletableFuture.completedFuture(RemoteNameLookup.buildResponse(names, serverName, request))));
     }
 
     /** @param handler returns a future that never completes exceptionally */

@@ -56,16 +56,16 @@ final class DirectoryReads {
      */
     void start(List<Integer> indexes) {
         outstanding = 1;
-        int remaining = Math.min(reads.room(), MAX_COPIED_BYTES);
-        boolean minOneBatch = reads.empty();
+        int remaining = Math.min(reads.remainingBytes(), MAX_COPIED_BYTES);
+        boolean minOneBatch = reads.isEmpty();
         for (int n = 0; n < indexes.size() && !closed; n++) { // reserving budget may close a connection, including this one
             int i = indexes.get(n);
-            FetchPartition requested = reads.wanted(i);
+            FetchPartition requested = reads.requestedPartition(i);
             ReadableReplica partition = reads.partition(i);
             int limit = Math.max(0, Math.min(Math.min(requested.maxBytes(), remaining), Math.max(MIN_SHARE_BYTES, remaining / (indexes.size() - n))));
             CopyBudget.Share share = (limit > 0 || minOneBatch) ? budget.take(context, limit, retry) : null;
             if (share == null) {
-                reads.leaveOut(i);
+                reads.skip(i);
                 continue;
             }
             if (partition.inContext()) { // file descriptors are scarce, so the response must not keep a file open
@@ -99,7 +99,7 @@ final class DirectoryReads {
                 share.release();
                 if (requested.late()) {
                     requested.setLate(false);
-                    partition.changed();
+                    partition.wakeWaiters();
                 }
             });
         });
@@ -134,7 +134,7 @@ final class DirectoryReads {
         for (int i = 0; i < reads.size(); i++) {
             if (reads.result(i) == null) {
                 shares[i].release();
-                reads.wanted(i).setLate(true);
+                reads.requestedPartition(i).setLate(true);
                 reads.setResult(i, PartitionReader.nothing(reads.partition(i)));
             }
         }

@@ -21,7 +21,7 @@ final class FetchOperation {
     private final CopyBudget budget;
     private final FetchWait wait;
     private final PartitionReads reads;
-    private final FetchAnswer answer;
+    private final FetchResponseBuilder answer;
     /** Null when the client is served without one. */
     private final FetchSession session;
     /** Takes over when idle partitions of the session have changed. */
@@ -44,7 +44,7 @@ final class FetchOperation {
         // Chance comes from the clock, so that a simulation can repeat it.
         int first = session != null || wanted.size() < 2 ? 0 : new SplittableRandom(clock.nanoTime()).nextInt(wanted.size());
         this.reads = new PartitionReads(wanted, first, maxBytes, lookup, reader, wait);
-        this.answer = new FetchAnswer(sessions, session, full, context, metrics, lookup.replicas()::metadata);
+        this.answer = new FetchResponseBuilder(sessions, session, full, context, metrics, lookup.replicas()::metadata);
         this.session = session;
         this.successor = active -> new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, active, maxBytes, budget,
                 reader, deadlineNanos);
@@ -74,9 +74,9 @@ final class FetchOperation {
     }
 
     private void decide() {
-        if (wait.expired() || reads.suffice(request.minBytes())) {
+        if (wait.expired() || reads.canComplete(request.minBytes())) {
             end();
-            context.reply(context.quota().admitFetch(reads.bytes()) ? answer.of(reads) : answer.throttled(reads));
+            context.reply(context.quota().admitFetch(reads.bytes()) ? answer.build(reads) : answer.buildThrottled(reads));
             return;
         }
         reads.release();

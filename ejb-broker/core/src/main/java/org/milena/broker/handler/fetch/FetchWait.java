@@ -60,7 +60,7 @@ final class FetchWait implements ReadableReplica.Waiter {
     }
 
     @Override
-    public void grown() {
+    public void onReplicaChanged() {
         signal();
     }
 
@@ -121,7 +121,7 @@ final class FetchWait implements ReadableReplica.Waiter {
     }
 
     /** Watches {@code current} instead of {@code previous}. They differ if, for example, the topic was recreated under the same name. */
-    void follow(ReadableReplica previous, ReadableReplica current) {
+    void replacePartition(ReadableReplica previous, ReadableReplica current) {
         if (registered() && previous != current) {
             unwatch(previous);
             watch(current);

@@ -50,7 +50,7 @@ final class IdlePartitions {
         }
 
         @Override
-        public void grown() {
+        public void onReplicaChanged() {
             if (!notified) {
                 notified = true;
                 if (follower == null) {
@@ -113,7 +113,7 @@ final class IdlePartitions {
         idle.put(wanted.key(), entry);
         // A change before the registration has notified no waiter.
         if (entry.hasChanged(partition)) {
-            entry.grown();
+            entry.onReplicaChanged();
         }
         return true;
     }

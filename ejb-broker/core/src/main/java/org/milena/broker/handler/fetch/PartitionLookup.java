@@ -51,7 +51,7 @@ record PartitionLookup(ReplicaManager replicas, RequestContext context, String r
     }
 
     /** Returns the follower in the consumer's rack that it should fetch from, or -1 if it should stay, for example if this broker is in that rack. */
-    int nearer(ReadableReplica partition, FetchPartition requested) {
+    int preferredReadReplica(ReadableReplica partition, FetchPartition requested) {
         if (!redirects || rack.isEmpty() || !(partition instanceof Partition leader) || requested.fetchOffset() < leader.log().logStartOffset()
                 || requested.leaderEpoch() >= 0 && requested.leaderEpoch() != leader.leaderEpoch()) {
             return -1;

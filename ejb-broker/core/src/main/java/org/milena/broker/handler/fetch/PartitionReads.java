@@ -58,9 +58,9 @@ final class PartitionReads {
                 results[i] = PartitionResult.failed(e);
                 continue;
             }
-            wait.follow(partitions[i], partition);
+            wait.replacePartition(partitions[i], partition);
             partitions[i] = partition;
-            int preferredReplica = lookup.nearer(partition, fetchPartition);
+            int preferredReplica = lookup.preferredReadReplica(partition, fetchPartition);
             if (preferredReplica >= 0) {
                 results[i] = PartitionReader.elsewhere(partition, preferredReplica);
             } else if (fetchPartition.late()) {
@@ -81,7 +81,7 @@ final class PartitionReads {
         return results.length;
     }
 
-    FetchPartition wanted(int i) {
+    FetchPartition requestedPartition(int i) {
         return requested.get(i);
     }
 
@@ -110,7 +110,7 @@ final class PartitionReads {
      * Returns no records for this partition although it has some. A later fetch serves it, because a session moves the partitions that were served to
      * the end of its order.
      */
-    void leaveOut(int i) {
+    void skip(int i) {
         results[i] = PartitionReader.nothing(partitions[i]);
         anySkipped = true;
     }
@@ -120,16 +120,16 @@ final class PartitionReads {
         favouredIndex = i;
     }
 
-    boolean favoured(int i) {
+    boolean isFavoured(int i) {
         return i == favouredIndex;
     }
 
     /** Returns how many more bytes the response may hold in addition to the results so far. */
-    int room() {
+    int remainingBytes() {
         return maxBytes - bytes();
     }
 
-    boolean empty() {
+    boolean isEmpty() {
         return bytes() == 0;
     }
 
@@ -142,7 +142,7 @@ final class PartitionReads {
     }
 
     /** Returns whether the response should be sent now, because the results are large enough or waiting would not add to them. */
-    boolean suffice(int minBytes) {
+    boolean canComplete(int minBytes) {
         long bytes = 0;
         boolean truncated = anySkipped;
         for (PartitionResult result : results) {

@@ -68,7 +68,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
 
     /** Removing the members affects all topics of the group. */
     private static List<Resource> affectedGroups(StructMessage request) {
-        return OffsetResetMessages.members(request.struct()) == OffsetReset.Members.REJOIN
+        return OffsetResetMessages.memberHandling(request.struct()) == OffsetReset.MemberHandling.REJOIN
                 ? List.of(Resource.group(OffsetResetMessages.group(request.struct()))) : List.of();
     }
 
@@ -82,14 +82,14 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
         Errors error = OffsetResetMessages.error(response);
         String result = error == Errors.NONE ? Outcome.DONE : error.name();
         List<Outcome> outcomes = new ArrayList<>();
-        if (OffsetResetMessages.removed(response) > 0) {
-            outcomes.add(new Outcome(OffsetResetMessages.removed(response) + " members",
+        if (OffsetResetMessages.removedMembers(response) > 0) {
+            outcomes.add(new Outcome(OffsetResetMessages.removedMembers(response) + " members",
                     Intent.withinGroup(group, null, " of group " + group + " removed, to join again", "removed, to join again"), result));
         }
-        Map<TopicPartition, Long> previous = OffsetResetMessages.before(response);
+        Map<TopicPartition, Long> previous = OffsetResetMessages.previousOffsets(response);
         for (OffsetResetMessages.Entry entry : OffsetResetMessages.offsets(request)) {
-            long offset = previous.getOrDefault(entry.partition(), OffsetResetMessages.NONE);
-            String before = offset == OffsetResetMessages.NONE ? null : String.valueOf(offset);
+            long offset = previous.getOrDefault(entry.partition(), OffsetResetMessages.NO_OFFSET);
+            String before = offset == OffsetResetMessages.NO_OFFSET ? null : String.valueOf(offset);
             String logSuffix = (before == null ? "" : " from " + before) + " to " + entry.offset() + " of group " + group;
             outcomes.add(new Outcome(entry.partition().toString(),
                     Intent.withinGroup(group, entry.partition().topic(), logSuffix, String.valueOf(entry.offset())), result, before));
@@ -103,7 +103,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
         List<OffsetResetMessages.Entry> requested = OffsetResetMessages.offsets(request);
         OffsetReset reset;
         try {
-            reset = new OffsetReset(group(request), OffsetResetMessages.members(request), targetOffsets(requested));
+            reset = new OffsetReset(group(request), OffsetResetMessages.memberHandling(request), targetOffsets(requested));
         } catch (ApiException e) {
             reply(context, OffsetResetMessages.response(Errors.forException(e), e.getMessage()));
             return;
@@ -132,8 +132,8 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
         return group;
     }
 
-    private Map<TopicPartition, OffsetReset.Place> targetOffsets(List<OffsetResetMessages.Entry> requested) {
-        Map<TopicPartition, OffsetReset.Place> targets = new HashMap<>();
+    private Map<TopicPartition, OffsetReset.TargetOffset> targetOffsets(List<OffsetResetMessages.Entry> requested) {
+        Map<TopicPartition, OffsetReset.TargetOffset> targets = new HashMap<>();
         MetadataImage image = metadata.get();
         for (OffsetResetMessages.Entry entry : requested) {
             TopicPartition tp = entry.partition();
@@ -144,7 +144,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
             if (entry.offset() < 0) {
                 throw Errors.INVALID_REQUEST.exception("The offset must not be negative, but is " + entry.offset() + " for partition " + tp);
             }
-            if (targets.put(tp, new OffsetReset.Place(topic.id(), entry.offset())) != null) {
+            if (targets.put(tp, new OffsetReset.TargetOffset(topic.id(), entry.offset())) != null) {
                 throw Errors.INVALID_REQUEST.exception("Partition " + tp + " is listed more than once");
             }
         }

@@ -25,7 +25,7 @@ import org.milena.broker.group.OffsetReset;
 public final class OffsetResetMessages {
 
     /** The previous offset of a partition in which the group had no committed offset. */
-    public static final long NONE = -1;
+    public static final long NO_OFFSET = -1;
 
     private OffsetResetMessages() {
     }
@@ -36,7 +36,7 @@ public final class OffsetResetMessages {
 
     // ---- requests
 
-    public static Struct request(String group, OffsetReset.Members members, List<Entry> offsets) {
+    public static Struct request(String group, OffsetReset.MemberHandling members, List<Entry> offsets) {
         Struct request = new Struct(REQUEST).set(GROUP.name, group).set(MEMBERS.name, (byte) members.ordinal());
         return write(request, offsets);
     }
@@ -46,12 +46,12 @@ public final class OffsetResetMessages {
     }
 
     /** @throws org.apache.kafka.common.errors.InvalidRequestException if the request has an unknown mode */
-    public static OffsetReset.Members members(Struct request) {
+    public static OffsetReset.MemberHandling memberHandling(Struct request) {
         int ordinal = (Byte) request.get(MEMBERS.name);
-        if (ordinal < 0 || ordinal >= OffsetReset.Members.values().length) {
+        if (ordinal < 0 || ordinal >= OffsetReset.MemberHandling.values().length) {
             throw Errors.INVALID_REQUEST.exception("Unknown member handling mode " + ordinal);
         }
-        return OffsetReset.Members.values()[ordinal];
+        return OffsetReset.MemberHandling.values()[ordinal];
     }
 
     /** Returns the new offsets of a request, or the previous offsets of a response, in message order. */
@@ -76,10 +76,10 @@ public final class OffsetResetMessages {
     }
 
     /** @param requested the entries of the request; the response lists the previous offsets in the same order */
-    static Struct response(OffsetReset.Done result, List<Entry> requested) {
-        Struct response = new Struct(RESPONSE).set(ERROR.name, Errors.NONE.code()).set(MESSAGE.name, null).set(REMOVED.name, result.removed());
+    static Struct response(OffsetReset.ResetResult result, List<Entry> requested) {
+        Struct response = new Struct(RESPONSE).set(ERROR.name, Errors.NONE.code()).set(MESSAGE.name, null).set(REMOVED.name, result.removedMembers());
         return write(response, requested.stream()
-                .map(each -> new Entry(each.partition(), result.before().getOrDefault(each.partition(), NONE))).toList());
+                .map(each -> new Entry(each.partition(), result.previousOffsets().getOrDefault(each.partition(), NO_OFFSET))).toList());
     }
 
     public static Errors error(Struct response) {
@@ -91,12 +91,12 @@ public final class OffsetResetMessages {
         return response.getString(MESSAGE.name);
     }
 
-    public static int removed(Struct response) {
+    public static int removedMembers(Struct response) {
         return response.getInt(REMOVED.name);
     }
 
-    /** Returns the committed offsets before the reset; {@link #NONE} for a partition that had none. */
-    public static Map<TopicPartition, Long> before(Struct response) {
+    /** Returns the committed offsets before the reset; {@link #NO_OFFSET} for a partition that had none. */
+    public static Map<TopicPartition, Long> previousOffsets(Struct response) {
         Map<TopicPartition, Long> before = new LinkedHashMap<>();
         offsets(response).forEach(each -> before.put(each.partition(), each.offset()));
         return before;

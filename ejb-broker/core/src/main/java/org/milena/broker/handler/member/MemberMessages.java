@@ -25,7 +25,7 @@ public final class MemberMessages {
     }
 
     /** The accepting broker's response. Challenge and proof are null in the response to the caller's proof, and in an error response. */
-    public record Response(Errors error, String clusterId, int called, byte[] challenge, byte[] proof) {
+    public record Response(Errors error, String clusterId, int acceptor, byte[] challenge, byte[] proof) {
     }
 
     public static Struct challenge(int caller, byte[] challenge) {
@@ -46,7 +46,7 @@ public final class MemberMessages {
 
     static Struct response(Response response) {
         return new Struct(RESPONSE).set(ERROR.name, response.error().code()).set(CLUSTER.name, response.clusterId())
-                .set(CALLED.name, response.called()).set(CHALLENGE.name, buffer(response.challenge())).set(PROOF.name, buffer(response.proof()));
+                .set(CALLED.name, response.acceptor()).set(CHALLENGE.name, buffer(response.challenge())).set(PROOF.name, buffer(response.proof()));
     }
 
     public static Response response(Struct response) {

@@ -76,7 +76,7 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
                 Partition partition = replicas.partition(position.partition().topic(), position.partition().partition());
                 Backlog bounds = readBounds(partition);
                 backlogs[i] = bounds;
-                if (position.offset() != BacklogMessages.NO_OFFSET && position.offset() < bounds.end()) {
+                if (position.offset() != BacklogMessages.NO_OFFSET && position.offset() < bounds.highWatermark()) {
                     pending.incrementAndGet();
                     partition.executeRead(() -> {
                         backlogs[index] = withAge(partition, position.offset(), bounds, clock);
@@ -101,12 +101,13 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
 
     private static Backlog withAge(Partition partition, long offset, Backlog bounds, BrokerClock clock) {
         try {
-            OptionalLong committed = partition.log().timestampFrom(offset, bounds.stable());
+            OptionalLong committed = partition.log().timestampFrom(offset, bounds.stableOffset());
             if (committed.isPresent()) {
-                return new Backlog(Errors.NONE, bounds.start(), bounds.end(), bounds.stable(), age(committed.getAsLong(), clock));
+                return new Backlog(Errors.NONE, bounds.logStartOffset(), bounds.highWatermark(), bounds.stableOffset(),
+                        age(committed.getAsLong(), clock));
             }
-            OptionalLong unstable = partition.log().timestampFrom(Math.max(offset, bounds.stable()), bounds.end());
-            return new Backlog(Errors.NONE, bounds.start(), bounds.end(), Math.min(offset, bounds.stable()),
+            OptionalLong unstable = partition.log().timestampFrom(Math.max(offset, bounds.stableOffset()), bounds.highWatermark());
+            return new Backlog(Errors.NONE, bounds.logStartOffset(), bounds.highWatermark(), Math.min(offset, bounds.stableOffset()),
                     unstable.isEmpty() ? 0 : age(unstable.getAsLong(), clock));
         } catch (ApiException e) {
             return Backlog.failed(Errors.forException(e));
@@ -119,6 +120,6 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
 
     /** Returns at least 1 even for a timestamp in the future, because 0 means that there is no record. */
     private static long age(long timestamp, BrokerClock clock) {
-        return timestamp < 0 ? BacklogMessages.UNKNOWN : Math.max(1, clock.millis() - timestamp);
+        return timestamp < 0 ? BacklogMessages.UNKNOWN_AGE : Math.max(1, clock.millis() - timestamp);
     }
 }

@@ -26,7 +26,7 @@ public final class BacklogMessages {
     /** A {@link Position#offset} that requests only the partition's offset range, which needs no disk read. */
     public static final long NO_OFFSET = -1;
     /** The value of {@link Backlog#ageMs} if the age cannot be determined. */
-    public static final long UNKNOWN = -1;
+    public static final long UNKNOWN_AGE = -1;
 
     private BacklogMessages() {
     }
@@ -41,15 +41,15 @@ public final class BacklogMessages {
      * @param stableOffset the last stable offset, or the requested offset if only transaction markers and aborted records lie between the two
      * @param ageMs        the age of the first record that is left to read; 0 if there is none
      */
-    public record Backlog(Errors error, long start, long end, long stable, long ageMs) {
+    public record Backlog(Errors error, long logStartOffset, long highWatermark, long stableOffset, long ageMs) {
 
         static Backlog failed(Errors error) {
-            return new Backlog(error, -1, -1, -1, UNKNOWN);
+            return new Backlog(error, -1, -1, -1, UNKNOWN_AGE);
         }
 
         /** Whether no record follows the requested offset. The age alone does not prove it: release 0.2 returns 0 for future timestamps. */
         public boolean isConsumed(long offset) {
-            return ageMs == 0 && offset >= stable;
+            return ageMs == 0 && offset >= stableOffset;
         }
     }
 
@@ -67,8 +67,8 @@ public final class BacklogMessages {
     static Struct response(Backlog... backlogs) {
         Struct response = new Struct(RESPONSE);
         return response.set(BACKLOGS.name, Arrays.stream(backlogs).map(each -> response.instance(BACKLOGS.name).set(ERROR.name, each.error().code())
-                .set(START.name, each.start()).set(END.name, each.end())
-                .set(STABLE.name, each.stable()).set(AGE.name, each.ageMs())).toArray());
+                .set(START.name, each.logStartOffset()).set(END.name, each.highWatermark())
+                .set(STABLE.name, each.stableOffset()).set(AGE.name, each.ageMs())).toArray());
     }
 
     public static List<Backlog> backlogs(Struct response) {

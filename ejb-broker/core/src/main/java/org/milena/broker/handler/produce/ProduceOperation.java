@@ -110,10 +110,10 @@ final class ProduceOperation {
         NewLeaders leaders = new NewLeaders(context, metadata.get());
         response.responses().forEach(topic -> topic.partitionResponses().stream()
                 .filter(partition -> partition.errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code())
-                .forEach(partition -> leaders.find(topic.name(), topic.topicId(), partition.index(),
+                .forEach(partition -> leaders.reportLeader(topic.name(), topic.topicId(), partition.index(),
                         (broker, epoch) -> partition.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch))));
         if (!leaders.isEmpty()) {
-            leaders.endpoints((broker, host, port, rack) -> response.nodeEndpoints()
+            leaders.reportEndpoints((broker, host, port, rack) -> response.nodeEndpoints()
                     .add(new ProduceResponseData.NodeEndpoint().setNodeId(broker).setHost(host).setPort(port).setRack(rack)));
         }
     }

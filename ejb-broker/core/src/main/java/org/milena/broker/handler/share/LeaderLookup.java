@@ -44,18 +44,18 @@ final class LeaderLookup {
     }
 
     /** Reports the current leader if the error says that it is another broker (KIP-951), and otherwise -1. */
-    void reportLeader(PartitionId id, short errorCode, NewLeaders.Leader leader) {
-        leader.tell(-1, -1);
+    void reportLeader(PartitionId id, short errorCode, NewLeaders.LeaderCallback leader) {
+        leader.accept(-1, -1);
         if (errorCode == Errors.NOT_LEADER_OR_FOLLOWER.code()) {
             newLeaders = newLeaders == null ? new NewLeaders(context, replicas.metadata()) : newLeaders;
-            newLeaders.find(null, id.topicId(), id.index(), leader);
+            newLeaders.reportLeader(null, id.topicId(), id.index(), leader);
         }
     }
 
     /** Reports the addresses of the leaders that {@link #reportLeader} has named. */
-    void reportEndpoints(NewLeaders.Endpoint endpoint) {
+    void reportEndpoints(NewLeaders.EndpointCallback endpoint) {
         if (newLeaders != null) {
-            newLeaders.endpoints(endpoint);
+            newLeaders.reportEndpoints(endpoint);
         }
     }
 }

@@ -28,7 +28,7 @@ public interface NameClaims {
     }
 
     /** In a cluster a name is granted only after the other brokers have reported that no other process holds it. */
-    static NameClaims clustered(ResourceManagerNames names, OtherNames others) {
+    static NameClaims clustered(ResourceManagerNames names, RemoteNameLookup others) {
         return new NameClaims() {
             @Override
             public void used(String name, String process, RequestContext context) {
@@ -37,7 +37,7 @@ public interface NameClaims {
 
             @Override
             public void claim(String name, String process, RequestContext context, Consumer<Boolean> outcome) {
-                others.areTaken(name, process).thenAcceptAsync(taken -> {
+                others.isHeldByOtherProcess(name, process).thenAcceptAsync(taken -> {
                     if (taken) {
                         names.giveUp(name, context);
                     }

@@ -16,10 +16,10 @@ public final class ServerNameCheck implements MetadataCache.Listener {
 
     private final int brokerId;
     private final String serverName;
-    private final OtherNames lookup;
+    private final RemoteNameLookup lookup;
     private final AtomicBoolean checked = new AtomicBoolean();
 
-    public ServerNameCheck(int brokerId, String serverName, OtherNames lookup) {
+    public ServerNameCheck(int brokerId, String serverName, RemoteNameLookup lookup) {
         this.brokerId = brokerId;
         this.serverName = serverName;
         this.lookup = lookup;
@@ -29,7 +29,7 @@ public final class ServerNameCheck implements MetadataCache.Listener {
     @Override
     public void changed(MetadataImage before, MetadataImage after) {
         if (after.brokers().stream().anyMatch(broker -> broker.id() == brokerId) && !checked.getAndSet(true)) {
-            lookup.inServersCalled(serverName).thenAccept(this::warn);
+            lookup.brokersWithServerName(serverName).thenAccept(this::warn);
         }
     }
 

@@ -109,7 +109,8 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
     private CompletableFuture<Map<TopicPartition, Errors>> writeHere(WritableTxnMarker marker, List<TopicPartition> partitions) {
         Map<TopicPartition, Errors> errors = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(partitions.stream().map(partition -> here.write(partition, marker.producerId(), marker.producerEpoch(),
-                        marker.coordinatorEpoch(), marker.transactionResult(), marker.transactionVersion(), TransactionPartitions.isFlushed(marker))
+                        marker.coordinatorEpoch(), marker.transactionResult(), marker.transactionVersion(),
+                        TransactionPartitions.requiresFlush(marker))
                 .handle((done, error) ->
                         errors.put(partition, error == null ? Errors.NONE : Errors.forException(Errors.maybeUnwrapException(error)))))
                 .toArray(CompletableFuture[]::new)).thenApply(done -> errors);

@@ -23,16 +23,16 @@ import org.milena.broker.log.validate.BatchCursor;
 final class BatchFilter {
 
     private final RetentionFilter retention;
-    private final OffsetMap keys;
+    private final OffsetMap offsetMap;
     private final BufferSupplier codecBuffers;
-    private final byte[] piece;
+    private final byte[] scratchBuffer;
 
     /** @param piece scratch space, see {@link RecordStream} */
     BatchFilter(RetentionFilter retention, OffsetMap keys, BufferSupplier codecBuffers, byte[] piece) {
         this.retention = retention;
-        this.keys = keys;
+        this.offsetMap = keys;
         this.codecBuffers = codecBuffers;
-        this.piece = piece;
+        this.scratchBuffer = piece;
     }
 
     /** Appends the retained part of the batches, if any, to {@code out}. */
@@ -59,9 +59,9 @@ final class BatchFilter {
         BitSet retained = new BitSet();
         boolean needsDeleteHorizon = retentionResult.containsMarkerForEmptyTxn;
         long largestTimestamp = RecordBatch.NO_TIMESTAMP;
-        try (RecordStream records = new RecordStream(batch, codecBuffers, piece)) {
+        try (RecordStream records = new RecordStream(batch, codecBuffers, scratchBuffer)) {
             for (int i = 0; records.next(); i++) {
-                long latestOffset = records.key(keys) ? keys.newest() : RetentionFilter.NO_KEY;
+                long latestOffset = records.readKey(offsetMap) ? offsetMap.newest() : RetentionFilter.NO_KEY;
                 boolean hasValue = records.hasValue();
                 if (retention.retains(batch, records.offset(), latestOffset, hasValue)) {
                     retained.set(i);
@@ -78,7 +78,7 @@ final class BatchFilter {
         } else if (setDeleteHorizon || retained.cardinality() < batch.countOrNull()) {
             int start = out.position();
             long baseTimestamp = setDeleteHorizon ? retention.currentTime + retention.deleteRetentionMs : batch.baseTimestamp();
-            write(batch, retained, baseTimestamp, out);
+            writeRecords(batch, retained, baseTimestamp, out);
             ByteBuffer written = out.buffer().duplicate().flip().position(start).slice();
             writeHeader(written, bytes, retained.cardinality(), baseTimestamp,
                     batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : largestTimestamp, setDeleteHorizon);
@@ -96,9 +96,9 @@ final class BatchFilter {
     }
 
     /** Writes the retained records, and leaves room before them for the header, whose length and CRC depend on them. */
-    private void write(DefaultRecordBatch batch, BitSet retained, long baseTimestamp, ByteBufferOutputStream out) throws IOException {
+    private void writeRecords(DefaultRecordBatch batch, BitSet retained, long baseTimestamp, ByteBufferOutputStream out) throws IOException {
         out.position(out.position() + BatchCursor.RECORDS_OFFSET);
-        try (RecordStream records = new RecordStream(batch, codecBuffers, piece);
+        try (RecordStream records = new RecordStream(batch, codecBuffers, scratchBuffer);
              DataOutputStream recordsOut = new DataOutputStream(Compression.of(batch.compressionType()).build().wrapForOutput(out, batch.magic()))) {
             for (int i = 0; records.next(); i++) {
                 if (retained.get(i)) {

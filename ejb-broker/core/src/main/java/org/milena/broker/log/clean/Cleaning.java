@@ -23,7 +23,7 @@ final class Cleaning {
     private final Throttle throttle;
     private final BufferSupplier codecBuffers = BufferSupplier.create();
     private final SegmentBatches reader;
-    private final byte[] piece = new byte[RecordStream.PIECE];
+    private final byte[] piece = new byte[RecordStream.SCRATCH_BYTES];
     private final ByteBuffer out;
 
     Cleaning(Disk disk, CleaningPlan plan, OffsetMap offsets, CleanerSettings settings, Throttle throttle) {
@@ -99,7 +99,7 @@ final class Cleaning {
     private boolean mapRecords(DefaultRecordBatch batch) throws IOException {
         try (RecordStream records = new RecordStream(batch, codecBuffers, piece)) {
             while (records.next()) {
-                if (records.offset() >= plan.firstDirty() && records.key(offsets)) {
+                if (records.offset() >= plan.firstDirty() && records.readKey(offsets)) {
                     if (offsets.isFull()) {
                         return false;
                     }

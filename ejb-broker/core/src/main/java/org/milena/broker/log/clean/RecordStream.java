@@ -13,40 +13,40 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
  * Iterates over the records of a batch with magic 2 while decompressing it. No record is held in memory: a key is streamed into the offset map, and a
  * value to its destination, through a small buffer.
  *
- * <p>For each record, call {@link #next}, and then either {@link #key} and {@link #hasValue}, or {@link #copyTo}. Unread parts are skipped.
+ * <p>For each record, call {@link #next}, and then either {@link #readKey} and {@link #hasValue}, or {@link #copyTo}. Unread parts are skipped.
  */
 final class RecordStream extends InputStream implements Closeable {
 
-    static final int PIECE = 16 * 1024;
+    static final int SCRATCH_BYTES = 16 * 1024;
 
     private final DefaultRecordBatch batch;
     private final InputStream in;
-    private final byte[] piece;
+    private final byte[] scratchBuffer;
     private final int count;
-    private int seen;
+    private int recordsRead;
     /** Bytes of the current record that were not read yet. */
     private int remaining;
     private int attributes;
     private long timestampDelta;
     private int offsetDelta;
 
-    /** @param piece scratch space of {@link #PIECE} bytes, which no other stream uses meanwhile */
+    /** @param piece scratch space of {@link #SCRATCH_BYTES} bytes, which no other stream uses meanwhile */
     RecordStream(DefaultRecordBatch batch, BufferSupplier codecBuffers, byte[] piece) {
         this.batch = batch;
         this.in = batch.recordInputStream(codecBuffers);
-        this.piece = piece;
+        this.scratchBuffer = piece;
         this.count = batch.countOrNull();
     }
 
     /** Advances to the next record. Returns false if there is none. */
     boolean next() throws IOException {
         while (remaining > 0) {
-            read(piece, 0, piece.length);
+            read(scratchBuffer, 0, scratchBuffer.length);
         }
-        if (seen == count) {
+        if (recordsRead == count) {
             return false;
         }
-        seen++;
+        recordsRead++;
         remaining = Integer.MAX_VALUE;
         remaining = ByteUtils.readVarint(this);
         attributes = read();
@@ -65,16 +65,16 @@ final class RecordStream extends InputStream implements Closeable {
     }
 
     /** Reads the record's key and makes it the current key of {@code keys}. Returns false if the record has no key. */
-    boolean key(OffsetMap keys) throws IOException {
+    boolean readKey(OffsetMap keys) throws IOException {
         int length = ByteUtils.readVarint(this);
         if (length < 0) {
             return false;
         }
-        keys.key(this, length, piece);
+        keys.key(this, length, scratchBuffer);
         return true;
     }
 
-    /** Must be called after {@link #key}. */
+    /** Must be called after {@link #readKey}. */
     boolean hasValue() throws IOException {
         return ByteUtils.readVarint(this) >= 0;
     }
@@ -87,7 +87,7 @@ final class RecordStream extends InputStream implements Closeable {
         ByteUtils.writeVarlong(delta, out);
         ByteUtils.writeVarint(offsetDelta, out);
         while (remaining > 0) {
-            out.write(piece, 0, read(piece, 0, piece.length));
+            out.write(scratchBuffer, 0, read(scratchBuffer, 0, scratchBuffer.length));
         }
     }
 
@@ -97,10 +97,10 @@ final class RecordStream extends InputStream implements Closeable {
         try {
             b = remaining > 0 ? in.read() : -1;
         } catch (IOException e) {
-            throw undecodable(e);
+            throw decompressionFailed(e);
         }
         if (b < 0) {
-            throw cutShort();
+            throw truncatedRecord();
         }
         remaining--;
         return b;
@@ -113,22 +113,23 @@ final class RecordStream extends InputStream implements Closeable {
         try {
             read = remaining > 0 ? in.read(into, from, Math.min(length, remaining)) : -1;
         } catch (IOException e) {
-            throw undecodable(e);
+            throw decompressionFailed(e);
         }
         if (read <= 0) {
-            throw cutShort();
+            throw truncatedRecord();
         }
         remaining -= read;
         return read;
     }
 
     /** A decompression error is not reported as an I/O error: the disk has not failed, and every retry would fail in the same way. */
-    private InvalidRecordException undecodable(IOException e) {
+    private InvalidRecordException decompressionFailed(IOException e) {
         return new InvalidRecordException("The batch at offset " + batch.baseOffset() + " can't be decompressed: " + e.getMessage(), e);
     }
 
-    private InvalidRecordException cutShort() {
-        return new InvalidRecordException("Record " + seen + " of " + count + " in the batch at offset " + batch.baseOffset() + " ends too early");
+    private InvalidRecordException truncatedRecord() {
+        return new InvalidRecordException("Record " + recordsRead + " of " + count + " in the batch at offset " + batch.baseOffset()
+                + " ends too early");
     }
 
     @Override

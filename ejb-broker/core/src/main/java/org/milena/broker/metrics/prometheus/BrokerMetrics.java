@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.api.MetricsService;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.cache.SegmentCache;
-import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.handler.transaction.BranchListener;
 import org.milena.broker.health.ClusterHealth;
@@ -25,7 +25,7 @@ import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metrics.FlushListener;
 import org.milena.broker.metrics.IdleRatio;
-import org.milena.broker.metrics.LatestRequests;
+import org.milena.broker.metrics.RecentRequestTimes;
 import org.milena.broker.network.Authentication;
 import org.milena.broker.network.ConnectedClient;
 import org.milena.broker.network.EventLoops;
@@ -57,7 +57,7 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     private final TopicTraffic traffic = new TopicTraffic();
     private final BranchMetrics branches = new BranchMetrics();
     private final LatencyHistogram flushes = new LatencyHistogram();
-    private final LatestRequests latest = new LatestRequests();
+    private final RecentRequestTimes latest = new RecentRequestTimes();
     private final IntSupplier maxPartitionSeries;
 
     /**
@@ -89,7 +89,8 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     }
 
     /** @param fetchedBytes the bytes that this broker's followers have fetched */
-    public void observeCluster(int brokerId, ReplicaManager replicas, Supplier<List<Seen>> members, ClusterHealth health, LongSupplier fetchedBytes) {
+    public void observeCluster(int brokerId, ReplicaManager replicas, Supplier<List<MemberStatus>> members, ClusterHealth health,
+                               LongSupplier fetchedBytes) {
         registry.register(new ClusterMetrics(brokerId, replicas, members, health, fetchedBytes));
     }
 
@@ -198,12 +199,12 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     @Override
     public String contentType(String acceptHeader) {
-        return formats.accepted(acceptHeader).getContentType();
+        return formats.negotiate(acceptHeader).getContentType();
     }
 
     @Override
     public void scrape(OutputStream out, String acceptHeader) throws IOException {
-        formats.accepted(acceptHeader).write(out, registry.scrape());
+        formats.negotiate(acceptHeader).write(out, registry.scrape());
     }
 
     // ---- what is counted in place
@@ -235,11 +236,11 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     @Override
     public void requestServed(ApiKeys key, long nanos) {
-        latest.served(key, nanos);
+        latest.record(key, nanos);
     }
 
     /** For the console. */
-    public LatestRequests latestRequests() {
+    public RecentRequestTimes latestRequests() {
         return latest;
     }
 

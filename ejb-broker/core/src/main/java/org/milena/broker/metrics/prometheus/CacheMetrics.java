@@ -19,7 +19,7 @@ record CacheMetrics(SegmentCache cache) implements MultiCollector {
                 .gauge("milena_page_cache_cold", "1 if a read of recent records has waited for a disk in the last five minutes",
                         cache.isPageCacheCold() ? 1 : 0)
                 .counter("milena_segment_cache_left_out_bytes", "Bytes appended but not cached, because the cache was behind or a batch "
-                        + "was too large", counters.leftOutBytes())
+                        + "was too large", counters.skippedBytes())
                 .counter("milena_segment_cache_adopted_bytes", "Bytes copied from the segment caches of other replicas", counters.adoptedBytes());
         for (Use use : Use.values()) {
             String label = use.name().toLowerCase(Locale.ROOT);

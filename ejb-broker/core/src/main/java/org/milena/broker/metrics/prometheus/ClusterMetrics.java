@@ -5,7 +5,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.FollowedPartition;
@@ -16,11 +16,11 @@ final class ClusterMetrics implements MultiCollector {
 
     private final int brokerId;
     private final ReplicaManager replicas;
-    private final Supplier<List<Seen>> members;
+    private final Supplier<List<MemberStatus>> members;
     private final ClusterHealth health;
     private final LongSupplier fetchedBytes;
 
-    ClusterMetrics(int brokerId, ReplicaManager replicas, Supplier<List<Seen>> members, ClusterHealth health, LongSupplier fetchedBytes) {
+    ClusterMetrics(int brokerId, ReplicaManager replicas, Supplier<List<MemberStatus>> members, ClusterHealth health, LongSupplier fetchedBytes) {
         this.brokerId = brokerId;
         this.replicas = replicas;
         this.members = members;

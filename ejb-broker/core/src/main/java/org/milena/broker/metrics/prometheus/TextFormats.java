@@ -17,7 +17,7 @@ final class TextFormats {
     private final ExpositionFormatWriter prometheus = PrometheusTextFormatWriter.create();
 
     /** Returns the Prometheus text format if the header is missing or accepts neither format. */
-    ExpositionFormatWriter accepted(String acceptHeader) {
+    ExpositionFormatWriter negotiate(String acceptHeader) {
         double openMetricsWeight = weight(acceptHeader, "application/openmetrics-text");
         return openMetricsWeight > 0 && openMetricsWeight >= weight(acceptHeader, "text/plain", "text/*", "*/*") ? openMetrics : prometheus;
     }

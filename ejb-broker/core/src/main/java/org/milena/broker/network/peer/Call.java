@@ -32,8 +32,9 @@ import org.milena.protocol.StructMessage;
  * @param reader        parses the response body
  * @param consumed      completes when the response's memory may be reused; null if the caller may keep it
  */
-record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer envelope, Lane lane, long due, short responseHeaderVersion,
-               Function<ByteBuffer, T> reader, CompletableFuture<T> answer, CompletionStage<?> consumed) {
+record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, ByteBuffer envelope, Lane lane, long deadlineNanos,
+        short responseHeaderVersion,
+               Function<ByteBuffer, T> reader, CompletableFuture<T> response, CompletionStage<?> consumed) {
 
     private static final AtomicInteger CORRELATION_IDS = new AtomicInteger();
 
@@ -85,13 +86,13 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
     Call<T> onBehalfOf(Principal principal) {
         PrivateApiKey api = PrivateApiKey.ENVELOPE;
         Struct request = new Envelope(principal, frame.slice(Integer.BYTES, frame.remaining() - Integer.BYTES)).toStruct();
-        ByteBuffer wrapped = frame(number, api.id(), api.versionOf(request), PrivateApiKey.REQUEST_HEADER_VERSION,
+        ByteBuffer wrapped = frame(correlationId, api.id(), api.versionOf(request), PrivateApiKey.REQUEST_HEADER_VERSION,
                 new StructMessage(api, request));
-        return new Call<>(name, key, number, frame, wrapped, lane, due, responseHeaderVersion, reader, answer, consumed);
+        return new Call<>(name, apiKey, correlationId, frame, wrapped, lane, deadlineNanos, responseHeaderVersion, reader, response, consumed);
     }
 
     Call<T> pooledUntil(CompletionStage<?> done) {
-        return new Call<>(name, key, number, frame, envelope, lane, due, responseHeaderVersion, reader, answer, done);
+        return new Call<>(name, apiKey, correlationId, frame, envelope, lane, deadlineNanos, responseHeaderVersion, reader, response, done);
     }
 
     private static ByteBuffer frame(int correlationId, short api, short version, short headerVersion, Message body) {
@@ -115,16 +116,16 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
      * @param bytes the response, including its header; byte fields of the parsed response are slices of this buffer
      * @throws RuntimeException if the bytes are not a valid response to this request
      */
-    void answered(ByteBuffer bytes) {
+    void handleResponse(ByteBuffer bytes) {
         ResponseHeaderData header = new ResponseHeaderData(new ByteBufferAccessor(bytes), responseHeaderVersion);
-        if (header.correlationId() != number) {
+        if (header.correlationId() != correlationId) {
             throw new IllegalStateException("The response to " + name + " has correlation id " + header.correlationId()
-                    + " instead of " + number);
+                    + " instead of " + correlationId);
         }
-        answer.complete(reader.apply(bytes));
+        response.complete(reader.apply(bytes));
     }
 
     void fail(RuntimeException cause) {
-        answer.completeExceptionally(cause);
+        response.completeExceptionally(cause);
     }
 }

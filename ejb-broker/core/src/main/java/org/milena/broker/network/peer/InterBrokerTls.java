@@ -77,7 +77,7 @@ public final class InterBrokerTls implements InterBrokerAcceptor, AutoCloseable 
 
     private void requireOpen() {
         if (closed) {
-            throw PeerClient.stopped();
+            throw PeerClient.shutdownError();
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.milena.broker.network.peer.Call.Lane;
-import org.milena.broker.network.peer.PeerConnection.Ended;
+import org.milena.broker.network.peer.PeerConnection.EndReason;
 import org.milena.common.retry.Backoff;
 
 /**
@@ -88,7 +88,7 @@ final class Peer {
     void send(Call<?> call) {
         loop.execute(() -> {
             if (client.isClosed()) {
-                call.fail(PeerClient.stopped());
+                call.fail(PeerClient.shutdownError());
             } else {
                 connectionFor(call.lane()).send(call);
             }
@@ -97,9 +97,9 @@ final class Peer {
 
     private PeerConnection connectionFor(Lane lane) {
         List<PeerConnection> candidates = connections.stream().filter(each -> each.lane() == lane && !each.isOutdated()).toList();
-        PeerConnection leastLoaded = candidates.stream().min(Comparator.comparingInt(PeerConnection::load)).orElse(null);
+        PeerConnection leastLoaded = candidates.stream().min(Comparator.comparingInt(PeerConnection::pendingRequests)).orElse(null);
         boolean mustShare = lane == Lane.CACHE || lane != Lane.FETCH && candidates.size() >= MAX_CONNECTIONS_PER_LANE;
-        return leastLoaded != null && (leastLoaded.load() == 0 || mustShare) ? leastLoaded : open(lane);
+        return leastLoaded != null && (leastLoaded.pendingRequests() == 0 || mustShare) ? leastLoaded : open(lane);
     }
 
     private PeerConnection open(Lane lane) {
@@ -115,7 +115,7 @@ final class Peer {
         RelayedConnection relay = new RelayedConnection(this, route, onClose);
         loop.execute(() -> {
             if (client.isClosed()) {
-                relay.end(PeerClient.stopped());
+                relay.end(PeerClient.shutdownError());
             } else {
                 relays.add(relay);
                 startSweeping();
@@ -125,7 +125,7 @@ final class Peer {
         return relay;
     }
 
-    void ended(RelayedConnection relay) {
+    void onRelayEnded(RelayedConnection relay) {
         relays.remove(relay);
     }
 
@@ -141,7 +141,7 @@ final class Peer {
 
     private void startSweeping() {
         if (sweeper == null) {
-            long period = Math.max(1, Math.min(1_000, client.settings().answerMs() / 4));
+            long period = Math.max(1, Math.min(1_000, client.settings().requestTimeoutMs() / 4));
             sweeper = loop.scheduleWithFixedDelay(this::sweep, period, period, TimeUnit.MILLISECONDS);
         }
     }
@@ -150,12 +150,12 @@ final class Peer {
         long now = System.nanoTime();
         for (PeerConnection connection : List.copyOf(connections)) {
             connection.failOverdue(now);
-            if (connection.load() == 0 && connection.isOutdated()) {
+            if (connection.pendingRequests() == 0 && connection.isOutdated()) {
                 connection.close();
                 if (connections.isEmpty()) {
                     open(Lane.ANY);
                 }
-            } else if (connections.size() > 1 && connection.load() == 0 && now - connection.usedNanos() > IDLE_NANOS) {
+            } else if (connections.size() > 1 && connection.pendingRequests() == 0 && now - connection.lastUsedNanos() > IDLE_NANOS) {
                 connection.close();
             }
         }
@@ -165,7 +165,7 @@ final class Peer {
 
     private void updateProtection() {
         Route route = client.route(id);
-        List<PeerConnection> authenticated = connections.stream().filter(PeerConnection::isProved).toList();
+        List<PeerConnection> authenticated = connections.stream().filter(PeerConnection::isAuthenticated).toList();
         if (route == null || authenticated.isEmpty() || authenticated.stream().anyMatch(PeerConnection::isOutdated)) {
             return;
         }
@@ -177,26 +177,26 @@ final class Peer {
         }
     }
 
-    void proved() {
+    void onAuthenticated() {
         backoffMs = 0;
         isProbing = false;
         updateProtection();
     }
 
     /** Called by a connection after it has ended and failed all its pending requests. */
-    void ended(PeerConnection connection, Ended reason, Throwable cause) {
+    void onConnectionEnded(PeerConnection connection, EndReason reason, Throwable cause) {
         connections.remove(connection);
         if (client.isClosed()) {
             return;
         }
         switch (reason) {
-            case REFUSED, UNREACHABLE, UNPROVED -> {
+            case REFUSED, UNREACHABLE, AUTH_FAILED -> {
                 backoffMs = BACKOFF.nextDelayMs(backoffMs);
                 backoffUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(backoffMs);
-                isProbing &= reason == Ended.UNREACHABLE;
-                if (reason == Ended.REFUSED) {
-                    client.listener().refused(id);
-                } else if (reason == Ended.UNPROVED) {
+                isProbing &= reason == EndReason.UNREACHABLE;
+                if (reason == EndReason.REFUSED) {
+                    client.listener().onConnectionRefused(id);
+                } else if (reason == EndReason.AUTH_FAILED) {
                     warnUnreachable(cause);
                 }
                 maybeProbe();
@@ -204,7 +204,7 @@ final class Peer {
             case BROKEN -> {
                 LOG.log(Level.DEBUG, () -> "A connection to broker " + id + " failed: " + cause);
                 isProbing = true;
-                client.listener().lost(id);
+                client.listener().onConnectionLost(id);
                 maybeProbe();
             }
             case CLOSED -> { }
@@ -235,7 +235,7 @@ final class Peer {
                 if (sweeper != null) {
                     sweeper.cancel(false);
                 }
-                List.copyOf(relays).forEach(relay -> relay.end(PeerClient.stopped()));
+                List.copyOf(relays).forEach(relay -> relay.end(PeerClient.shutdownError()));
                 CompletableFuture.allOf(List.copyOf(connections).stream().map(PeerConnection::close).toArray(CompletableFuture[]::new))
                         .whenComplete((done, error) -> closed.complete(null));
             });

@@ -42,11 +42,11 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     private static final Logger LOG = System.getLogger(PeerClient.class.getName());
 
     /** Kafka's default {@code request.timeout.ms}: longer than a request waits at the receiver, and no longer than clients wait. */
-    static final long ANSWER_MS = 30_000;
+    static final long REQUEST_TIMEOUT_MS = 30_000;
 
     /** By how much a response may exceed the largest record batch, for the other partitions of a Fetch and all fields besides records. */
     private static final int RESPONSE_OVERHEAD_BYTES = 16 << 20;
-    static final int LARGEST_ARRAY = Integer.MAX_VALUE - 8;
+    static final int MAX_ARRAY_SIZE = Integer.MAX_VALUE - 8;
 
     /**
      * The configuration of the client.
@@ -59,14 +59,14 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
      *                         flight may hold one such response in memory
      * @param requestTimeoutMs how long to wait for a response
      */
-    public record Settings(int self, String listener, boolean requiresTls, int maxRequestBytes, long answerMs) {
+    public record Settings(int self, String listener, boolean requiresTls, int maxRequestBytes, long requestTimeoutMs) {
 
         public Settings(int self, String listener, boolean requiresTls, int maxRequestBytes) {
-            this(self, listener, requiresTls, maxRequestBytes, ANSWER_MS);
+            this(self, listener, requiresTls, maxRequestBytes, REQUEST_TIMEOUT_MS);
         }
 
-        int maxAnswerBytes() {
-            return (int) Math.min(LARGEST_ARRAY, (long) maxRequestBytes + RESPONSE_OVERHEAD_BYTES);
+        int maxResponseBytes() {
+            return (int) Math.min(MAX_ARRAY_SIZE, (long) maxRequestBytes + RESPONSE_OVERHEAD_BYTES);
         }
     }
 
@@ -132,16 +132,16 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     private <T> CompletableFuture<T> send(int broker, LongFunction<Call<T>> encode) {
         Call<T> call;
         try {
-            call = encode.apply(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.answerMs()));
+            call = encode.apply(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.requestTimeoutMs()));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
         try {
             peer(broker).send(call);
         } catch (RejectedExecutionException e) {
-            call.fail(stopped());
+            call.fail(shutdownError());
         }
-        return call.answer();
+        return call.response();
     }
 
     private Peer peer(int broker) {
@@ -192,7 +192,7 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
         }
     }
 
-    static NetworkException stopped() {
+    static NetworkException shutdownError() {
         return new NetworkException("This broker is stopping");
     }
 
@@ -206,7 +206,7 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
         return settings;
     }
 
-    Executor lookups() {
+    Executor dnsExecutor() {
         return dnsExecutor;
     }
 

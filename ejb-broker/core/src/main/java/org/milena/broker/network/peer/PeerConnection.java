@@ -22,7 +22,7 @@ import org.milena.broker.network.peer.Call.Lane;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * One connection to another broker. After connecting, both brokers authenticate in a {@link Introduction}. Requests are then pipelined, and
+ * One connection to another broker. After connecting, both brokers authenticate in a {@link PeerHandshake}. Requests are then pipelined, and
  * responses are matched to them in order. When the connection ends, all its pending requests fail; it is never reopened.
  *
  * <p>Threading: confined to the event loop of its {@link Peer}.
@@ -30,13 +30,13 @@ import org.milena.protocol.PrivateApiKey;
 final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     /** Why a connection has ended. */
-    enum Ended {
+    enum EndReason {
         /** Nothing listens on the broker's port. */
         REFUSED,
         /** The connection could not be established for another reason. */
         UNREACHABLE,
         /** The handshake failed: the process at the address is not the expected broker, or it rejected this one. */
-        UNPROVED,
+        AUTH_FAILED,
         /** The connection failed after the handshake. */
         BROKEN,
         /** This broker closed the connection, which it also does when a request times out. */
@@ -49,7 +49,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private final Peer peer;
     private final Lane lane;
-    private final AnswerDecoder decoder = new AnswerDecoder(Introduction.LARGEST_RESPONSE, this::allocateResponse);
+    private final ResponseDecoder decoder = new ResponseDecoder(PeerHandshake.MAX_RESPONSE_BYTES, this::allocateResponse);
     /** The requests that wait for the handshake to complete. */
     private final Deque<Call<?>> unsent = new ArrayDeque<>();
     private final Deque<Call<?>> inFlight = new ArrayDeque<>();
@@ -73,7 +73,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return lane;
     }
 
-    int load() {
+    int pendingRequests() {
         return unsent.size() + inFlight.size();
     }
 
@@ -82,7 +82,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return route != null && peer.isOutdated(route);
     }
 
-    boolean isProved() {
+    boolean isAuthenticated() {
         return state == State.READY;
     }
 
@@ -90,7 +90,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return route != null && route.isEncrypted();
     }
 
-    long usedNanos() {
+    long lastUsedNanos() {
         return lastUsedNanos;
     }
 
@@ -104,9 +104,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void write(Call<?> call) {
-        PrivateApiKey api = PrivateApiKey.forId(call.key());
+        PrivateApiKey api = PrivateApiKey.forId(call.apiKey());
         // The other broker would close the connection on an API that it does not know.
-        if (api != null && api.isOptional() && supportedApis.find(call.key()) == null) {
+        if (api != null && api.isOptional() && supportedApis.find(call.apiKey()) == null) {
             call.fail(new UnsupportedVersionException("The release of broker " + peer.id() + " does not support " + call.name()));
             return;
         }
@@ -117,11 +117,11 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     /** Fails overdue requests. An unsent one fails alone. An overdue response ends the connection, because no later response can overtake it. */
     void failOverdue(long now) {
-        while (!unsent.isEmpty() && now - unsent.peek().due() > 0) {
+        while (!unsent.isEmpty() && now - unsent.peek().deadlineNanos() > 0) {
             unsent.poll().fail(new TimeoutException("The connection to broker " + peer.id() + " timed out"));
         }
-        if (!inFlight.isEmpty() && now - inFlight.peek().due() > 0) {
-            end(state == State.AUTHENTICATING ? Ended.UNREACHABLE : Ended.CLOSED,
+        if (!inFlight.isEmpty() && now - inFlight.peek().deadlineNanos() > 0) {
+            end(state == State.AUTHENTICATING ? EndReason.UNREACHABLE : EndReason.CLOSED,
                     new TimeoutException("Broker " + peer.id() + " did not respond to " + inFlight.peek().name() + " in time"));
         }
     }
@@ -142,7 +142,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
         route = peer.client().route(peer.id());
         if (route == null) {
-            end(Ended.UNREACHABLE, new IOException("it is offline"));
+            end(EndReason.UNREACHABLE, new IOException("it is offline"));
             return;
         }
         ChannelFuture connecting = PeerSockets.connect(peer, route, decoder, this);
@@ -152,7 +152,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                 authenticate();
             } else {
                 boolean refused = done.cause() instanceof ConnectException && !(done.cause() instanceof ConnectTimeoutException);
-                end(refused ? Ended.REFUSED : Ended.UNREACHABLE, done.cause());
+                end(refused ? EndReason.REFUSED : EndReason.UNREACHABLE, done.cause());
             }
         });
     }
@@ -162,18 +162,18 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         state = State.AUTHENTICATING;
-        Introduction.of(peer.client(), route).run(this::write).whenComplete((versions, error) -> {
+        PeerHandshake.of(peer.client(), route).run(this::write).whenComplete((versions, error) -> {
             if (state != State.AUTHENTICATING) {
                 return;
             }
             if (error != null) {
-                end(Ended.UNPROVED, error.getCause() == null ? error : error.getCause());
+                end(EndReason.AUTH_FAILED, error.getCause() == null ? error : error.getCause());
                 return;
             }
             state = State.READY;
             supportedApis = versions.apiKeys();
-            decoder.accept(peer.client().settings().maxAnswerBytes());
-            peer.proved();
+            decoder.setMaxResponseBytes(peer.client().settings().maxResponseBytes());
+            peer.onAuthenticated();
             unsent.forEach(this::write);
             unsent.clear();
         });
@@ -193,43 +193,43 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
         Call<?> call = inFlight.poll();
         if (call == null) {
-            end(Ended.BROKEN, new IOException("it sent a response that belongs to no request"));
+            end(EndReason.BROKEN, new IOException("it sent a response that belongs to no request"));
             return;
         }
         lastUsedNanos = System.nanoTime();
         try {
-            call.answered((ByteBuffer) message);
+            call.handleResponse((ByteBuffer) message);
         } catch (RuntimeException e) {
             call.fail(new NetworkException("Broker " + peer.id() + " sent a malformed response to " + call.name() + ": " + e, e));
-            end(state == State.AUTHENTICATING ? Ended.UNPROVED : Ended.BROKEN, e);
+            end(state == State.AUTHENTICATING ? EndReason.AUTH_FAILED : EndReason.BROKEN, e);
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (state != State.READY && (cause instanceof SSLException || cause.getCause() instanceof SSLException)) {
-            end(Ended.UNPROVED, new IOException("the TLS handshake failed (" + cause.getMessage()
+            end(EndReason.AUTH_FAILED, new IOException("the TLS handshake failed (" + cause.getMessage()
                     + "). The process at its address does not have the key that the broker registered. "
                     + "Unless it has just restarted, check its advertised.listeners and the network", cause));
         } else {
-            end(state == State.AUTHENTICATING ? Ended.UNREACHABLE : Ended.BROKEN, cause);
+            end(state == State.AUTHENTICATING ? EndReason.UNREACHABLE : EndReason.BROKEN, cause);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        end(state == State.AUTHENTICATING ? Ended.UNREACHABLE : Ended.BROKEN, new IOException("it closed the connection"));
+        end(state == State.AUTHENTICATING ? EndReason.UNREACHABLE : EndReason.BROKEN, new IOException("it closed the connection"));
     }
 
     // ---- closing
 
     /** Must be called on the event loop. */
     CompletableFuture<Void> close() {
-        end(Ended.CLOSED, null);
+        end(EndReason.CLOSED, null);
         return closed;
     }
 
-    private void end(Ended reason, Throwable cause) {
+    private void end(EndReason reason, Throwable cause) {
         if (state == State.ENDED) {
             return;
         }
@@ -240,10 +240,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         } else {
             PeerSockets.close(channel).addListener(done -> closed.complete(null));
         }
-        failure = cause instanceof TimeoutException timeout ? timeout : cause == null ? PeerClient.stopped()
+        failure = cause instanceof TimeoutException timeout ? timeout : cause == null ? PeerClient.shutdownError()
                 : new NetworkException("The connection to broker " + peer.id() + " is closed: " + cause.getMessage(), cause);
         inFlight.forEach(call -> call.fail(failure));
         unsent.forEach(call -> call.fail(failure));
-        peer.ended(this, reason, cause);
+        peer.onConnectionEnded(this, reason, cause);
     }
 }

@@ -55,7 +55,7 @@ final class PeerSockets {
             connect(new InetSocketAddress(address.host(), address.port()), connected);
         } else {
             try {
-                client.lookups().execute(() -> resolveAndConnect(address, connected));
+                client.dnsExecutor().execute(() -> resolveAndConnect(address, connected));
             } catch (RejectedExecutionException e) {
                 connected.tryFailure(e);
             }

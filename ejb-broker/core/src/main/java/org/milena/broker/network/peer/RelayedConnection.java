@@ -42,7 +42,7 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
     private final Peer peer;
     private final Route route;
     private final Runnable closed;
-    private final AnswerDecoder decoder = new AnswerDecoder(Introduction.LARGEST_RESPONSE, ByteBuffer::allocate);
+    private final ResponseDecoder decoder = new ResponseDecoder(PeerHandshake.MAX_RESPONSE_BYTES, ByteBuffer::allocate);
     private final Queue<Unsent> unsent = new ConcurrentLinkedQueue<>();
     private final Deque<InFlight> inFlight = new ArrayDeque<>();
     /** Set once, when the connection ends. */
@@ -73,7 +73,7 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
         Unsent request = new Unsent(frame.slice(), new CompletableFuture<>());
         unsent.add(request);
         if (failure.get() != null || !execute(this::send)) {
-            failure.compareAndSet(null, failure(PeerClient.stopped()));
+            failure.compareAndSet(null, failure(PeerClient.shutdownError()));
             failUnsent();
         }
         return request.response();
@@ -107,13 +107,13 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
     }
 
     private void prove() {
-        Introduction.of(peer.client(), route).runForApplication(call -> {
+        PeerHandshake.of(peer.client(), route).runForApplication(call -> {
             proving = call;
             channel.writeAndFlush(Unpooled.wrappedBuffer(call.frame()), channel.voidPromise());
         }).whenComplete((done, error) -> {
             if (error == null) {
                 proved = true;
-                decoder.accept(PeerClient.LARGEST_ARRAY); // As for a local connection, the application's requests decide on the size.
+                decoder.setMaxResponseBytes(PeerClient.MAX_ARRAY_SIZE); // As for a local connection, the application's requests decide on the size.
                 send();
             } else {
                 end(error.getCause() == null ? error : error.getCause());
@@ -152,7 +152,7 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
         if (proving != null) {
             Call<?> call = proving;
             proving = null;
-            call.answered(response);
+            call.handleResponse(response);
         } else if (!inFlight.isEmpty() && inFlight.peek().correlationId() == response.getInt(0)) {
             inFlight.poll().response().complete(response);
             endIfOutdated();
@@ -163,7 +163,7 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
 
     /** Called periodically. */
     void review(long now) {
-        if (proving != null && now - proving.due() > 0) {
+        if (proving != null && now - proving.deadlineNanos() > 0) {
             end(new IOException("it did not respond to the authentication request in time"));
         } else {
             endIfOutdated();
@@ -182,7 +182,7 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
         if (!failure.compareAndSet(null, failure(cause))) {
             return;
         }
-        peer.ended(this);
+        peer.onRelayEnded(this);
         if (channel != null) {
             PeerSockets.close(channel);
         }

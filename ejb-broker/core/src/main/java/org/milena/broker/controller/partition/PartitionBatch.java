@@ -1,0 +1,143 @@
+package org.milena.broker.controller.partition;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.NotControllerException;
+import org.milena.broker.config.LogConfigs;
+import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.MetadataImages;
+import org.milena.broker.metadata.MetadataStore.PartitionRow;
+import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
+import org.milena.broker.metadata.Reassignment;
+
+/**
+ * Collects new states of partitions, writes them to the metadata store in one transaction, and publishes them in one image. It also maintains the
+ * eligible replicas (KIP-966), and completes a reassignment as soon as a change allows that. Used only on the serial executor.
+ */
+final class PartitionBatch {
+
+    private static final System.Logger LOG = System.getLogger(PartitionBatch.class.getName());
+
+    private final AdminContext context;
+    private final Failover failover;
+    /** The changed topics. Their lists of partitions are mutable, so that a topic is copied once and not for each of its partitions. */
+    private final Map<Uuid, TopicImage> topics = new HashMap<>();
+    /** Caches {@code min.insync.replicas}: parsing a topic's configs for each of its partitions would dominate a failover. */
+    private final Map<Uuid, Integer> minIsrByTopic = new HashMap<>();
+    private final List<PartitionUpdate> updates = new ArrayList<>();
+    private final Level level;
+    private final ChangeReason reason;
+    private final List<StateChangeLog.Change> logEntries = new ArrayList<>();
+
+    /** @param failover determines which brokers can lead */
+    PartitionBatch(AdminContext context, Failover failover, ChangeReason reason) {
+        this(context, failover, Level.INFO, reason);
+    }
+
+    /** @param level the level at which the changes are logged once they are stored */
+    PartitionBatch(AdminContext context, Failover failover, Level level, ChangeReason reason) {
+        this.level = level;
+        this.reason = reason;
+        this.context = context;
+        this.failover = failover;
+    }
+
+    /** Returns the topic including the changes of this batch, or null if it does not exist. */
+    TopicImage topic(Uuid id) {
+        return topics.getOrDefault(id, context.image().topic(id));
+    }
+
+    /**
+     * Adds a new state of a partition to the batch, unless it equals the current state. If the new ISR completes a reassignment, the old replicas
+     * are removed in the same change, and the first remaining replica that is in the ISR and can lead becomes the leader.
+     *
+     * @param complete the replicas that have all committed records. Those outside the ISR stay eligible while the ISR is smaller than
+     *                 {@code min.insync.replicas}, because no new record can be committed then
+     * @return the new state of the partition
+     */
+    PartitionImage change(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> replicas, List<Integer> isr,
+            List<Integer> complete) {
+        return change(topic, current, leader, epoch, replicas, current.reassignment(), isr, complete);
+    }
+
+    /** Like the other overload, but also replaces the partition's reassignment. */
+    PartitionImage change(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> replicas, Reassignment reassignment,
+            List<Integer> isr, List<Integer> complete) {
+        int minIsr = minIsr(topic);
+        boolean canComplete = leader >= 0 && reassignment.isUnderway() && reassignment.canComplete(replicas, isr, minIsr);
+        List<Integer> remaining = canComplete ? reassignment.targetReplicas(replicas) : replicas;
+        int nextLeader = canComplete ? chooseLeader(topic, current, leader, remaining, isr) : -1;
+        if (nextLeader < 0) {
+            return add(topic, current, new PartitionImage(current.index(), leader, epoch, List.copyOf(replicas), List.copyOf(isr),
+                    eligible(replicas, isr, complete, minIsr), current.version(), reassignment));
+        }
+        LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is complete. Its replicas are {2}",
+                topic.name(), String.valueOf(current.index()), remaining);
+        List<Integer> remainingIsr = isr.stream().filter(remaining::contains).toList();
+        return add(topic, current, new PartitionImage(current.index(), nextLeader, Math.max(epoch, current.leaderEpoch() + 1), remaining,
+                remainingIsr, eligible(remaining, remainingIsr, complete, minIsr), current.version(), Reassignment.NONE));
+    }
+
+    int minIsr(TopicImage topic) {
+        return minIsrByTopic.computeIfAbsent(topic.id(),
+                id -> LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas());
+    }
+
+    private static List<Integer> eligible(List<Integer> replicas, List<Integer> isr, List<Integer> complete, int minIsr) {
+        return isr.size() >= Math.min(minIsr, replicas.size()) ? List.of()
+                : complete.stream().filter(member -> replicas.contains(member) && !isr.contains(member)).toList();
+    }
+
+    /**
+     * Returns the first of {@code replicas} that is in the ISR and can lead, or -1.
+     *
+     * @param leader the current or newly elected leader, which is known to be able to lead; or -1
+     */
+    int chooseLeader(TopicImage topic, PartitionImage partition, int leader, List<Integer> replicas, List<Integer> isr) {
+        return replicas.stream().filter(replica -> isr.contains(replica)
+                && (replica == leader || failover.canLead(replica, topic.id(), partition.index()))).findFirst().orElse(-1);
+    }
+
+    private PartitionImage add(TopicImage topic, PartitionImage current, PartitionImage target) {
+        if (target.equals(current)) {
+            return current;
+        }
+        PartitionRow row = new PartitionRow(current.index(), target.leader(), target.leaderEpoch(), target.replicas(), target.isr(),
+                target.eligible(), current.version() + 1, target.reassignment());
+        updates.add(new PartitionUpdate(topic.id(), row, current.version()));
+        PartitionImage next = MetadataImages.partition(row);
+        logEntries.add(new StateChangeLog.Change(new TopicPartition(topic.name(), current.index()), current, next, level,
+                reason.of(topic.id(), current, next)));
+        topics.computeIfAbsent(topic.id(), this::mutableCopy).partitions().set(current.index(), next);
+        return next;
+    }
+
+    private TopicImage mutableCopy(Uuid id) {
+        TopicImage topic = context.image().topic(id);
+        return new TopicImage(id, topic.name(), topic.internal(), new ArrayList<>(topic.partitions()), topic.configs(), topic.configsHeld());
+    }
+
+    /**
+     * Writes all changes in one transaction, and then publishes the image.
+     *
+     * @throws NotControllerException if another controller has changed one of the partitions; nothing is written then
+     */
+    void commit() {
+        if (updates.isEmpty()) {
+            return;
+        }
+        if (!context.store().updatePartitions(updates)) {
+            throw new NotControllerException("The partition states in the metadata database differ from those of this controller");
+        }
+        logEntries.forEach(failover.changeLog()::add);
+        context.cache().publish(MetadataImages.with(context.image(),
+                topics.values().stream().map(topic -> MetadataImages.withPartitions(topic, topic.partitions())).toList()));
+    }
+}

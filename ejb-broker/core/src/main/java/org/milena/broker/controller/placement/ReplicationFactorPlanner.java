@@ -1,0 +1,50 @@
+package org.milena.broker.controller.placement;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+
+/**
+ * Plans a higher replication factor for topics that were created when the cluster had fewer brokers. The existing replicas are kept. The caller
+ * carries out the plan as a reassignment.
+ */
+public final class ReplicationFactorPlanner {
+
+    private final Placement placement;
+    private final Map<Integer, Integer> leaderCounts;
+
+    /**
+     * One instance spreads the replicas of all topics that it plans evenly over the brokers.
+     *
+     * @param registered all registered brokers. Those that are not in the image are offline, and are used under the same rules as for a new topic
+     */
+    public ReplicationFactorPlanner(MetadataImage image, List<BrokerImage> registered) {
+        placement = new Placement(image, registered, broker -> 0);
+        leaderCounts = new HashMap<>(placement.led());
+    }
+
+    /** Returns the replication factor that a new topic gets by default. */
+    public int defaultReplicationFactor(BrokerConfig config) {
+        return placement.replicationFactor(config, "default.replication.factor");
+    }
+
+    /** Returns the target replicas, by partition index, of the partitions that have fewer than {@code factor} after any ongoing reassignment. */
+    public Map<Integer, List<Integer>> plan(TopicImage topic, int factor) {
+        Map<Integer, List<Integer>> targets = new TreeMap<>();
+        topic.partitions().forEach(partition -> {
+            List<Integer> replicas = partition.reassignment().targetReplicas(partition.replicas());
+            if (replicas.size() < factor) {
+                List<Integer> extended = placement.more(replicas, factor, leaderCounts);
+                leaderCounts.merge(replicas.get(0), -1, Integer::sum);
+                leaderCounts.merge(extended.get(0), 1, Integer::sum);
+                targets.put(partition.index(), extended);
+            }
+        });
+        return targets;
+    }
+}

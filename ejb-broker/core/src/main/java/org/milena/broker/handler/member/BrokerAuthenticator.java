@@ -1,0 +1,117 @@
+package org.milena.broker.handler.member;
+
+import java.lang.System.Logger;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.ImpostorLog;
+import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.handler.member.MemberMessages.Request;
+import org.milena.broker.handler.member.MemberMessages.Response;
+import org.milena.broker.handler.member.MembershipHandshake.Side;
+import org.milena.broker.time.BrokerClock;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
+
+/**
+ * The accepting side of the ProveMembership handshake. It admits a connection once the peer has proved that it knows the cluster secret: as another
+ * broker of this cluster, or as an application whose connection that broker relays.
+ */
+public final class BrokerAuthenticator {
+
+    private static final Logger LOG = System.getLogger(BrokerAuthenticator.class.getName());
+
+    private final int brokerId;
+    private final Supplier<String> clusterId;
+    private final byte[] secret;
+    private final String fingerprint;
+    private final IntPredicate acceptsPlaintext;
+    /** The handshake of each open connection, by connection id. */
+    private final Map<String, MembershipHandshake> handshakes = new ConcurrentHashMap<>();
+    private final ImpostorLog impostors;
+
+    /** For a broker without TLS. */
+    public BrokerAuthenticator(int brokerId, Supplier<String> clusterId, byte[] secret, BrokerClock clock) {
+        this(brokerId, clusterId, secret, null, caller -> true, clock);
+    }
+
+    /**
+     * @param secret           see {@link org.milena.broker.cluster.MemberStore#secret}
+     * @param fingerprint      the fingerprint of the certificate that this broker presents to other brokers
+     * @param acceptsPlaintext whether the broker with this id may connect without TLS
+     */
+    public BrokerAuthenticator(int brokerId, Supplier<String> clusterId, byte[] secret, String fingerprint, IntPredicate acceptsPlaintext,
+                               BrokerClock clock) {
+        this.brokerId = brokerId;
+        this.clusterId = clusterId;
+        this.secret = secret.clone();
+        this.fingerprint = fingerprint;
+        this.acceptsPlaintext = acceptsPlaintext;
+        this.impostors = new ImpostorLog(LOG, clock);
+    }
+
+    /** Returns the descriptor of the ProveMembership API. */
+    public Api<StructMessage, StructMessage> api() {
+        return new Api<>(ApiSpec.of(PrivateApiKey.PROVE_MEMBERSHIP),
+                Routing.addressed(),
+                AccessRule.onCluster(Operation.ACT_AS_CLIENT),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.EXEMPT,
+                this::handle);
+    }
+
+    private void handle(RequestContext context, StructMessage message) {
+        Request request = MemberMessages.request(message.struct());
+        Response response;
+        if (request.proof() == null && request.challenge() != null && request.challenge().length == MembershipHandshake.CHALLENGE_BYTES) {
+            response = beginHandshake(context, request);
+        } else {
+            boolean authenticated = verifyAndAdmit(context, request);
+            response = new Response(authenticated ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED, clusterId.get(), brokerId, null, null);
+        }
+        context.reply(new StructMessage(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.response(response)));
+    }
+
+    private boolean verifyAndAdmit(RequestContext context, Request request) {
+        MembershipHandshake handshake = handshakes.get(context.connectionId());
+        Side side = handshake == null || request.proof() == null ? null
+                : Stream.of(Side.CALLER, Side.RELAY).filter(each -> handshake.verify(each, secret, request.proof())).findAny().orElse(null);
+        if (side == null) {
+            impostors.warn(context, "claims to be broker " + request.caller() + " of this cluster, but failed to authenticate");
+            return false;
+        }
+        if (!context.isEncrypted() && !acceptsPlaintext.test(handshake.caller())) {
+            impostors.warn(context, "connects as broker " + handshake.caller() + " without TLS, which this broker has registered as required");
+            return false;
+        }
+        if (side == Side.RELAY) {
+            context.admitApplication();
+        } else {
+            context.admitMember(handshake.caller());
+        }
+        return true;
+    }
+
+    private Response beginHandshake(RequestContext context, Request request) {
+        MembershipHandshake handshake = new MembershipHandshake(clusterId.get(), request.caller(), brokerId, request.challenge(),
+                MembershipHandshake.newChallenge(),
+                context.isEncrypted() ? fingerprint : null);
+        String connection = context.connectionId();
+        if (handshakes.put(connection, handshake) == null) {
+            context.onDisconnect(() -> handshakes.remove(connection));
+        }
+        return new Response(Errors.NONE, handshake.clusterId(), brokerId, handshake.acceptorChallenge(), handshake.proof(Side.CALLED, secret));
+    }
+}

@@ -1,0 +1,60 @@
+package org.milena.broker.handler.transaction;
+
+import static org.milena.protocol.schema.ResourceManagerSchemas.NAME;
+import static org.milena.protocol.schema.ResourceManagerSchemas.PROCESS;
+import static org.milena.protocol.schema.ResourceManagerSchemas.REQUEST;
+import static org.milena.protocol.schema.ResourceManagerSchemas.RESPONSE;
+import static org.milena.protocol.schema.ResourceManagerSchemas.SERVER;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.cluster.Peers;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.protocol.PrivateApiKey;
+
+/** Queries the other brokers of the cluster for an XA name: which process holds it as a resource manager name, or which servers are named so. */
+public final class RemoteNameLookup {
+
+    private final int brokerId;
+    private final Supplier<MetadataImage> metadata;
+    private final Peers peers;
+
+    public RemoteNameLookup(int brokerId, Supplier<MetadataImage> metadata, Peers peers) {
+        this.brokerId = brokerId;
+        this.metadata = metadata;
+        this.peers = peers;
+    }
+
+    /** Returns whether a different process holds the name on any other broker. An unreachable broker is assumed to have no such connection. */
+    CompletableFuture<Boolean> isHeldByOtherProcess(String name, String process) {
+        List<CompletableFuture<Boolean>> responses = metadata.get().brokers().stream().filter(broker -> broker.id() != brokerId)
+                .map(broker -> peers.send(broker.id(), PrivateApiKey.FIND_RESOURCE_MANAGER, new Struct(REQUEST).set(NAME.name, name))
+                        .thenApply(response -> response.getString(PROCESS.name) != null && !response.getString(PROCESS.name).equals(process))
+                        .exceptionally(unreachable -> false)).toList();
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .thenApply(done -> responses.stream().anyMatch(CompletableFuture::join));
+    }
+
+    /** Returns the ids of the other brokers whose application server has this XA node name. Unreachable brokers are left out. */
+    CompletableFuture<List<Integer>> brokersWithServerName(String name) {
+        List<CompletableFuture<Integer>> responses = metadata.get().brokers().stream().map(BrokerImage::id).filter(broker -> broker != brokerId)
+                .map(broker -> peers.send(broker, PrivateApiKey.FIND_RESOURCE_MANAGER, new Struct(REQUEST).set(NAME.name, name))
+                        .thenApply(response -> (boolean) response.get(SERVER.name) ? broker : brokerId)
+                        .exceptionally(unreachable -> brokerId)).toList();
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .thenApply(done -> responses.stream().map(CompletableFuture::join).filter(broker -> broker != brokerId).toList());
+    }
+
+    /**
+     * Builds the response to another broker's FindResourceManager request.
+     *
+     * @param serverName the XA node name of the application server that hosts this broker, or null
+     */
+    public static Struct buildResponse(ResourceManagerNames names, String serverName, Struct request) {
+        String name = request.getString(NAME.name);
+        return new Struct(RESPONSE).set(PROCESS.name, names.holder(name)).set(SERVER.name, name.equals(serverName));
+    }
+}

@@ -1,0 +1,11 @@
+package org.milena.broker.log;
+
+/**
+ * The location of a batch in a log, as the cache needs it.
+ *
+ * @param segment     the cache's view of the segment file that contains the batch
+ * @param truncations the segment's {@linkplain CachedSegment#truncations truncation count} from before the lookup
+ * @param position    the position of the batch in the file
+ */
+public record BatchLocation(CachedSegment segment, long truncations, int position) {
+}

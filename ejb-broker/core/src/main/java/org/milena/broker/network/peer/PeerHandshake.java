@@ -1,0 +1,97 @@
+package org.milena.broker.network.peer;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.api.Monitoring;
+import org.milena.broker.handler.member.MemberMessages;
+import org.milena.broker.handler.member.MemberMessages.Response;
+import org.milena.broker.handler.member.MembershipHandshake;
+import org.milena.broker.handler.member.MembershipHandshake.Side;
+import org.milena.protocol.ClientSoftware;
+import org.milena.protocol.PrivateApiKey;
+
+/**
+ * The handshake that begins a connection to another broker. Both brokers prove by challenge and response that they know the cluster's secret.
+ *
+ * @param remoteBroker  the id of the broker that is expected at the other end
+ * @param self          this broker's id
+ * @param pin           see {@link Route#pin}
+ * @param deadlineNanos the {@link System#nanoTime} by which the whole handshake must be complete
+ */
+record PeerHandshake(int remoteBroker, int self, String clusterId, List<byte[]> secrets, String pin, long deadlineNanos) {
+
+    /** The size limit for responses until the other end is authenticated. */
+    static final int MAX_RESPONSE_BYTES = 64 * 1024;
+
+    private static final short API_VERSIONS_VERSION = 3;
+
+    static PeerHandshake of(PeerClient client, Route route) {
+        long timeoutMs = Math.min(PeerSockets.CONNECT_MS, client.settings().requestTimeoutMs());
+        return new PeerHandshake(route.broker(), client.settings().self(), client.clusterId(), client.secrets(), route.pin(),
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+    }
+
+    /**
+     * Runs the handshake and returns the API versions that the other broker supports. If another process is at that address, the future fails with
+     * a message that is worded as a clause, for use in a log line.
+     */
+    CompletableFuture<ApiVersionsResponseData> run(Consumer<Call<?>> connection) {
+        String version = Monitoring.class.getPackage().getImplementationVersion(); // This module's manifest has no version.
+        ApiVersionsRequestData request = new ApiVersionsRequestData().setClientSoftwareName(ClientSoftware.BROKER.softwareName())
+                .setClientSoftwareVersion(version == null ? "unknown" : version);
+        Call<ApiMessage> apiVersions = Call.of(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, request, deadlineNanos);
+        connection.accept(apiVersions);
+        return apiVersions.response().thenCompose(response -> {
+            if (((ApiVersionsResponseData) response).apiKeys().find(PrivateApiKey.PROVE_MEMBERSHIP.id()) == null) {
+                throw new ClusterAuthorizationException("the process at its address is not a broker of a Milena cluster");
+            }
+            return prove(connection, Side.CALLER).thenApply(proved -> (ApiVersionsResponseData) response);
+        });
+    }
+
+    /** For a connection that is relayed. It sends no ApiVersions request, so that the other broker sees the application's software name. */
+    CompletableFuture<Void> runForApplication(Consumer<Call<?>> connection) {
+        return prove(connection, Side.RELAY);
+    }
+
+    private CompletableFuture<Void> prove(Consumer<Call<?>> connection, Side side) {
+        byte[] challenge = MembershipHandshake.newChallenge();
+        return sendStep(connection, MemberMessages.challenge(self, challenge))
+                .thenCompose(response -> sendStep(connection, MemberMessages.proof(self, proof(side, challenge, response))))
+                .thenAccept(response -> {
+                    if (response.error() != Errors.NONE) {
+                        throw new ClusterAuthorizationException("it did not accept this broker as broker " + self + " of its cluster ("
+                                + response.error() + ")");
+                    }
+                });
+    }
+
+    private CompletableFuture<Response> sendStep(Consumer<Call<?>> connection, Struct request) {
+        Call<Struct> call = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, request, deadlineNanos);
+        connection.accept(call);
+        return call.response().thenApply(MemberMessages::response);
+    }
+
+    /** Verifies the other end's proof and returns this broker's proof, so that only the expected broker ever receives it. */
+    private byte[] proof(Side side, byte[] challenge, Response response) {
+        if (!response.clusterId().equals(clusterId) || response.acceptor() != remoteBroker) {
+            throw new ClusterAuthorizationException("the process at its address is broker " + response.acceptor() + " of cluster "
+                    + response.clusterId() + ". Check advertised.listeners there");
+        }
+        MembershipHandshake meeting = new MembershipHandshake(clusterId, self, remoteBroker, challenge, response.challenge(), pin);
+        byte[] secret = secrets.stream()
+                .filter(each -> response.proof() != null && meeting.verify(Side.CALLED, each, response.proof())).findAny()
+                .orElseThrow(() -> new ClusterAuthorizationException("the process at its address failed to authenticate as that broker. "
+                        + "Both brokers must use the same metadata database"));
+        return meeting.proof(side, secret);
+    }
+}

@@ -1,0 +1,57 @@
+package org.milena.broker.transaction;
+
+import java.lang.System.Logger.Level;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.transaction.CoordinatorMessages.Action;
+
+/**
+ * Handles the CoordinateTransactions requests of other brokers; see {@link CoordinatorMessages}. The sender has looked up the coordinator, so a
+ * request is never forwarded.
+ */
+final class CoordinatorResponder {
+
+    private static final System.Logger LOG = System.getLogger(CoordinatorResponder.class.getName());
+
+    private final TransactionCoordinator coordinator;
+    private final TransactionQueries queries;
+
+    CoordinatorResponder(TransactionCoordinator coordinator, TransactionQueries queries) {
+        this.coordinator = coordinator;
+        this.queries = queries;
+    }
+
+    CompletableFuture<Struct> handle(Struct request) {
+        Action action = CoordinatorMessages.action(request);
+        return (switch (action) {
+            case WAITING, UNFINISHED, OWNERS ->
+                    queries.here(action, CoordinatorMessages.producerIds(request), CoordinatorMessages.partitions(request))
+                    .thenApply(CoordinatorMessages::response);
+            default -> execute(action, CoordinatorMessages.transactions(request).get(0)).thenApply(CoordinatorMessages::response);
+        }).exceptionally(e -> {
+            Throwable cause = Errors.maybeUnwrapException(e);
+            LOG.log(cause instanceof ApiException ? Level.DEBUG : Level.ERROR, "A transaction request of another broker failed", cause);
+            return CoordinatorMessages.response(TransactionCoordinator.error(cause));
+        });
+    }
+
+    private CompletableFuture<XaAnswer> execute(Action action, TransactionRecord transaction) {
+        TransactionMetadata value = transaction.value();
+        return switch (action) {
+            case ABORT -> coordinator.abortHere(transaction.transactionalId(), value.producerId(), value.producerEpoch())
+                    .thenApply(done -> XaAnswer.OK);
+            case FENCE -> coordinator.fenceHere(transaction.transactionalId(), value, HangingTransactions.TORN_BY_POWER_CUT)
+                    .thenApply(done -> XaAnswer.OK);
+            case COMMIT_HEURISTICALLY -> coordinator.branches().completeHere(branch(transaction), true);
+            case ROLL_BACK_HEURISTICALLY -> coordinator.branches().completeHere(branch(transaction), false);
+            case FORGET_HEURISTICALLY -> coordinator.branches().forgetHere(branch(transaction));
+            default -> throw new IllegalArgumentException(action + " does not apply to a transaction");
+        };
+    }
+
+    private static BranchRequest branch(TransactionRecord transaction) {
+        return RecoveredBranch.of(transaction).request();
+    }
+}

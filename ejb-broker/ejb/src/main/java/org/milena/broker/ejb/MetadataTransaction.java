@@ -1,0 +1,79 @@
+package org.milena.broker.ejb;
+
+import jakarta.persistence.EntityManager;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.kafka.common.errors.NotControllerException;
+import org.milena.persistence.ClusterRepository;
+import org.milena.persistence.Controller;
+
+/**
+ * One update of topics, partitions or configs in the metadata database. It holds the lock on the controller row, so updates run one at a time. It
+ * records what it has changed in the change log, which the other brokers read.
+ */
+final class MetadataTransaction {
+
+    private final EntityManager entities;
+    private final Controller controller;
+    private final Set<UUID> topics = new HashSet<>();
+    private boolean configsChanged;
+    private boolean changed;
+
+    private MetadataTransaction(EntityManager entities, Controller controller) {
+        this.entities = entities;
+        this.controller = controller;
+    }
+
+    /**
+     * Locks the controller row, which waits for earlier updates to end.
+     *
+     * @param controllerEpoch the caller's controller epoch, or 0 to skip the checks
+     * @param lastChange      the number of the last change that this controller wrote
+     * @throws NotControllerException if there is a newer controller, or the database has lost changes that this controller wrote
+     */
+    static MetadataTransaction begin(EntityManager entities, long controllerEpoch, long lastChange) {
+        Controller controller = new ClusterRepository(entities).takeTurn(true);
+        if (controllerEpoch != 0 && controllerEpoch != controller.getEpoch()) {
+            throw new NotControllerException("Controller epoch " + controllerEpoch + " has ended; the current epoch is " + controller.getEpoch());
+        }
+        if (controllerEpoch != 0 && controller.getChanges() < lastChange) {
+            throw new NotControllerException("The metadata database was rolled back from change " + lastChange + " to "
+                    + controller.getChanges());
+        }
+        return new MetadataTransaction(entities, controller);
+    }
+
+    EntityManager entities() {
+        return entities;
+    }
+
+    void markTopicChanged(UUID topic) {
+        topics.add(topic);
+        changed = true;
+    }
+
+    void markConfigsChanged() {
+        configsChanged = true;
+        changed = true;
+    }
+
+    /** Records that the list of deleted topics has changed. */
+    void markDeletedTopicsChanged() {
+        changed = true;
+    }
+
+    /** Writes the change log entry if anything has changed, and returns the total number of changes so far. */
+    long end() {
+        if (changed) {
+            new ClusterRepository(entities).tell(controller, topics, configsChanged);
+        }
+        entities.flush();
+        return controller.getChanges();
+    }
+
+    /** Advances the counters instead of making a change, see {@link org.milena.broker.metadata.MetadataStore#countAbove}. */
+    void countAbove(long changes, long epoch) {
+        controller.countAbove(changes, epoch);
+    }
+}

@@ -1,0 +1,31 @@
+package org.milena.broker.ejb;
+
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.milena.persistence.AccessCopy;
+import org.milena.persistence.Database;
+import org.milena.persistence.DatabaseException;
+import org.milena.persistence.DatabaseSettings;
+
+/** On the first start with another metadata database, copies the users, tokens and audit trail from the H2 file that was used until then. */
+final class UserMigration {
+
+    private static final System.Logger LOG = System.getLogger(UserMigration.class.getName());
+
+    private UserMigration() {
+    }
+
+    /** @param file the H2 file of {@code source}, including its extension. Nothing is copied if it does not exist, or if {@code target} has users */
+    static void copyIfNeeded(DatabaseSettings source, Path file, Database target) {
+        if (!Files.exists(file) || !AccessCopy.isNeeded(target)) {
+            return;
+        }
+        try (Database database = Database.open(source)) {
+            int users = AccessCopy.run(database, target);
+            LOG.log(Level.INFO, "Copied {0} console users, their tokens and the audit log from {1} to {2}", users, file, target);
+        } catch (DatabaseException e) {
+            LOG.log(Level.WARNING, "The console users cannot be copied from {0}, so a new administrator is created: {1}", file, e.getMessage());
+        }
+    }
+}

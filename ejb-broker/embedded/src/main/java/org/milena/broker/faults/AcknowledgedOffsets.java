@@ -1,0 +1,38 @@
+package org.milena.broker.faults;
+
+import java.util.Arrays;
+
+/** The acknowledged offsets of one producer's records, indexed by record number. Uses only eight bytes per record, because a run may take hours. */
+final class AcknowledgedOffsets {
+
+    private static final long NONE = -1;
+
+    private long[] offsets = new long[1 << 10];
+
+    AcknowledgedOffsets() {
+        Arrays.fill(offsets, NONE);
+    }
+
+    synchronized void put(int number, long offset) {
+        if (number >= offsets.length) {
+            int length = offsets.length;
+            offsets = Arrays.copyOf(offsets, Math.max(2 * length, number + 1));
+            Arrays.fill(offsets, length, offsets.length, NONE);
+        }
+        offsets[number] = offset;
+    }
+
+    /** Returns the record's offset, or a negative value if the record was not acknowledged. */
+    synchronized long get(int number) {
+        return number < offsets.length ? offsets[number] : NONE;
+    }
+
+    /** Returns the number of acknowledged records in a partition. A record's partition is its number modulo the number of partitions. */
+    synchronized int count(int partition, int partitions) {
+        int count = 0;
+        for (int number = partition; number < offsets.length; number += partitions) {
+            count += offsets[number] == NONE ? 0 : 1;
+        }
+        return count;
+    }
+}

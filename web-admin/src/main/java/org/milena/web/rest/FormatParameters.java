@@ -1,0 +1,45 @@
+package org.milena.web.rest;
+
+import jakarta.ws.rs.QueryParam;
+import java.util.Optional;
+import java.util.function.Function;
+import org.milena.broker.api.operation.RecordOperations.NewRecord;
+import org.milena.web.rest.RecordSelection.Records;
+import org.milena.web.rest.view.ContentFormat;
+import org.milena.web.rest.view.NewRecordInput;
+import org.milena.web.rest.view.RecordPageView;
+import org.milena.web.rest.view.RecordView;
+import org.milena.web.rest.view.SchemaDecoder;
+import org.milena.web.rest.view.SchemaEncoder;
+
+/** The query parameters {@code keyFormat} and {@code format}, which select how record keys and values are represented in JSON. */
+public class FormatParameters {
+
+    @QueryParam("format")
+    private String format;
+
+    @QueryParam("keyFormat")
+    private String keyFormat;
+
+    private ContentFormat keys() {
+        return Parameters.enumValue("keyFormat", keyFormat, ContentFormat.class, ContentFormat.TEXT);
+    }
+
+    private ContentFormat values() {
+        return Parameters.enumValue("format", format, ContentFormat.class, ContentFormat.TEXT);
+    }
+
+    /** Returns a function that builds the response. It reads the parameters now, so the function may run after the request thread has returned. */
+    Function<Records, RecordPageView> toPageView(SchemaDecoder decoder) {
+        ContentFormat keys = keys();
+        ContentFormat values = values();
+        return found -> new RecordPageView(found.items().stream()
+                .map(record -> RecordView.of(record.partition(), record.stored(), keys, values, decoder)).toList(),
+                found.end(), found.next(), found.previous(), found.truncated() ? Optional.of(true) : Optional.empty());
+    }
+
+    /** @param field the record's path in the request body, for error messages */
+    NewRecord toNewRecord(String field, NewRecordInput record, SchemaEncoder encoder) {
+        return record.record(field, keys(), values(), encoder);
+    }
+}

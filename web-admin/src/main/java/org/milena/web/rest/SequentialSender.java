@@ -1,0 +1,43 @@
+package org.milena.web.rest;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.RecordOperations.NewRecord;
+import org.milena.web.rest.view.SentRecordView;
+
+/** Produces records one at a time, to preserve their order. Stops at the first failure, and reports the records sent so far in the problem. */
+final class SequentialSender {
+
+    private final RecordOperations records;
+    private final Caller caller;
+    private final String topic;
+    private final List<NewRecord> contents;
+    private final Executor threads;
+    private final List<SentRecordView> sent = new ArrayList<>();
+
+    SequentialSender(RecordOperations records, Caller caller, String topic, List<NewRecord> contents, Executor threads) {
+        this.records = records;
+        this.caller = caller;
+        this.topic = topic;
+        this.contents = contents;
+        this.threads = threads;
+    }
+
+    CompletionStage<List<SentRecordView>> send() {
+        if (sent.size() == contents.size()) {
+            return CompletableFuture.completedStage(sent);
+        }
+        return records.send(caller, topic, contents.get(sent.size())).handleAsync((done, failure) -> {
+            if (failure != null) {
+                throw new ProblemException(Problems.of(failure).orElseThrow(() -> new IllegalStateException(failure)).withSent(sent));
+            }
+            sent.add(SentRecordView.of(done));
+            return done;
+        }, threads).thenCompose(done -> send());
+    }
+}

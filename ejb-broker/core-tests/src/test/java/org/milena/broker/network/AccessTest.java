@@ -43,7 +43,7 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.Operations;
-import org.milena.broker.operation.StatisticsSources;
+import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;

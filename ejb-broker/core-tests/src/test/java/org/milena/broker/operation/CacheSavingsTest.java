@@ -35,6 +35,7 @@ import org.milena.broker.cache.CacheCounters;
 import org.milena.broker.log.LogCache.Use;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.tls.TlsServer;
+import org.milena.broker.operation.routing.RequestTarget;
 import org.milena.broker.resource.DeviceReads;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.CertificateAuthority;

@@ -24,6 +24,7 @@ import org.milena.broker.api.operation.LagHistory.PendingOffset;
 import org.milena.broker.api.operation.LagHistory.Sample;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
+import org.milena.broker.operation.lag.PartitionWatch;
 import org.milena.testing.Wait;
 
 /** Tests the detection of stalled groups, groups that an open transaction blocks, and records that were deleted before they were read. */

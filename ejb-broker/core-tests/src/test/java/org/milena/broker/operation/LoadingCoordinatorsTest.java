@@ -13,6 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.operation.group.GroupRequests;
+import org.milena.broker.operation.routing.CoordinatorClient;
+import org.milena.broker.operation.routing.RequestRouter;
+import org.milena.broker.operation.routing.RequestTarget;
+import org.milena.broker.operation.transaction.TransactionRequests;
 
 /**
  * Tests that list operations retry while a coordinator is loading, as Kafka's admin client does. Coordinators load after a start, after a leader

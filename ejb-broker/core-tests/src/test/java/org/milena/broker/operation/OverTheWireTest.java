@@ -33,6 +33,14 @@ import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.operation.broker.BrokerRequests;
+import org.milena.broker.operation.group.GroupRequests;
+import org.milena.broker.operation.record.RecordRequests;
+import org.milena.broker.operation.routing.CoordinatorClient;
+import org.milena.broker.operation.routing.RequestRouter;
+import org.milena.broker.operation.routing.RequestTarget;
+import org.milena.broker.operation.topic.TopicRequests;
+import org.milena.broker.operation.transaction.TransactionRequests;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 

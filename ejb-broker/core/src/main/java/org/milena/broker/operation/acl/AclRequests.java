@@ -1,0 +1,198 @@
+package org.milena.broker.operation.acl;
+
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.message.DescribeAclsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.requests.CreateAclsRequest;
+import org.apache.kafka.common.requests.DeleteAclsRequest;
+import org.apache.kafka.common.requests.DescribeAclsRequest;
+import org.apache.kafka.common.requests.DescribeAclsResponse;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.acl.AclBindings;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.security.Access;
+import org.milena.broker.api.security.Acl;
+import org.milena.broker.api.security.AclMode;
+import org.milena.broker.api.security.AclOperations;
+import org.milena.broker.api.security.AclStatus;
+import org.milena.broker.api.security.Denial;
+import org.milena.broker.api.security.RecentDenials;
+import org.milena.broker.api.security.Verdict;
+import org.milena.broker.authorizer.AclAuthorizer;
+import org.milena.broker.authorizer.AclPolicy;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Principal;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.config.AuthorizerKeys;
+import org.milena.broker.operation.config.ConfigRequests;
+import org.milena.broker.operation.routing.Failures;
+import org.milena.broker.operation.routing.RequestRouter;
+import org.milena.broker.operation.statistics.PeerStatistics;
+import org.milena.protocol.PrivateApiKey;
+
+/** ACLs and their mode by Kafka's requests. The status, the denials and checks have no such request, and need the permission of DescribeAcls. */
+public final class AclRequests implements AclOperations {
+
+    private static final Comparator<Acl> ORDER = Comparator.comparing(Acl::principal).thenComparing(Acl::resourceType)
+            .thenComparing(Acl::resourceName).thenComparing(Acl::patternType).thenComparing(Acl::operation).thenComparing(Acl::permission)
+            .thenComparing(Acl::host);
+
+    private final RequestRouter cluster;
+    private final int nodeId;
+    private final AclAuthorizer authorizer;
+    private final PeerStatistics others;
+
+    public AclRequests(RequestRouter cluster, int nodeId, AclAuthorizer authorizer, PeerStatistics others) {
+        this.cluster = cluster;
+        this.nodeId = nodeId;
+        this.authorizer = authorizer;
+        this.others = others;
+    }
+
+    @Override
+    public CompletionStage<Page<Acl>> list(Caller caller, ListQuery query) {
+        return Failures.wrap("The ACLs could not be listed", () -> cluster.send(caller, new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build()
+                .data(), DescribeAclsResponseData.class).thenApply(response -> {
+                    Failures.check(response.errorCode(), response.errorMessage());
+                    String search = query.search().toLowerCase(Locale.ROOT);
+                    List<Acl> found = DescribeAclsResponse.aclBindings(response.resources()).stream().map(AclBindings::toAcl)
+                            .filter(acl -> acl.toString().toLowerCase(Locale.ROOT).contains(search)).sorted(ORDER).toList();
+                    return new Page<>(found.stream().skip(query.from()).limit(query.size()).toList(), found.size());
+                }));
+    }
+
+    @Override
+    public CompletionStage<Void> create(Caller caller, List<Acl> acls) {
+        return Failures.wrap("The ACLs were not created", () -> {
+            CreateAclsRequestData request = new CreateAclsRequestData()
+                    .setCreations(acls.stream().map(acl -> CreateAclsRequest.aclCreation(AclBindings.toBinding(acl))).toList());
+            return send(caller, acls, request, CreateAclsResponseData.class)
+                    .thenAccept(response -> response.results().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
+        });
+    }
+
+    @Override
+    public CompletionStage<Integer> delete(Caller caller, List<Acl> acls) {
+        return Failures.wrap("The ACLs were not deleted", () -> {
+            DeleteAclsRequestData request = new DeleteAclsRequestData().setFilters(
+                    acls.stream().distinct().map(acl -> DeleteAclsRequest.deleteAclsFilter(AclBindings.toBinding(acl).toFilter())).toList());
+            return send(caller, acls, request, DeleteAclsResponseData.class).thenApply(response -> {
+                response.filterResults().forEach(result -> Failures.check(result.errorCode(), result.errorMessage()));
+                return response.filterResults().stream().mapToInt(result -> result.matchingAcls().size()).sum();
+            });
+        });
+    }
+
+    /** An invalid ACL is refused here, because an overlong field could not be serialized for the controller. */
+    private <R extends ApiMessage> CompletableFuture<R> send(Caller caller, List<Acl> acls, ApiMessage request, Class<R> response) {
+        try {
+            acls.forEach(AclBindings::validate);
+        } catch (InvalidRequestException e) {
+            return cluster.broker(nodeId).reject(caller, request, response, e);
+        }
+        return cluster.send(caller, request, response);
+    }
+
+    @Override
+    public CompletionStage<Void> setMode(Caller caller, AclMode mode) {
+        return Failures.wrap("The ACL mode was not changed", () -> ConfigRequests.alter(cluster, caller, ConfigResource.Type.BROKER, "",
+                Map.of(AuthorizerKeys.MODE, mode.name().toLowerCase(Locale.ROOT))));
+    }
+
+    @Override
+    public CompletionStage<AclStatus> status(Caller caller) {
+        return inspect(caller, "The ACL mode could not be read", () -> {
+            AclPolicy policy = authorizer.policy();
+            return CompletableFuture.completedFuture(
+                    new AclStatus(policy.mode(), policy.superUsers().stream().sorted().toList(), policy.allowEveryone(), policy.acls().size()));
+        });
+    }
+
+    @Override
+    public CompletionStage<RecentDenials> denials(Caller caller) {
+        return inspect(caller, "The denials could not be listed", () -> others.sendToAll(PrivateApiKey.LIST_DENIALS).thenApply(this::merge));
+    }
+
+    private RecentDenials merge(List<Struct> responses) {
+        Set<Integer> missing = new TreeSet<>();
+        cluster.image().brokers().forEach(broker -> missing.add(broker.id()));
+        missing.remove(nodeId);
+        List<Denial> all = new ArrayList<>(authorizer.openDenials());
+        for (Struct response : responses) {
+            missing.remove(DenialMessages.broker(response));
+            all.addAll(DenialMessages.denials(response));
+        }
+        Map<List<Object>, Denial> merged = new HashMap<>();
+        all.forEach(denial -> merged.merge(List.of(denial.access(), denial.enforced()), denial, AclRequests::sum));
+        return new RecentDenials(merged.values().stream().sorted(Comparator.comparing(Denial::last).reversed()).toList(), List.copyOf(missing));
+    }
+
+    private static Denial sum(Denial one, Denial other) {
+        Denial latest = one.last().isAfter(other.last()) ? one : other;
+        return new Denial(one.access(), latest.verdict(), one.enforced(), one.count() + other.count(),
+                one.first().isBefore(other.first()) ? one.first() : other.first(), latest.last());
+    }
+
+    @Override
+    public CompletionStage<Verdict> check(Caller caller, Access access) {
+        return inspect(caller, "The access could not be checked", () -> {
+            Operation operation = Stream.of(Operation.values()).filter(each -> each.name().equals(access.operation().name())).findAny()
+                    .orElseThrow(() -> new InvalidRequestException("No request needs the operation " + access.operation() + ". Choose another"));
+            Resource resource = access.resourceType() == Acl.ResourceType.CLUSTER ? Resource.CLUSTER
+                    : new Resource(ResourceType.valueOf(access.resourceType().name()), Resource.Scope.NAMED, access.resourceName());
+            return CompletableFuture.completedFuture(authorizer.explain(client(access), operation, resource));
+        });
+    }
+
+    private static Principal client(Access access) {
+        String[] parts = access.principal().split(":", 2);
+        if (parts.length < 2) {
+            throw new InvalidRequestException("The principal " + access.principal() + " has no type. Write it as User:" + access.principal());
+        }
+        InetAddress host = NetUtil.createInetAddressFromIpAddressString(access.host());
+        if (host == null) {
+            throw new InvalidRequestException("The host " + access.host() + " is not an IP address");
+        }
+        KafkaPrincipal identity = new KafkaPrincipal(parts[0], parts[1]);
+        return identity.equals(KafkaPrincipal.ANONYMOUS) ? Principal.anonymous(host) : new Principal(identity, host, Principal.Origin.CLIENT,
+                parts[0].equals(KafkaPrincipal.USER_TYPE) ? Principal.Source.STORED_USER : Principal.Source.EXTERNAL);
+    }
+
+    @Override
+    public NameLimits visibleNames(Caller caller) {
+        return cluster.limits(caller);
+    }
+
+    private <T> CompletionStage<T> inspect(Caller caller, String failure, Supplier<CompletableFuture<T>> operation) {
+        return Failures.wrap(failure, () -> {
+            new Authorization(authorizer, Principal.of(caller)).require(Operation.DESCRIBE, Resource.CLUSTER);
+            return operation.get();
+        });
+    }
+}

@@ -1,0 +1,86 @@
+package org.milena.broker.operation.overview;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.apache.kafka.common.TopicPartition;
+import org.milena.broker.group.Group;
+import org.milena.broker.group.GroupActivity;
+import org.milena.broker.group.GroupActivity.Commit;
+import org.milena.broker.group.GroupCoordinator;
+import org.milena.broker.group.GroupLag;
+import org.milena.broker.group.GroupSummary.Readable;
+import org.milena.broker.group.ShareProgress;
+import org.milena.broker.group.ShareProgress.Position;
+import org.milena.broker.group.UnreadRecords;
+
+/** The share groups that this broker coordinates, in the forms that the group list and the lag history use for consumer groups. */
+public final class CoordinatedShareGroups {
+
+    private static final long TIMEOUT_MS = 1_000;
+    /** The coordinator does not record when the last member left a share group, so one without members counts as stopped. */
+    private static final long STOPPED_MS = GroupLag.NEVER - 1;
+
+    private final GroupCoordinator coordinator;
+    private final Executor threads;
+    private final LongFunction<CompletableFuture<Void>> pauses;
+
+    /** @param threads runs what callers do with the result, which must not delay the coordinator */
+    public CoordinatedShareGroups(GroupCoordinator coordinator, Executor threads, LongFunction<CompletableFuture<Void>> pauses) {
+        this.coordinator = coordinator;
+        this.threads = threads;
+        this.pauses = pauses;
+    }
+
+    /** Omits the groups of a shard that is loading, or does not respond within a second. */
+    public CompletableFuture<List<ShareProgress>> all() {
+        List<CompletableFuture<List<ShareProgress>>> shards = coordinator.partitions().stream().map(coordinator::shareProgress).toList();
+        CompletableFuture<Void> complete = CompletableFuture.allOf(shards.toArray(CompletableFuture[]::new));
+        return (complete.isDone() ? complete : CompletableFuture.anyOf(complete, pauses.apply(TIMEOUT_MS))).thenApplyAsync(done ->
+                shards.stream().map(shard -> shard.getNow(null)).filter(Objects::nonNull).flatMap(List::stream).toList(), threads);
+    }
+
+    /** @param readable returns null for a partition whose offsets are unknown, which then does not count */
+    CompletableFuture<List<GroupLag>> lags(Function<TopicPartition, Readable> readable) {
+        return all().thenApply(groups -> groups.stream().map(group -> lag(group, readable)).toList());
+    }
+
+    private static GroupLag lag(ShareProgress group, Function<TopicPartition, Readable> readable) {
+        Map<String, Long> lag = new HashMap<>();
+        Map<String, Long> missed = new HashMap<>(0);
+        for (Position position : group.positions()) {
+            Readable log = readable.apply(position.partition());
+            if (log != null) {
+                lag.merge(position.partition().topic(), Math.max(0, log.from(position.startOffset()) - position.finished()), Long::sum);
+                long deleted = log.start() - position.startOffset() - position.finished();
+                if (deleted > 1) { // a single offset may be the last transaction marker
+                    missed.merge(position.partition().topic(), deleted, Long::sum);
+                }
+            }
+        }
+        return new GroupLag(group.groupId(), Group.Type.SHARE, group.state(), group.members(), absentMs(group), new UnreadRecords(lag, missed, -1));
+    }
+
+    /** The groups that have start offsets. */
+    public CompletableFuture<List<GroupActivity>> activity() {
+        return all().thenApply(groups -> groups.stream().filter(group -> !group.positions().isEmpty()).map(group -> new GroupActivity(
+                group.groupId(), group.members(), absentMs(group),
+                group.positions().stream().map(CoordinatedShareGroups::commit).toList())).toList());
+    }
+
+    /** Only a transaction that holds the record at the start offset keeps that offset from advancing. */
+    private static Commit commit(Position position) {
+        long producerId = position.pending().stream().filter(range -> range.firstOffset() <= position.startOffset())
+                .mapToLong(ShareProgress.Pending::producerId).findFirst().orElse(-1);
+        return new Commit(position.partition(), position.startOffset(), position.subscribed(), producerId, position.finished());
+    }
+
+    private static long absentMs(ShareProgress group) {
+        return group.members() > 0 ? 0 : STOPPED_MS;
+    }
+}

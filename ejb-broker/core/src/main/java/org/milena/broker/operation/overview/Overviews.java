@@ -1,0 +1,84 @@
+package org.milena.broker.operation.overview;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.milena.broker.api.operation.GroupOperations.GroupOverview;
+import org.milena.broker.api.operation.GroupQuery;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.TopicOperations.Follower;
+import org.milena.broker.api.operation.TopicOperations.TopicOverview;
+import org.milena.broker.api.operation.TopicQuery;
+import org.milena.broker.group.GroupLag;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.operation.routing.Failures;
+import org.milena.broker.operation.statistics.StatisticsSources;
+import org.milena.broker.operation.statistics.TopicStatistics;
+
+/**
+ * Builds the console's topic and group overviews from memory, because the cost of Kafka requests would grow with the number of topics and groups.
+ * Lag and the statistics of other brokers come from {@link GroupLagCache}, and can be a few seconds old. Thread-safe.
+ */
+public final class Overviews {
+
+    private final Supplier<MetadataImage> metadata;
+    private final StatisticsSources sources;
+    private final GroupLagCache lagCache;
+    private volatile TopicTable table;
+
+    public Overviews(Supplier<MetadataImage> metadata, StatisticsSources sources, GroupLagCache lagCache) {
+        this.metadata = metadata;
+        this.sources = sources;
+        this.lagCache = lagCache;
+    }
+
+    public CompletionStage<Page<TopicOverview>> topics(TopicQuery query, NameLimits limits) {
+        return Failures.wrap("Topics can't be listed", () -> lagCache.snapshot().thenApply(snapshot -> table(snapshot).page(query, limits)));
+    }
+
+    /** Returns the overview of one topic with all its consumer groups, without building the table of all topics. */
+    public CompletableFuture<TopicOverview> topic(TopicImage topic, NameLimits limits) {
+        return lagCache.snapshot().thenApply(snapshot ->
+                new TopicFigures(snapshot, sources.replicas(), sources.rates()).overview(topic, limits, Integer.MAX_VALUE));
+    }
+
+    /** Returns the topic's lagging followers, sorted by partition. Uses other brokers' statistics only if they lead a replicated partition. */
+    public CompletableFuture<List<Follower>> laggingFollowers(TopicImage topic) {
+        List<Follower> local = topic.partitions().stream().map(partition -> sources.replicas().led(topic.name(), partition.index()))
+                .filter(Objects::nonNull).flatMap(partition -> TopicStatistics.laggingFollowers(partition).stream()).toList();
+        boolean isLocalComplete = topic.partitions().stream().allMatch(partition -> partition.replicas().size() == 1
+                || sources.replicas().led(topic.name(), partition.index()) != null);
+        return isLocalComplete ? CompletableFuture.completedFuture(local) : lagCache.snapshot().thenApply(snapshot -> {
+            TopicStatistics remote = snapshot.remoteTopics().get(topic.name());
+            return Stream.concat(local.stream(), remote == null ? Stream.of() : remote.laggingFollowers().stream())
+                    .sorted(Comparator.comparingInt(Follower::partition).thenComparing(Follower::broker)).toList();
+        });
+    }
+
+    public CompletionStage<Page<GroupOverview>> groups(GroupQuery query, NameLimits limits) {
+        return Failures.wrap("Groups can't be listed", () -> lagCache.snapshot()
+                .thenApply(snapshot -> GroupTable.page(snapshot.groups(), query, limits)));
+    }
+
+    /** Returns all groups with their lag. The result is cached for two seconds. */
+    public CompletableFuture<List<GroupLag>> groups() {
+        return lagCache.snapshot().thenApply(GroupLagCache.Snapshot::groups);
+    }
+
+    /** Not synchronized: concurrent callers may each build a table, and either table is valid. */
+    private TopicTable table(GroupLagCache.Snapshot snapshot) {
+        MetadataImage image = metadata.get();
+        TopicTable current = table;
+        if (current == null || !current.isBuiltFrom(image, snapshot)) {
+            current = new TopicTable(image, new TopicFigures(snapshot, sources.replicas(), sources.rates()), current);
+            table = current;
+        }
+        return current;
+    }
+}

@@ -1,0 +1,111 @@
+package org.milena.broker.operation.overview;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToDoubleFunction;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.TopicOperations.Retention;
+import org.milena.broker.api.operation.TopicOperations.TopicOverview;
+import org.milena.broker.api.operation.TopicQuery;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+
+/**
+ * Sorts, searches and pages all topics of one metadata image. Each sort order is computed on first use and cached for the life of the table, unless
+ * it depends on the caller's limits. The full overview is computed only for the topics on the requested page. Thread-safe.
+ */
+final class TopicTable {
+
+    /** The values of a topic that depend only on the metadata. */
+    private record Row(TopicImage topic, String lowerCaseName, int replicationFactor, int underReplicated, int offline) {
+
+        Row(TopicImage topic) {
+            this(topic, topic.name().toLowerCase(Locale.ROOT), TopicFigures.replicationFactor(topic), TopicFigures.underReplicated(topic),
+                    TopicFigures.offline(topic));
+        }
+
+        boolean matches(TopicQuery query, String search) {
+            return (query.internal() || !topic.internal()) && (!query.unhealthy() || underReplicated + offline > 0)
+                    && (search.isEmpty() || lowerCaseName.contains(search));
+        }
+    }
+
+    private record KeyedRow(Row row, double key) {
+    }
+
+    private final MetadataImage image;
+    private final TopicFigures figures;
+    private final List<Row> byName;
+    private final Map<List<Object>, List<Row>> sortedRows = new ConcurrentHashMap<>();
+
+    /** @param previous the previous table, or null. Its rows are reused if the metadata image is the same */
+    TopicTable(MetadataImage image, TopicFigures figures, TopicTable previous) {
+        this.image = image;
+        this.figures = figures;
+        this.byName = previous != null && previous.image == image ? previous.byName : image.topicsByName().values().stream()
+                .sorted(Comparator.comparing(TopicImage::name)).map(Row::new).toList();
+    }
+
+    /** Whether this table can be reused. Local sizes and rates may have changed since its sort orders were computed. */
+    boolean isBuiltFrom(MetadataImage current, GroupLagCache.Snapshot latest) {
+        return image == current && figures.snapshot() == latest;
+    }
+
+    Page<TopicOverview> page(TopicQuery query, NameLimits limits) {
+        String search = query.part().search().toLowerCase(Locale.ROOT);
+        List<TopicImage> pageTopics = new ArrayList<>();
+        int total = 0;
+        for (Row row : rowsInOrder(query, limits)) {
+            if (row.matches(query, search) && limits.topics().test(row.topic.name())
+                    && total++ >= query.part().from() && pageTopics.size() < query.part().size()) {
+                pageTopics.add(row.topic);
+            }
+        }
+        return new Page<>(pageTopics.stream().map(topic -> figures.overview(topic, limits, TopicOverview.MAX_READERS)).toList(), total);
+    }
+
+    private List<Row> rowsInOrder(TopicQuery query, NameLimits limits) {
+        if (query.order() == TopicQuery.Order.NAME && !query.descending()) {
+            return byName;
+        }
+        boolean dependsOnCaller = query.order() == TopicQuery.Order.LAG && limits != NameLimits.NONE;
+        return dependsOnCaller ? sort(query, limits)
+                : sortedRows.computeIfAbsent(List.of(query.order(), query.descending()), key -> sort(query, limits));
+    }
+
+    /** The sort is stable, so topics with equal keys stay in name order. */
+    private List<Row> sort(TopicQuery query, NameLimits limits) {
+        if (query.order() == TopicQuery.Order.NAME) {
+            List<Row> reversed = new ArrayList<>(byName);
+            Collections.reverse(reversed);
+            return reversed;
+        }
+        ToDoubleFunction<Row> key = switch (query.order()) {
+            case NAME -> throw new IllegalStateException("The order by name has no numeric key");
+            case PARTITIONS -> row -> row.topic.partitions().size();
+            case REPLICATION_FACTOR -> Row::replicationFactor;
+            case UNDER_REPLICATED -> Row::underReplicated;
+            case MESSAGES -> row -> figures.messages(row.topic);
+            case BYTES -> row -> figures.bytes(row.topic);
+            case RECORD_RATE -> row -> figures.rate(row.topic).records();
+            case BYTE_RATE -> row -> figures.rate(row.topic).bytes();
+            case RETENTION -> row -> retentionMs(row.topic);
+            case LAG -> row -> figures.lag(row.topic, limits);
+        };
+        Comparator<KeyedRow> order = Comparator.comparingDouble(KeyedRow::key);
+        return byName.stream().map(row -> new KeyedRow(row, key.applyAsDouble(row))).sorted(query.descending() ? order.reversed() : order)
+                .map(KeyedRow::row).toList();
+    }
+
+    /** Unlimited and unknown retention sort last. */
+    private double retentionMs(TopicImage topic) {
+        Retention retention = figures.retention(topic);
+        return retention == null || retention.held() || !retention.delete() || retention.ms() < 0 ? Double.POSITIVE_INFINITY : retention.ms();
+    }
+}

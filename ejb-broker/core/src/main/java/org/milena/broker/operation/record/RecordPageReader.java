@@ -1,0 +1,71 @@
+package org.milena.broker.operation.record;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MutableRecordBatch;
+import org.milena.broker.api.operation.RecordOperations.RecordPage;
+import org.milena.broker.api.operation.RecordOperations.RecordQuery;
+import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.protocol.CommittedBatchFilter;
+
+/**
+ * Builds a page of records from the batches of a fetch response. Like a consumer, it skips control records and, with {@code read_committed}, the
+ * records of aborted transactions. The size of a page is bounded however far a batch expands when it is decompressed; see {@link BatchReader}.
+ */
+final class RecordPageReader {
+
+    private final RecordQuery query;
+    private final PartitionData fetched;
+    private final int maxFieldBytes;
+    private final List<StoredRecord> records = new ArrayList<>();
+    private final CommittedBatchFilter batchFilter;
+    private long pageBytes;
+    private long nextOffset;
+
+    RecordPageReader(RecordQuery query, PartitionData fetched, int maxFieldBytes) {
+        this.maxFieldBytes = maxFieldBytes;
+        this.query = query;
+        this.fetched = fetched;
+        this.nextOffset = query.from();
+        this.batchFilter = new CommittedBatchFilter(query.committed() ? fetched.abortedTransactions() : List.of());
+    }
+
+    RecordPage read() {
+        long end = query.committed() ? fetched.lastStableOffset() : fetched.highWatermark();
+        MemoryRecords batches = (MemoryRecords) fetched.records();
+        boolean empty = batches == null || batches.sizeInBytes() == 0;
+        if (empty && nextOffset < end) {
+            throw Errors.REQUEST_TIMED_OUT.exception("The read timed out, because the disk is slow or the broker is busy. Try again");
+        }
+        if (!empty) {
+            for (MutableRecordBatch batch : batches.batches()) {
+                if (batchFilter.accept(batch) && !add(batch)) {
+                    return new RecordPage(records, nextOffset, end);
+                }
+                nextOffset = Math.max(nextOffset, batch.nextOffset());
+            }
+        }
+        return new RecordPage(records, nextOffset, end);
+    }
+
+    /** Adds the batch's records to the page. Returns false if the page is full before the end of the batch. */
+    private boolean add(MutableRecordBatch batch) {
+        try (BatchReader reader = new BatchReader(batch, query.from(), maxFieldBytes)) {
+            StoredRecord record;
+            while ((record = reader.next()) != null) {
+                int size = reader.lastRecordBytes();
+                if (records.size() == query.limit() || !records.isEmpty() && pageBytes + size > RecordQuery.MAX_SHOWN_BYTES) {
+                    nextOffset = record.offset();
+                    return false;
+                }
+                pageBytes += size;
+                records.add(record);
+                nextOffset = record.offset() + 1;
+            }
+        }
+        return true;
+    }
+}

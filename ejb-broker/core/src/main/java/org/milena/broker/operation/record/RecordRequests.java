@@ -1,0 +1,166 @@
+package org.milena.broker.operation.record;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
+import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.operation.routing.Failures;
+import org.milena.broker.operation.routing.RequestRouter;
+import org.milena.broker.operation.topic.TopicRequests;
+import org.milena.broker.time.BrokerClock;
+
+/** Implements {@link RecordOperations} with ListOffsets, Fetch, Produce and DeleteRecords. */
+public final class RecordRequests implements RecordOperations {
+
+    private static final byte READ_COMMITTED = 1;
+    private static final byte READ_UNCOMMITTED = 0;
+    private static final long LATEST_TIMESTAMP = -1;
+    private static final long EARLIEST_TIMESTAMP = -2;
+    private static final short ACKS_ALL = -1;
+
+    private final RequestRouter router;
+    private final BrokerClock clock;
+
+    public RecordRequests(RequestRouter router, BrokerClock clock) {
+        this.router = router;
+        this.clock = clock;
+    }
+
+    @Override
+    public CompletionStage<Offsets> offsets(Caller caller, String topic, int partition) {
+        return Failures.wrap("The offsets of partition " + topic + "-" + partition + " can't be read", () ->
+                listOffset(caller, topic, partition, EARLIEST_TIMESTAMP, READ_UNCOMMITTED).thenCompose(first ->
+                        listOffset(caller, topic, partition, LATEST_TIMESTAMP, READ_COMMITTED).thenCompose(stable ->
+                                highWatermark(caller, topic, partition).thenApply(end -> new Offsets(first, end, stable)))));
+    }
+
+    @Override
+    public CompletionStage<Long> offsetAt(Caller caller, String topic, int partition, Instant time) {
+        return Failures.wrap("No offset can be found by timestamp in partition " + topic + "-" + partition, () ->
+                listOffset(caller, topic, partition, Math.max(0, time.toEpochMilli()), READ_UNCOMMITTED).thenCompose(found ->
+                        found >= 0 ? CompletableFuture.completedFuture(found) : highWatermark(caller, topic, partition)));
+    }
+
+    private CompletableFuture<Long> highWatermark(Caller caller, String topic, int partition) {
+        return listOffset(caller, topic, partition, LATEST_TIMESTAMP, READ_UNCOMMITTED);
+    }
+
+    private CompletableFuture<Long> listOffset(Caller caller, String topic, int partition, long timestamp, byte isolation) {
+        ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(-1).setIsolationLevel(isolation)
+                .setTopics(List.of(new ListOffsetsTopic().setName(topic).setPartitions(List.of(
+                        new ListOffsetsPartition().setPartitionIndex(partition).setTimestamp(timestamp)))));
+        return router.send(caller, request, ListOffsetsResponseData.class).thenApply(response -> {
+            ListOffsetsPartitionResponse result = response.topics().get(0).partitions().get(0);
+            Failures.check(result.errorCode(), null);
+            return result.offset();
+        });
+    }
+
+    /** Fetches without a fetch session, and does not wait for records, because there may be none to read. */
+    @Override
+    public CompletionStage<RecordPage> read(Caller caller, RecordQuery query) {
+        return fetch(caller, query, RecordQuery.MAX_FIELD_BYTES);
+    }
+
+    @Override
+    public CompletionStage<RecordPage> readLarge(Caller caller, String topic, int partition, long offset) {
+        return fetch(caller, new RecordQuery(topic, partition, offset, 1, true), RecordQuery.MAX_LARGE_FIELD_BYTES);
+    }
+
+    private CompletionStage<RecordPage> fetch(Caller caller, RecordQuery query, int maxFieldBytes) {
+        return Failures.wrap("Partition " + query.topic() + "-" + query.partition() + " can't be read from offset " + query.from(), () -> {
+            FetchRequestData request = new FetchRequestData().setReplicaId(-1).setMaxWaitMs(0).setMinBytes(0).setMaxBytes(RecordQuery.MAX_BYTES)
+                    .setIsolationLevel(query.committed() ? READ_COMMITTED : READ_UNCOMMITTED).setSessionEpoch(-1)
+                    .setTopics(List.of(new FetchTopic().setTopic(query.topic()).setPartitions(List.of(new FetchPartition()
+                            .setPartition(query.partition()).setFetchOffset(query.from()).setPartitionMaxBytes(RecordQuery.MAX_BYTES)))));
+            return router.send(caller, request, FetchResponseData.class).thenApply(response -> {
+                Failures.check(response.errorCode(), null);
+                PartitionData result = response.responses().get(0).partitions().get(0);
+                Failures.check(result.errorCode(), null);
+                return new RecordPageReader(query, result, maxFieldBytes).read();
+            });
+        });
+    }
+
+    @Override
+    public CompletionStage<SentRecord> send(Caller caller, String topic, NewRecord newRecord) {
+        return produce(caller, topic, newRecord, Compression.NONE);
+    }
+
+    @Override
+    public CompletionStage<SentRecord> sendCompressed(Caller caller, String topic, NewRecord newRecord) {
+        return produce(caller, topic, newRecord, Compression.gzip().build());
+    }
+
+    private CompletionStage<SentRecord> produce(Caller caller, String topic, NewRecord newRecord, Compression compression) {
+        return Failures.wrap("Cannot produce to topic " + topic, () -> {
+            int partition = choosePartition(topic, newRecord);
+            SimpleRecord record = new SimpleRecord(newRecord.timestamp() == null ? clock.millis() : newRecord.timestamp().toEpochMilli(),
+                    newRecord.key(), newRecord.value(),
+                    newRecord.headers().stream().map(header -> new RecordHeader(header.name(), header.value())).toArray(RecordHeader[]::new));
+            ProduceRequestData request = new ProduceRequestData().setAcks(ACKS_ALL).setTimeoutMs(TopicRequests.TIMEOUT_MS);
+            request.topicData().add(new TopicProduceData().setName(topic).setPartitionData(List.of(
+                    new PartitionProduceData().setIndex(partition).setRecords(MemoryRecords.withRecords(compression, record)))));
+            return router.send(caller, request, ProduceResponseData.class).thenApply(response -> {
+                PartitionProduceResponse result = response.responses().iterator().next().partitionResponses().get(0);
+                Failures.check(result.errorCode(), result.recordErrors().isEmpty() ? result.errorMessage()
+                        : result.recordErrors().get(0).batchIndexErrorMessage());
+                return new SentRecord(partition, result.baseOffset());
+            });
+        });
+    }
+
+    /** Chooses the partition like Kafka's default partitioner: the given partition, else the murmur2 hash of the key, else a random partition. */
+    private int choosePartition(String topic, NewRecord newRecord) {
+        if (newRecord.partition() >= 0) {
+            return newRecord.partition();
+        }
+        int partitions = router.topic(topic).partitions().size();
+        return newRecord.key() == null ? ThreadLocalRandom.current().nextInt(partitions)
+                : Utils.toPositive(Utils.murmur2(newRecord.key())) % partitions;
+    }
+
+    @Override
+    public CompletionStage<Long> deleteBefore(Caller caller, String topic, int partition, long before) {
+        return Failures.wrap("Records of partition " + topic + "-" + partition + " can't be deleted", () -> {
+            DeleteRecordsRequestData request = new DeleteRecordsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS)
+                    .setTopics(List.of(new DeleteRecordsTopic().setName(topic).setPartitions(List.of(
+                            new DeleteRecordsPartition().setPartitionIndex(partition).setOffset(before)))));
+            return router.send(caller, request, DeleteRecordsResponseData.class).thenApply(response -> {
+                DeleteRecordsPartitionResult result = response.topics().iterator().next().partitions().iterator().next();
+                Failures.check(result.errorCode(), result.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
+                        ? "Offset " + before + " is beyond the end of the partition" : null);
+                return result.lowWatermark();
+            });
+        });
+    }
+}

@@ -1,0 +1,25 @@
+package org.milena.broker.operation.routing;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.Page;
+
+/** Searches, sorts and pages a list in memory. */
+public final class Lists {
+
+    private Lists() {
+    }
+
+    /** @param name returns the name of an entry, which is both searched and used as the sort key */
+    public static <T> Page<T> page(Stream<T> all, Function<T, String> name, ListQuery query) {
+        String search = query.search().toLowerCase(Locale.ROOT);
+        List<T> matching = all.filter(each -> search.isEmpty() || name.apply(each).toLowerCase(Locale.ROOT).contains(search))
+                .sorted(Comparator.comparing(name)).toList();
+        int from = Math.min(query.from(), matching.size());
+        return new Page<>(matching.subList(from, from + Math.min(query.size(), matching.size() - from)), matching.size());
+    }
+}

@@ -1,0 +1,25 @@
+package org.milena.broker.operation.statistics;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.milena.broker.api.operation.BrokerOperations.CacheUse;
+import org.milena.broker.api.security.QuotaOperations.ThrottledClient;
+import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.Membership.MemberStatus;
+import org.milena.broker.group.GroupCoordinator;
+import org.milena.broker.group.listener.ListenerRegistry;
+import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.share.SharePartitionStatistics;
+
+/**
+ * The components of this broker that overviews and statistics read directly, without a request.
+ *
+ * @param members   the registered brokers, and whether their heartbeats are current
+ * @param cache     the use of the segment cache
+ * @param throttled the clients that quotas throttle
+ * @param listeners the group listeners that report to this broker
+ */
+public record StatisticsSources(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<MemberStatus>> members,
+                           Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled,
+                           Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureLevel features, ListenerRegistry listeners) {
+}

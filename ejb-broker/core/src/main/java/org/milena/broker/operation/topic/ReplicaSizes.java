@@ -1,0 +1,70 @@
+package org.milena.broker.operation.topic;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.operation.routing.Failures;
+import org.milena.broker.operation.routing.RequestRouter;
+
+/** The log size of each replica on the live brokers, as reported by DescribeLogDirs. */
+public final class ReplicaSizes {
+
+    private final Map<TopicPartition, Map<Integer, Long>> sizes = new HashMap<>();
+
+    private ReplicaSizes() {
+    }
+
+    /** Requests the sizes from all live brokers. Fails if any of them fails. */
+    public static CompletableFuture<ReplicaSizes> fetch(RequestRouter router, Caller caller) {
+        Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> responses = new HashMap<>();
+        router.image().brokers().forEach(broker -> responses.put(broker.id(), router.broker(broker.id())
+                .send(caller, new DescribeLogDirsRequestData().setTopics(null), DescribeLogDirsResponseData.class)));
+        return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new)).thenApply(done -> {
+            ReplicaSizes all = new ReplicaSizes();
+            responses.forEach((broker, response) -> all.add(broker, response.join()));
+            return all;
+        });
+    }
+
+    /** Requests the sizes of one topic's partitions from their leaders. The partitions of a leader that fails to respond are omitted. */
+    static CompletableFuture<Map<Integer, Long>> fetchFromLeaders(RequestRouter router, Caller caller, TopicImage topic) {
+        Map<Integer, List<Integer>> byLeader = topic.partitions().stream()
+                .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.mapping(PartitionImage::index, Collectors.toList())));
+        Map<Integer, Long> sizes = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(router.image().brokers().stream().filter(broker -> byLeader.containsKey(broker.id())).map(leader -> {
+            DescribeLogDirsRequestData request = new DescribeLogDirsRequestData();
+            request.topics().add(new DescribableLogDirTopic().setTopic(topic.name()).setPartitions(byLeader.get(leader.id())));
+            return router.broker(leader.id()).send(caller, request, DescribeLogDirsResponseData.class)
+                    .thenAccept(response -> response.results().stream().flatMap(directory -> directory.topics().stream())
+                            .flatMap(logDirTopic -> logDirTopic.partitions().stream())
+                            .forEach(log -> sizes.put(log.partitionIndex(), log.partitionSize())))
+                    .exceptionally(unavailable -> null);
+        }).toArray(CompletableFuture[]::new)).thenApply(done -> Map.copyOf(sizes));
+    }
+
+    private void add(int broker, DescribeLogDirsResponseData response) {
+        Failures.check(response.errorCode(), null);
+        response.results().forEach(directory -> directory.topics().forEach(topic -> topic.partitions().forEach(partition ->
+                sizes.computeIfAbsent(new TopicPartition(topic.name(), partition.partitionIndex()), key -> new HashMap<>())
+                        .put(broker, partition.partitionSize()))));
+    }
+
+    /** Returns the size of the partition's largest replica, or 0 if no live broker has one. */
+    public long partitionSize(TopicPartition partition) {
+        return sizes.getOrDefault(partition, Map.of()).values().stream().mapToLong(Long::longValue).max().orElse(0);
+    }
+
+    public long replicaSize(TopicPartition partition, int broker) {
+        return sizes.getOrDefault(partition, Map.of()).getOrDefault(broker, 0L);
+    }
+}

@@ -39,11 +39,6 @@ public class SqlApi {
         return client.may(Service.SQL, "query");
     }
 
-    /** Whether the user may create persistent queries. */
-    public boolean isMayManage() {
-        return client.may(Service.SQL, "manage");
-    }
-
     /**
      * Returns the body of the response.
      *

@@ -28,11 +28,6 @@ public final class LogConfigs {
         return new LogConfigs(broker, overrides).build(held);
     }
 
-    /** The configuration of a topic under an image. */
-    public static LogConfig of(BrokerConfig broker, MetadataImage image, MetadataImage.TopicImage topic) {
-        return of(broker.with(image), topic.configs(), topic.configsHeld());
-    }
-
     /** The effective value of a boolean topic key. */
     public static boolean flag(BrokerConfig broker, Map<String, String> overrides, String name) {
         return (Boolean) new LogConfigs(broker, overrides).value(name);

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
-import org.milena.broker.metadata.MetadataImage;
 import org.milena.common.config.ConfigKey;
 
 /**
@@ -48,11 +47,6 @@ public record ShareGroupConfig(AutoOffsetReset autoOffsetReset, boolean readComm
                 return -1;
             }
         }
-    }
-
-    /** Parses the values on each call, so a caller on the fetch path should keep the result until the image changes. */
-    public static ShareGroupConfig of(BrokerConfig broker, MetadataImage image, String groupId) {
-        return of(broker, image.groupConfigs().getOrDefault(groupId, Map.of()));
     }
 
     /** @param overrides the group's own configs */

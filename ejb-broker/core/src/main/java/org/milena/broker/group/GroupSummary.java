@@ -44,11 +44,6 @@ public record GroupSummary(String groupId, Group.Type type, String state, String
         return Map.copyOf(lag);
     }
 
-    /** The sum of {@link #lag}. */
-    public long totalLag(Function<TopicPartition, Readable> readable) {
-        return lag(readable).values().stream().mapToLong(Long::longValue).sum();
-    }
-
     /** How many groups are in each state, of each type: {@code classic.Stable} → 3. */
     public static Map<String, Long> countsByState(List<GroupSummary> groups) {
         return groups.stream().collect(java.util.stream.Collectors.groupingBy(

@@ -71,10 +71,6 @@ final class FilePool {
         return scratch;
     }
 
-    int budget() {
-        return budget;
-    }
-
     synchronized int openFiles() {
         return open.size();
     }

@@ -145,10 +145,6 @@ final class LeaderEpochs {
         }
     }
 
-    boolean dirty() {
-        return dirty;
-    }
-
     /** One at a time: a checkpoint may be under way when the log is closed. */
     synchronized void write(boolean durable) throws IOException {
         if (!dirty) {

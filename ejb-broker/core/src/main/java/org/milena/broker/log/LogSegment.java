@@ -142,10 +142,6 @@ final class LogSegment {
         return firstTimestamp;
     }
 
-    boolean dirty() {
-        return flushedSize < size;
-    }
-
     /** What recovery or an open found. */
     void restore(int bytes, long largestTimestamp, long offsetOfLargest, long modified, boolean onDisk) {
         size = bytes;

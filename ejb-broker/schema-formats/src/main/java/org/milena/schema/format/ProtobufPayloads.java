@@ -1,7 +1,6 @@
 package org.milena.schema.format;
 
 import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.Message;
 import org.milena.schema.InvalidPayloadException;
 
 /** Reads and writes the payloads of a Protobuf schema as protobuf-java's messages, for code that maps them to another type system. */
@@ -13,11 +12,6 @@ public final class ProtobufPayloads {
     /** Parses the payload that starts at {@code from}, within the limits on payloads. Its indexes select the type, and strings must be UTF-8. */
     public static DynamicMessage read(ParsedSchema schema, byte[] bytes, int from) throws InvalidPayloadException {
         return ((ProtobufSchema) schema).read(bytes, from, true);
-    }
-
-    /** Returns the message indexes, followed by the message. */
-    public static byte[] write(ParsedSchema schema, Message message) throws InvalidPayloadException {
-        return ((ProtobufSchema) schema).write(message);
     }
 
     /** Returns only the message indexes, which may go into a header. */

@@ -111,10 +111,6 @@ public final class ClassicGroup implements Group {
         return members.get(memberId);
     }
 
-    public boolean hasMember(String memberId) {
-        return members.containsKey(memberId);
-    }
-
     /** The id under which a static member is known now, or null. */
     public String staticMemberId(String groupInstanceId) {
         return staticMembers.get(groupInstanceId);

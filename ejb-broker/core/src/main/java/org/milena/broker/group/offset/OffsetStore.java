@@ -106,10 +106,6 @@ public final class OffsetStore {
         committed.getOrDefault(groupId, Map.of()).forEach((partition, entry) -> visitor.accept(partition, entry.offset));
     }
 
-    public boolean hasOffsets(String groupId) {
-        return committed.containsKey(groupId);
-    }
-
     public boolean hasOpenTransaction(String groupId) {
         return openProducers.containsKey(groupId);
     }

@@ -86,10 +86,6 @@ public final class BatchCursor {
         return buffer.getInt(start + LAST_OFFSET_DELTA_OFFSET);
     }
 
-    public int partitionLeaderEpoch() {
-        return buffer.getInt(start + LEADER_EPOCH_OFFSET);
-    }
-
     public byte magic() {
         return buffer.get(start + MAGIC_OFFSET);
     }

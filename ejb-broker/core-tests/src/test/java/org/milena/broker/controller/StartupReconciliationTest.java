@@ -166,7 +166,7 @@ class StartupReconciliationTest {
         found("old", 1, new Uuid(7, 7));
         try (Logged log = new Logged(StartupReconciliation.class.getName())) {
             broker.start();
-            assertThat(log.messages()).filteredOn(m -> m.contains("held")).singleElement().asString()
+            assertThat(log.messages()).filteredOn(m -> m.contains("suspended")).singleElement().asString()
                     .contains("old", "cleanup.policy and, if it includes delete, retention.ms and retention.bytes");
         }
         assertThat(broker.image().topic("old").configsHeld()).isTrue();

@@ -339,7 +339,7 @@ public abstract class SharedStoreContract {
         BrokerSecurity security = new BrokerSecurity("0123abcd", "SASL_SSL", true, false);
         a.members.register(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL, security));
         Member seen = registered(b.members.heartbeat(2, two.incarnation()), 1);
-        assertThat(seen).usingRecursiveComparison().ignoringFields("beats")
+        assertThat(seen).usingRecursiveComparison().ignoringFields("heartbeats")
             .isEqualTo(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL, security));
         assertThat(a.members.view()).as("without a heartbeat").isEqualTo(a.members.view());
         assertThat(registered(a.members.view(), 1)).isEqualTo(seen);

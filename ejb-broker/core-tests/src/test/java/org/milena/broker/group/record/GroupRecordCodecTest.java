@@ -149,7 +149,7 @@ class GroupRecordCodecTest {
     void damageIsAnErrorWithTheKey() {
         ByteBuffer future = ByteBuffer.allocate(8).putShort(0, (short) 5);
         assertThatThrownBy(() -> GroupRecordCodec.decodeValue(GroupKeys.OFFSET, future))
-                .hasMessageContaining("Version 5").hasMessageContaining("topic=t").hasMessageContaining("up to 4");
+                .hasMessageContaining("Version 5").hasMessageContaining("topic=t").hasMessageContaining("highest supported version is 4");
         byte[] whole = GroupRecordCodec.encodeValue(classicGroup("range", "m1", null));
         for (int length = 2; length < whole.length; length++) {
             ByteBuffer cut = ByteBuffer.wrap(whole, 0, length).slice();

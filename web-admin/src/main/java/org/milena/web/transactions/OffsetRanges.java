@@ -27,7 +27,11 @@ final class OffsetRanges {
     static OffsetRanges of(long watermark, String text) {
         OffsetRanges result = new OffsetRanges(watermark);
         long from = watermark;
-        for (Matcher range = RANGE.matcher(text == null ? "" : text); range.find();) {
+        for (String part : (text == null ? "" : text).split(",", -1)) {
+            Matcher range = RANGE.matcher(part);
+            if (!range.matches()) {
+                return new OffsetRanges(watermark);
+            }
             from += Long.parseLong(range.group(1));
             long end = from + Long.parseLong(range.group(2));
             result.add(from, end);

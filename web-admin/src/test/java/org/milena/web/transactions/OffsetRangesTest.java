@@ -54,5 +54,8 @@ class OffsetRangesTest {
         assertThat(ranges.contains(2)).isTrue();
         assertThat(ranges.contains(3)).isFalse();
         assertThat(OffsetRanges.of(3, null).toText()).isEmpty();
+        for (String metadata : new String[] {"2026-12-24T18:00:00+09:00", "0+9,host 7", "1+2,", "v1+2"}) {
+            assertThat(OffsetRanges.of(3, metadata)).as(metadata).returns(3L, OffsetRanges::watermark).returns("", OffsetRanges::toText);
+        }
     }
 }

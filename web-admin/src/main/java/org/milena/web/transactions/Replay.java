@@ -2,8 +2,10 @@ package org.milena.web.transactions;
 
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.milena.broker.api.operation.Caller;
@@ -59,7 +61,7 @@ public final class Replay implements Runnable {
 
     /**
      * @param selected the dead letters to replay, or null for all pending ones. In that case each partition is replayed up to the last stable offset
-     *     that it has when the replay reaches it, so a record that fails again and returns to the same partition is not sent a second time
+     *     that it has when the replay starts, so a record that fails again and returns to the dead-letter topic is not sent a second time
      */
     Replay(TopicOperations topics, RecordOperations records, GroupOperations groups, Caller caller, String topic, List<Location> selected) {
         this.topics = topics;
@@ -80,7 +82,7 @@ public final class Replay implements Runnable {
             marks.commit();
             try {
                 if (selected == null) {
-                    partitions.forEach(partition -> sendAll(partition.index(), marks));
+                    readOffsets(partitions).forEach((partition, offsets) -> sendAll(partition, Await.result(offsets).stableEnd(), marks));
                 } else {
                     sendSelected(marks);
                 }
@@ -115,16 +117,23 @@ public final class Replay implements Runnable {
         }
     }
 
-    private void sendAll(int partition, ReplayMarks marks) {
-        Offsets offsets = Await.result(records.offsets(caller, topic, partition));
-        marks.add(partition, 0, offsets.first());
+    /** Returns when every request has completed. An unavailable partition fails the replay only when the replay reaches it. */
+    private Map<Integer, CompletionStage<Offsets>> readOffsets(List<Partition> partitions) {
+        Map<Integer, CompletionStage<Offsets>> offsets = new LinkedHashMap<>();
+        partitions.forEach(partition -> offsets.put(partition.index(), records.offsets(caller, topic, partition.index())));
+        offsets.values().forEach(request -> Await.result(request.exceptionally(failure -> null)));
+        return offsets;
+    }
+
+    private void sendAll(int partition, long end, ReplayMarks marks) {
+        marks.add(partition, 0, Await.result(records.offsets(caller, topic, partition)).first());
         long position = marks.firstPending(partition);
-        while (position < offsets.stableEnd() && !stopped) {
+        while (position < end && !stopped) {
             RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, partition, position, BATCH_SIZE, true)));
-            List<StoredRecord> found = page.records().stream().filter(record -> record.offset() < offsets.stableEnd()).toList();
-            marks.add(partition, position, found.isEmpty() ? Math.min(page.next(), offsets.stableEnd()) : found.get(0).offset());
+            List<StoredRecord> found = page.records().stream().filter(record -> record.offset() < end).toList();
+            marks.add(partition, position, found.isEmpty() ? Math.min(page.next(), end) : found.get(0).offset());
             for (int i = 0; i < found.size() && !stopped; i++) {
-                long next = i + 1 < found.size() ? found.get(i + 1).offset() : Math.min(page.next(), offsets.stableEnd());
+                long next = i + 1 < found.size() ? found.get(i + 1).offset() : Math.min(page.next(), end);
                 if (!marks.contains(partition, found.get(i).offset())) {
                     send(partition, found.get(i), next, marks);
                 }

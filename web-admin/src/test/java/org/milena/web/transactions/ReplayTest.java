@@ -2,6 +2,7 @@ package org.milena.web.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
@@ -140,6 +142,21 @@ class ReplayTest {
         assertThat(failed.getState()).isEqualTo(Replay.State.FAILED);
         assertThat(failed.getProblem()).isEqualTo("Topic deleted can't be described: There is no topic deleted");
         assertThat(values(read(false, "", 10))).containsExactly("whose", "lost", "c");
+    }
+
+    @Test
+    void aRecordThatFailsAgainIntoALaterPartitionIsNotReplayedTwice() {
+        sendDeadLetter(0, "a", "orders");
+        RecordOperations failingConsumer = (RecordOperations) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {RecordOperations.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("send")) {
+                        sendDeadLetter(1, "a", "orders");
+                    }
+                    return method.invoke(operations().records(), arguments);
+                });
+        new Replay(operations().topics(), failingConsumer, operations().groups(), ANNA, DLQ_TOPIC, null).run();
+        assertThat(readOrders()).containsExactly("a");
+        assertThat(read(false, "", 10).letters()).extracting(DeadLetter::partition).containsExactly(1);
     }
 
     @Test

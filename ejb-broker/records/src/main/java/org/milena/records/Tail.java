@@ -2,10 +2,13 @@ package org.milena.records;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
@@ -33,10 +36,14 @@ public final class Tail {
     private final RecordMatcher matcher;
     /** The next offset to read, by partition. */
     private final Map<Integer, Long> nextOffsets = new HashMap<>();
+    /** The partitions that existed at the first poll and whose offsets have been unavailable ever since. */
+    private final Set<Integer> unpositioned = new HashSet<>();
     /** The most recent matching records, newest first. */
     private final Deque<Message> retained = new ArrayDeque<>();
     private int bytes;
     private long skipped;
+    /** The partition at which a poll last reached its byte limit. Polls begin after it, so that busy partitions cannot starve the others. */
+    private int lastPartitionAtLimit = -1;
 
     /**
      * The result of a poll.
@@ -66,25 +73,36 @@ public final class Tail {
         Map<Integer, Offsets> readable = source.offsets(partitions);
         int unavailable = partitions.size() - readable.size();
         if (nextOffsets.isEmpty()) {
-            readable.forEach((partition, offsets) ->
-                    nextOffsets.put(partition, Math.max(offsets.first(), offsets.stableEnd() - Math.max(1, INITIAL_RECORDS / readable.size()))));
+            unpositioned.addAll(partitions);
         }
+        readable.forEach((partition, offsets) -> {
+            if (unpositioned.remove(partition)) {
+                nextOffsets.put(partition, Math.max(offsets.first(), offsets.stableEnd() - Math.max(1, INITIAL_RECORDS / readable.size())));
+            }
+        });
         readable.keySet().removeIf(partition -> resumeOffset(partition, readable.get(partition)) >= readable.get(partition).stableEnd());
         List<Message> matches = new ArrayList<>();
         int remainingBytes = MAX_READ_BYTES;
-        for (Map.Entry<Integer, Offsets> partition : readable.entrySet()) {
+        for (int partition : inReadOrder(readable.keySet())) {
             try {
-                remainingBytes -= read(partition.getKey(), partition.getValue(), Math.max(1, MAX_RECORDS_PER_POLL / readable.size()), matches);
+                remainingBytes -= read(partition, readable.get(partition), Math.max(1, MAX_RECORDS_PER_POLL / readable.size()), matches);
             } catch (OperationException e) {
                 unavailable++;
             }
             if (remainingBytes <= 0) {
+                lastPartitionAtLimit = partition;
                 break;
             }
         }
         matches.sort(Message.BY_TIME);
         matches.forEach(this::retain);
         return new View(List.copyOf(retained), skipped, unavailable, matcher.skipped());
+    }
+
+    private List<Integer> inReadOrder(Set<Integer> partitions) {
+        return partitions.stream()
+                .sorted(Comparator.comparing((Integer partition) -> partition <= lastPartitionAtLimit).thenComparing(Comparator.naturalOrder()))
+                .toList();
     }
 
     /**

@@ -74,6 +74,37 @@ class TailTest {
         assertThat(offsets(view)).hasSize(20).allMatch(offset -> offset.startsWith("0:"));
     }
 
+    @Test
+    void aPartitionThatWasUnavailableAtFirstStartsAtItsLatestRecords() throws Exception {
+        topic.failures.put(1, new OperationException(5, "LEADER_NOT_AVAILABLE", true, "Partition orders-1 has no leader"));
+        for (int offset = 500; offset < 3000; offset++) {
+            topic.add(1, record(offset, "old", "x"));
+        }
+        poll(Filter.NONE);
+        topic.failures.clear();
+
+        Tail.View view = poll(Filter.NONE);
+
+        assertThat(view.skipped()).isZero();
+        assertThat(offsets(view)).hasSize(30).startsWith("1:2999");
+    }
+
+    @Test
+    void aBusyPartitionDoesNotStarveTheOthers() throws Exception {
+        Filter filter = new Filter("wanted", "", "", "", "");
+        poll(filter);
+        topic.add(1, record(500, "wanted", "x"));
+        String large = "x".repeat(1 << 20);
+        for (int offset = 500; offset < 510; offset++) {
+            topic.add(0, record(offset, "large", large));
+            if (offset == 504) {
+                assertThat(poll(filter).messages()).as("partition 0 uses up the bytes of this poll").isEmpty();
+            }
+        }
+
+        assertThat(offsets(poll(filter))).containsExactly("1:500");
+    }
+
     private Tail.View poll(Filter filter) throws Exception {
         return tails.follow(CALLER, query(Start.NEWEST, 50, filter)).poll();
     }

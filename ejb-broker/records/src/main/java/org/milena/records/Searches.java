@@ -120,11 +120,12 @@ public final class Searches implements AutoCloseable {
 
     private void makeRoom(String user) {
         List<Search> userSearches = searches.values().stream().map(entry -> entry.search).filter(search -> search.user().equals(user)).toList();
-        if (userSearches.size() >= MAX_PER_USER) {
-            remove(userSearches.get(0));
-        }
-        if (searches.values().stream().filter(entry -> !entry.search.state().isTerminal()).count() >= MAX_UNFINISHED) {
+        Search replaced = userSearches.size() >= MAX_PER_USER ? userSearches.get(0) : null;
+        if (searches.values().stream().filter(entry -> entry.search != replaced && !entry.search.state().isTerminal()).count() >= MAX_UNFINISHED) {
             throw new TooManySearchesException(MAX_UNFINISHED + " searches are already running or queued. Wait for one to finish, or cancel one");
+        }
+        if (replaced != null) {
+            remove(replaced);
         }
         List<Search> finished =
                 new ArrayList<>(searches.values().stream().map(entry -> entry.search).filter(search -> search.state().isTerminal()).toList());

@@ -111,6 +111,18 @@ class SearchesTest {
     }
 
     @Test
+    void aRejectedSearchDoesNotRemoveTheOldestOne() throws Exception {
+        Search ended = start("kim", MATCHES_NOTHING);
+        ended.cancel();
+        for (int i = 0; i < Searches.MAX_UNFINISHED; i++) {
+            start(i < 4 ? "kim" : i < 9 ? "lee" : "user" + i, MATCHES_NOTHING);
+        }
+        assertThatThrownBy(() -> start("kim", MATCHES_NOTHING)).isInstanceOf(TooManySearchesException.class);
+        assertThat(searches.find("kim", ended.id())).containsSame(ended);
+        assertThat(start("lee", MATCHES_NOTHING).state()).as("replaces an unfinished search").matches(state -> !state.isTerminal());
+    }
+
+    @Test
     void anUnexpectedExceptionFailsTheSearchAndIsReported() throws Exception {
         topic.beforeRead = () -> {
             throw new IllegalStateException("broken");

@@ -67,11 +67,15 @@ public final class HeaderLines {
 
     /** Returns the text as a JSON string. Invisible characters are escaped, because a text area would drop them. */
     private static String quote(String text) {
-        return text.chars().mapToObj(c -> {
-            String plain = String.valueOf((char) c);
+        return text.codePoints().mapToObj(c -> {
+            String plain = Character.toString(c);
             return c == '"' || c == '\\' ? "\\" + plain : c < ' '
-                    || !PlainText.escapeInvisible(plain).equals(plain) ? String.format("\\u%04x", c) : plain;
+                    || !PlainText.escapeInvisible(plain).equals(plain) ? unicodeEscapes(plain) : plain;
         }).collect(Collectors.joining("", "\"", "\""));
+    }
+
+    private static String unicodeEscapes(String text) {
+        return text.chars().mapToObj(unit -> String.format("\\u%04x", unit)).collect(Collectors.joining());
     }
 
     /** @throws InputException if the text is invalid or ambiguous; the message names the line or header */

@@ -26,6 +26,11 @@ class HeaderLinesTest {
     }
 
     @Test
+    void escapesAnInvisibleSupplementaryCharacterInAName() {
+        assertThat(roundTrip(header("😀" + Character.toString(0xe0041), "x"))).contains("\"😀\\udb40\\udc41\"");
+    }
+
+    @Test
     void parsesEachSupportedSyntax() {
         assertThat(HeaderLines.read(" source: shop \n\nurl: http://x?a=b\nat=12:30\nid:7\nempty:")).usingRecursiveComparison().isEqualTo(List.of(
                 header("source", "shop"), header("url", "http://x?a=b"), header("at", "12:30"), header("id", "7"), header("empty", "")));

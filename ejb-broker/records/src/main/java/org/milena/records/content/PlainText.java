@@ -48,15 +48,17 @@ public final class PlainText {
      */
     public static String escapeInvisible(String text) {
         StringBuilder result = null;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
+        int i = 0;
+        while (i < text.length()) {
+            int c = text.codePointAt(i);
             String replacement = isLineBreakOrTab(c) ? null : replacement(c);
             if (replacement != null && result == null) {
                 result = new StringBuilder(text.length() + 16).append(text, 0, i);
             }
             if (result != null) {
-                result.append(replacement == null ? String.valueOf(c) : replacement);
+                result.append(replacement == null ? Character.toString(c) : replacement);
             }
+            i += Character.charCount(c);
         }
         return result == null ? text : result.toString();
     }
@@ -73,11 +75,11 @@ public final class PlainText {
         return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length) + "…";
     }
 
-    private static boolean isLineBreakOrTab(char c) {
+    private static boolean isLineBreakOrTab(int c) {
         return c == '\n' || c == '\r' || c == '\t';
     }
 
-    private static String replacement(char c) {
+    private static String replacement(int c) {
         if (c < ' ') {
             return String.valueOf((char) ('\u2400' + c));
         }
@@ -86,7 +88,7 @@ public final class PlainText {
         }
         int type = Character.getType(c);
         boolean hidden = type == Character.CONTROL || type == Character.FORMAT && c != '\u200d' && c != '\u200c'
-                || type == Character.LINE_SEPARATOR || type == Character.PARAGRAPH_SEPARATOR || c >= '\ufffe';
-        return hidden ? String.format("<U+%04X>", (int) c) : null;
+                || type == Character.LINE_SEPARATOR || type == Character.PARAGRAPH_SEPARATOR || c == 0xfffe || c == 0xffff;
+        return hidden ? String.format("<U+%04X>", c) : null;
     }
 }

@@ -50,6 +50,7 @@ class ContentReaderTest {
     void invisibleCharactersInTextAreEscaped() {
         assertThat(decodeAuto("8=FIX.4.4\u00019=12\u0001\n\u001b[31m \u202egnp.exe \u200b \u0085 👩‍💻").text())
                 .isEqualTo("8=FIX.4.4␁9=12␁\n␛[31m <U+202E>gnp.exe <U+200B> <U+0085> 👩‍💻");
+        assertThat(decodeAuto("😀 paid" + Character.toString(0xe0041) + " 😀").text()).isEqualTo("😀 paid<U+E0041> 😀");
     }
 
     @Test

@@ -123,7 +123,10 @@ final class Expression {
     }
 
     private void checkDeadline() {
-        if (cancelled.getAsBoolean() || nanoTime.getAsLong() - deadline > 0) {
+        if (cancelled.getAsBoolean()) {
+            throw new CancellationException("the search was cancelled");
+        }
+        if (nanoTime.getAsLong() - deadline > 0) {
             throw new CancellationException("the evaluation exceeded the limit of 1 s");
         }
     }

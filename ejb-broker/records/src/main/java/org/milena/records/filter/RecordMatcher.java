@@ -31,6 +31,7 @@ public final class RecordMatcher {
     private final String headerName;
     private final TextSearch headerValue;
     private final Expression expression;
+    private final BooleanSupplier cancelled;
     private final Map<Reason, Skipped> skipped = new EnumMap<>(Reason.class);
 
     /** The reason why the current condition may have missed a match; null if it could examine all the data. */
@@ -38,7 +39,7 @@ public final class RecordMatcher {
     private String skipDetail;
 
     /**
-     * @param cancelled checked while an expression is evaluated, which is aborted if it returns true
+     * @param cancelled checked while an expression is evaluated, which is aborted if it returns true; the record does not count as skipped
      * @throws ExpressionException if the filter's expression is invalid
      */
     public RecordMatcher(Filter filter, ContentReader reader, BooleanSupplier cancelled) throws ExpressionException {
@@ -49,6 +50,7 @@ public final class RecordMatcher {
     public RecordMatcher(Filter filter, ContentReader reader, BooleanSupplier cancelled, LongSupplier nanoTime) throws ExpressionException {
         this.filter = filter;
         this.reader = reader;
+        this.cancelled = cancelled;
         this.key = search(filter.key());
         this.value = search(filter.value());
         this.header = search(filter.header());
@@ -69,7 +71,7 @@ public final class RecordMatcher {
                 && (header == null || checkCondition(() -> hasNamedHeader(stored) || inHeaders(header, stored)))
                 && (anywhere == null || checkCondition(() -> inKey(anywhere, stored) || inValue(anywhere, stored) || inHeaders(anywhere, stored)))
                 && (expression == null || checkCondition(() -> evaluate(partition, stored)));
-        if (!matches && skipReason != null) {
+        if (!matches && skipReason != null && !cancelled.getAsBoolean()) {
             skipped.merge(skipReason, new Skipped(skipReason, 1, partition, stored.offset(), skipDetail), (first, next) -> first.plusOne());
         }
         return matches;

@@ -168,6 +168,7 @@ class RecordMatcherTest {
     void aCancelledSearchAbortsTheEvaluation() throws ExpressionException {
         RecordMatcher matcher = new RecordMatcher(new Filter("", "", "", "", "value.id == 42"), reader, () -> true);
         assertThat(matcher.matches(0, ORDER)).isFalse();
+        assertThat(matcher.skipped()).isEmpty();
     }
 
     @Test

@@ -77,9 +77,9 @@ public class UserResource {
     @GET
     @Path("{name}")
     public UserView get(@PathParam("name") String name) {
-        return name.equals(me.getName()) ? view(me.getUser())
-                : users.list(me.caller()).stream().filter(user -> user.name().equals(name)).findFirst().map(this::view)
-                .orElseThrow(() -> new ProblemException(Problem.of(404, "User " + name + " does not exist")));
+        Optional<User> found = name.equals(me.getName()) ? users.find(name)
+                : users.list(me.caller()).stream().filter(user -> user.name().equals(name)).findFirst();
+        return found.map(this::view).orElseThrow(() -> new ProblemException(Problem.of(404, "User " + name + " does not exist")));
     }
 
     /** Creates a user, or alters one. */

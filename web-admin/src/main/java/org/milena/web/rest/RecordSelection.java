@@ -24,7 +24,10 @@ public class RecordSelection {
 
     private static final String BEFORE = "before";
     private static final int DEFAULT_LIMIT = 100;
-    /** A request for a whole topic covers at most this many partitions, because the URL of the next page holds an offset for each. */
+    /**
+     * A request for a whole topic covers at most this many partitions. After a fetch, the URL of the next page holds an offset for each, and a
+     * deletion sends a request for each at the same time.
+     */
     private static final int MAX_PARTITIONS = 100;
 
     @QueryParam("partition")

@@ -12,6 +12,8 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.records.Position;
 import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.rest.view.ContentFormat;
+import org.milena.web.rest.view.NewOffsetsInput;
+import org.milena.web.rest.view.NewOffsetsInput.PartitionTargetInput;
 
 /** Tests the parsing of query parameters and the mapping of errors to problem responses. */
 class RequestTest {
@@ -33,6 +35,19 @@ class RequestTest {
         assertRefused(() -> Positions.parse("positions", "0:1,x"), "positions must be partition:offset");
         assertThat(Positions.parse("positions", "0:5,1:7")).containsExactly(new Position(0, 5, false), new Position(1, 7, false));
         assertThat(Positions.format(List.of(new Position(0, 5, true), new Position(1, 7, false)))).isEqualTo("0:5,1:7");
+    }
+
+    @Test
+    void anOffsetResetHasOneOffsetForEachPartition() {
+        PartitionTargetInput first = new PartitionTargetInput("orders", 0, 5L);
+        PartitionTargetInput second = new PartitionTargetInput("orders", 1, 7L);
+        assertRefused(() -> reset(first, second, new PartitionTargetInput("orders", 0, 7L)),
+                "partitions has different offsets for partition orders-0");
+        assertThat(reset(first, second, first).partitions()).containsExactly(first, second);
+    }
+
+    private static NewOffsetsInput reset(PartitionTargetInput... partitions) {
+        return new NewOffsetsInput(null, List.of(partitions), null, null, null, null, null, null);
     }
 
     private static void assertRefused(ThrowingCallable request, String message) {

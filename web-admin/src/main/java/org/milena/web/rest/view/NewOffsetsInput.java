@@ -1,10 +1,13 @@
 package org.milena.web.rest.view;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.milena.broker.api.operation.GroupOperations.Members;
+import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.web.rest.json.InvalidFieldException;
 
@@ -44,7 +47,7 @@ public record NewOffsetsInput(List<String> topics, List<PartitionTargetInput> pa
 
     public NewOffsetsInput {
         topics = topics == null ? List.of() : topics;
-        partitions = partitions == null ? List.of() : partitions;
+        partitions = partitions == null ? List.of() : partitions.stream().distinct().toList();
         members = members == null ? Members.NONE : members;
         if (topics.isEmpty() && partitions.isEmpty()) {
             throw new InvalidFieldException("topics", "or partitions is required to select the partitions to reset");
@@ -57,6 +60,12 @@ public record NewOffsetsInput(List<String> topics, List<PartitionTargetInput> pa
         }
         if (targets == 1 && partitions.stream().anyMatch(partition -> partition.offset() != null)) {
             throw new InvalidFieldException("partitions", "must not contain offsets if to, toTime, toOffset, shiftBy or likeGroup is specified");
+        }
+        Set<PartitionName> listed = new HashSet<>();
+        for (PartitionTargetInput entry : partitions) {
+            if (!listed.add(new PartitionName(entry.topic(), entry.partition()))) {
+                throw new InvalidFieldException("partitions", "has different offsets for partition " + entry.topic() + "-" + entry.partition());
+            }
         }
         if (toOffset != null && toOffset < 0) {
             throw new InvalidFieldException("toOffset", "must be 0 or more");

@@ -16,7 +16,12 @@ public class DiskReserve {
     /** The value is cached, because every open overview page needs it every few seconds and the broker's response contains all of its configs. */
     private static final long CACHE_TTL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private record CachedValue(long bytes, long atNanos) {
+    /** @param failedUser the user whose request failed, or null if it succeeded; a failure, such as a denial, need not affect other users */
+    private record CachedValue(long bytes, long atNanos, String failedUser) {
+
+        boolean isValidFor(Caller caller) {
+            return System.nanoTime() - atNanos <= CACHE_TTL_NANOS && (failedUser == null || failedUser.equals(caller.name()));
+        }
     }
 
     @EJB
@@ -30,10 +35,11 @@ public class DiskReserve {
     /** Returns the reserve in bytes, or 0 if there is none or the broker's configs cannot be read. */
     public long bytes(Caller caller) {
         CachedValue current = cached;
-        if (current == null || System.nanoTime() - current.atNanos() > CACHE_TTL_NANOS) {
-            current = new CachedValue(Await.result(brokers.settings(caller, configuration.nodeId()).thenApply(settings -> settings.stream()
+        if (current == null || !current.isValidFor(caller)) {
+            current = Await.result(brokers.settings(caller, configuration.nodeId()).thenApply(settings -> settings.stream()
                     .filter(config -> config.name().equals(MIN_FREE_CONFIG)).mapToLong(config -> Long.parseLong(config.value()))
-                    .findFirst().orElse(0)).exceptionally(unavailable -> 0L)), System.nanoTime());
+                    .findFirst().orElse(0)).thenApply(bytes -> new CachedValue(bytes, System.nanoTime(), null))
+                    .exceptionally(unavailable -> new CachedValue(0, System.nanoTime(), caller.name())));
             cached = current;
         }
         return current.bytes();

@@ -103,6 +103,11 @@ public class DeadLetterPage {
         return page().next();
     }
 
+    /** Returns the number of partitions whose dead letters are missing from the page because they have no leader. */
+    public int getUnavailable() {
+        return page().unavailable();
+    }
+
     public Replay getReplay() {
         return replays.latest(name);
     }

@@ -20,9 +20,13 @@ import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
+import org.milena.broker.api.operation.TopicOperations.Partition;
 import org.milena.web.page.Await;
 
-/** Reads a dead-letter topic page by page. The partitions are merged by timestamp, oldest record first. Partitions without a leader are skipped. */
+/**
+ * Reads a dead-letter topic page by page. The partitions are merged by timestamp, oldest record first. A partition without a leader is counted as
+ * unavailable and keeps its position in the cursor.
+ */
 final class DeadLetterReader {
 
     /**
@@ -41,8 +45,11 @@ final class DeadLetterReader {
         this.groups = groups;
     }
 
-    /** @param next the cursor of the next page, to pass to {@link #read}; null on the last page */
-    record LetterPage(List<DeadLetter> letters, String next) {
+    /**
+     * @param next        the cursor of the next page, to pass to {@link #read}; null on the last page
+     * @param unavailable the number of partitions that were not read because they have no leader
+     */
+    record LetterPage(List<DeadLetter> letters, String next, int unavailable) {
     }
 
     /** The dead letters that were read from one partition, the offset of the next read, and whether the last stable offset was reached. */
@@ -56,11 +63,12 @@ final class DeadLetterReader {
     LetterPage read(Caller caller, String topic, boolean includeReplayed, String cursor, int pageSize) {
         ReplayMarks marks = ReplayMarks.read(groups, caller, topic);
         Map<Integer, Long> startOffsets = parseCursor(cursor);
-        List<PartitionSlice> slices = Await.result(topics.describe(caller, topic)).partitions().stream().filter(partition -> partition.leader() >= 0)
+        List<Partition> partitions = Await.result(topics.describe(caller, topic)).partitions();
+        List<PartitionSlice> slices = partitions.stream().filter(partition -> partition.leader() >= 0)
                 .map(partition -> readPartition(caller, topic, partition.index(), includeReplayed, startOffsets.getOrDefault(partition.index(), 0L),
                         pageSize, marks)).toList();
         List<DeadLetter> letters = merge(slices, pageSize);
-        return new LetterPage(letters, nextCursor(slices, letters));
+        return new LetterPage(letters, nextCursor(startOffsets, slices, letters), partitions.size() - slices.size());
     }
 
     /**
@@ -110,9 +118,9 @@ final class DeadLetterReader {
         return new PartitionSlice(partition, letters, next, next >= offsets.stableEnd());
     }
 
-    private static String nextCursor(List<PartitionSlice> slices, List<DeadLetter> shown) {
+    private static String nextCursor(Map<Integer, Long> startOffsets, List<PartitionSlice> slices, List<DeadLetter> shown) {
         boolean hasMore = false;
-        Map<Integer, Long> offsets = new TreeMap<>();
+        Map<Integer, Long> offsets = new TreeMap<>(startOffsets);
         for (PartitionSlice slice : slices) {
             DeadLetter firstUnshown = slice.letters().stream().filter(letter -> !shown.contains(letter)).findFirst().orElse(null);
             hasMore |= firstUnshown != null || !slice.reachedEnd();

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -25,6 +26,9 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
+import org.milena.broker.api.operation.TopicOperations;
+import org.milena.broker.api.operation.TopicOperations.Partition;
+import org.milena.broker.api.operation.TopicOperations.TopicDescription;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.web.page.Await;
@@ -120,7 +124,7 @@ class ReplayTest {
         assertThat(replayedOffset(0)).as("the first pending dead letter").isZero();
         assertThat(replay(null).getSent()).isEqualTo(3);
         assertThat(readOrders()).containsExactly("c", "a", "b", "d");
-        assertThat(read(false, "", 10)).isEqualTo(new LetterPage(List.of(), null));
+        assertThat(read(false, "", 10)).isEqualTo(new LetterPage(List.of(), null, 0));
         assertThat(replayedOffset(0)).as("after the last marker, so the group has no lag").isEqualTo(8);
         assertThat(replay(null).getSent()).isZero();
         sendDeadLetter(0, "e", "orders");
@@ -186,6 +190,24 @@ class ReplayTest {
         assertThat(values(second)).containsExactly("v3", "v4", "v5");
         assertThat(values(third)).containsExactly("v6");
         assertThat(third.next()).isNull();
+    }
+
+    @Test
+    void aPartitionWithoutALeaderIsReportedAndKeepsItsPlaceInTheCursor() {
+        for (int i = 0; i < 7; i++) {
+            sendDeadLetter(i % 2, "v" + i, "orders");
+        }
+        TopicDescription description = new TopicDescription(DLQ_TOPIC, "id", false,
+                List.of(new Partition(0, 1, 0, List.of(1), List.of(1)), new Partition(1, -1, 0, List.of(1), List.of())));
+        TopicOperations oneOffline = (TopicOperations) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {TopicOperations.class},
+                (proxy, method, arguments) -> CompletableFuture.completedStage(description));
+        LetterPage first = read(false, "", 2);
+        LetterPage second = new DeadLetterReader(oneOffline, operations().records(), operations().groups())
+                .read(ANNA, DLQ_TOPIC, false, first.next(), 2);
+        assertThat(values(first)).containsExactly("v0", "v1");
+        assertThat(values(second)).containsExactly("v2", "v4");
+        assertThat(second.unavailable()).isOne();
+        assertThat(values(read(false, second.next(), 10))).containsExactly("v3", "v5", "v6");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -230,19 +231,23 @@ class ReplayTest {
         Replay replay = replay(null);
         assertThat(replay.getState()).isEqualTo(Replay.State.FAILED);
         assertThat(replay.getSent()).isZero();
+        assertThat(replay.getProblem()).endsWith("Cannot append to internal topic __consumer_offsets");
     }
 
     @Test
-    void aReplayRequiresWriteAccessToTheOriginalTopic() {
+    void aReplayRequiresTheOperatorRoleAndAccessToTheOriginalTopic() {
         broker.broker().access().users().save(ANNA, new User("only-letters", Role.OPERATOR, List.of(DLQ_TOPIC), List.of(DLQ_TOPIC), false));
         broker.broker().access().users().save(ANNA, new User("reader", Role.READER, List.of(), List.of(), false));
         sendDeadLetter(0, "a", "orders");
-        for (String user : List.of("only-letters", "reader")) {
+        Map<String, String> reasons = Map.of("only-letters", "may only use topics that begin with orders.DLT, not orders",
+                "reader", "requires the role operator, but reader has the role reader");
+        reasons.forEach((user, reason) -> {
             Replay replay = new Replay(operations().topics(), operations().records(), operations().groups(),
                     new Caller(user, Caller.Origin.CONSOLE, null), DLQ_TOPIC, null);
             replay.run();
             assertThat(replay.getState()).as(user).isEqualTo(Replay.State.FAILED);
-        }
+            assertThat(replay.getProblem()).as(user).endsWith(reason);
+        });
         assertThat(readOrders()).isEmpty();
         assertThat(values(read(false, "", 2))).containsExactly("a");
     }

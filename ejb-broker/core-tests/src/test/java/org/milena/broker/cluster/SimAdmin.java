@@ -42,8 +42,16 @@ record SimAdmin(SimCluster cluster) {
     }
 
     Errors reassign(String topic, Integer... replicas) {
+        return alterReassignment(topic, List.of(replicas));
+    }
+
+    Errors cancelReassignment(String topic) {
+        return alterReassignment(topic, null);
+    }
+
+    private Errors alterReassignment(String topic, List<Integer> replicas) {
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTopics(List.of(
-                new ReassignableTopic().setName(topic).setPartitions(List.of(new ReassignablePartition().setReplicas(List.of(replicas))))));
+                new ReassignableTopic().setName(topic).setPartitions(List.of(new ReassignablePartition().setReplicas(replicas)))));
         return Errors.forCode(askController(request, AlterPartitionReassignmentsResponseData.class).responses().get(0).partitions().get(0)
                 .errorCode());
     }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -42,6 +43,9 @@ import org.milena.broker.replication.IsrProposal;
 public final class Failover {
 
     private static final System.Logger LOG = System.getLogger(Failover.class.getName());
+
+    private static final Comparator<HeldReplica> BY_EPOCH_AND_LENGTH = Comparator.comparingInt(HeldReplica::latestEpoch)
+            .thenComparingLong(HeldReplica::logEndOffset);
 
     /** The generated {@code equals} and {@code hashCode} are slow until the JIT has compiled them, and a failover cannot wait for that. */
     private record PartitionKey(Uuid topic, int partition) {
@@ -291,9 +295,24 @@ public final class Failover {
             LOG.log(Level.WARNING, "Partition {0}-{1,number,#} is led by broker {2,number,#} again after an unclean shutdown of its machine. "
                     + "No other replica was in the ISR, so the latest records may be lost", topic.name(), partition.index(), leader);
         }
-        int epoch = Math.max(partition.leaderEpoch(), latestEpoch(key)) + 1;
+        int epoch = nextLeaderEpoch(topic.id(), partition);
         return changes.change(topic, partition, leader, epoch, partition.replicas(), availableIsr.isEmpty() ? List.of(leader) : availableIsr,
                 complete);
+    }
+
+    /** The leader epoch for an election: higher than the epoch in the metadata and in every reported log. */
+    int nextLeaderEpoch(Uuid topic, PartitionImage partition) {
+        return Math.max(partition.leaderEpoch(), latestEpoch(new PartitionKey(topic, partition.index()))) + 1;
+    }
+
+    /** If the metadata is older than the logs, returns the replica with the highest epoch and then the longest log among those that can lead. */
+    Optional<Integer> longestLiveLog(Uuid topic, PartitionImage partition) {
+        if (!isOlderThanLogs(topic, partition)) {
+            return Optional.empty();
+        }
+        return newerLogsByBroker(new PartitionKey(topic, partition.index())).entrySet().stream()
+                .filter(log -> partition.replicas().contains(log.getKey()) && canLead(log.getKey(), topic, partition.index()))
+                .max(Map.Entry.comparingByValue(BY_EPOCH_AND_LENGTH)).map(Map.Entry::getKey);
     }
 
     /** The highest leader epoch in the reported logs of a partition whose metadata is older than its logs; -1 for any other partition. */
@@ -323,9 +342,8 @@ public final class Failover {
         if (logs.isEmpty() || !partition.replicas().stream().allMatch(member -> reports.containsKey(member) && liveBrokers.containsKey(member))) {
             return changes.change(topic, partition, -1, partition.leaderEpoch(), partition.replicas(), partition.isr(), isrAndEligible(partition));
         }
-        int leader = Collections.max(logs.entrySet(), Comparator.comparingInt((Map.Entry<Integer, HeldReplica> log) -> log.getValue().latestEpoch())
-                .thenComparingLong(log -> log.getValue().logEndOffset())).getKey();
-        int epoch = Math.max(partition.leaderEpoch(), latestEpoch(key)) + 1;
+        int leader = Collections.max(logs.entrySet(), Map.Entry.comparingByValue(BY_EPOCH_AND_LENGTH)).getKey();
+        int epoch = nextLeaderEpoch(topic.id(), partition);
         return changes.change(topic, partition, leader, epoch, partition.replicas(), List.of(leader), List.of(leader));
     }
 

@@ -25,7 +25,8 @@ public final class PreferredElections {
     }
 
     /**
-     * Elects the first replica of each requested partition, if it is in the ISR, is live and has disk space.
+     * Elects the first replica of each requested partition, if it is in the ISR, is live and has disk space. A partition whose metadata is
+     * older than its logs is skipped, because its ISR may be outdated.
      *
      * @return the partitions whose leader has changed
      */
@@ -37,7 +38,7 @@ public final class PreferredElections {
                 int preferred = partition.replicas().get(0);
                 TopicPartition tp = new TopicPartition(topic.name(), partition.index());
                 if (partition.leader() != preferred && requested.test(tp) && partition.isr().contains(preferred)
-                        && failover.canAcceptWrites(preferred, topic.id(), partition.index())) {
+                        && failover.canAcceptWrites(preferred, topic.id(), partition.index()) && !failover.isOlderThanLogs(topic.id(), partition)) {
                     changes.change(topic, partition, preferred, partition.leaderEpoch() + 1, partition.replicas(), partition.isr(),
                             isrAndEligible(partition));
                     changed.add(tp);

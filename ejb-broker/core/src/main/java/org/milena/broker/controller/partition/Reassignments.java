@@ -124,11 +124,12 @@ public final class Reassignments {
         List<Integer> complete = isrAndEligible(partition);
         Reassignment next = partition.reassignment().withTarget(target, partition.replicas(), complete);
         List<Integer> replicas = next.interimReplicas(target);
+        ensureLongestLogIsKept(topic, partition, replicas);
         if (next.isUnderway()) {
             LOG.log(Level.INFO, "Reassigning partition {0}-{1} from replicas {3} to {2}", topic.name(), String.valueOf(partition.index()), target,
                     partition.replicas());
         }
-        changes.change(topic, partition, partition.leader(), nextLeaderEpoch(partition, replicas), replicas, next, partition.isr(), complete);
+        changes.change(topic, partition, partition.leader(), nextLeaderEpoch(topic, partition, replicas), replicas, next, partition.isr(), complete);
     }
 
     private void cancel(TopicImage topic, PartitionImage partition, PartitionBatch changes) {
@@ -143,6 +144,7 @@ public final class Reassignments {
             throw new InvalidReplicaAssignmentException("Unable to revert partition assignment for " + topic.name() + ":" + partition.index()
                     + " because it would require an unclean leader election.");
         }
+        ensureLongestLogIsKept(topic, partition, replicas);
         if (isr.size() < Math.min(changes.minIsr(topic), replicas.size())) {
             LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is cancelled. The added replicas are removed when enough of the original "
                     + "replicas {2} are in the ISR", topic.name(), String.valueOf(partition.index()), replicas);
@@ -151,15 +153,26 @@ public final class Reassignments {
         }
         LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is cancelled. Its replicas remain {2}", topic.name(),
                 String.valueOf(partition.index()), replicas);
-        changes.change(topic, partition, leader, nextLeaderEpoch(partition, replicas), replicas, Reassignment.NONE, isr, isrAndEligible(partition));
+        changes.change(topic, partition, leader, nextLeaderEpoch(topic, partition, replicas), replicas, Reassignment.NONE, isr,
+                isrAndEligible(partition));
+    }
+
+    /** While the metadata is older than the logs, any replica may be the only one with all committed records. */
+    private void ensureLongestLogIsKept(TopicImage topic, PartitionImage partition, List<Integer> replicas) {
+        if (!replicas.containsAll(partition.replicas()) && failover.isOlderThanLogs(topic.id(), partition)) {
+            throw new InvalidReplicaAssignmentException("No replica of " + topic.name() + "-" + partition.index() + " can be removed until it has a "
+                    + "leader, because its metadata is older than its logs. Start all of the brokers " + partition.replicas()
+                    + ", or run an unclean leader election.");
+        }
     }
 
     /**
      * A change of the replica set bumps the leader epoch. That fences the removed followers, and makes a leader that had no followers begin to
-     * replicate.
+     * replicate. Metadata that is older than the logs keeps its epoch, by which {@link Failover} recognises it.
      */
-    private static int nextLeaderEpoch(PartitionImage partition, List<Integer> replicas) {
-        return partition.leaderEpoch() + (Set.copyOf(replicas).equals(Set.copyOf(partition.replicas())) ? 0 : 1);
+    private int nextLeaderEpoch(TopicImage topic, PartitionImage partition, List<Integer> replicas) {
+        boolean keepsEpoch = Set.copyOf(replicas).equals(Set.copyOf(partition.replicas())) || failover.isOlderThanLogs(topic.id(), partition);
+        return partition.leaderEpoch() + (keepsEpoch ? 0 : 1);
     }
 
     /** The replicas that have all committed records. */

@@ -77,7 +77,8 @@ public final class UncleanElections {
             for (PartitionImage partition : topic.partitions()) {
                 int leader = partition.leader() < 0 && allowed.test(topic, partition) ? candidate(topic, partition) : -1;
                 if (leader >= 0) {
-                    changes.change(topic, partition, leader, partition.leaderEpoch() + 1, partition.replicas(), List.of(leader), List.of(leader));
+                    int epoch = failover.nextLeaderEpoch(topic.id(), partition);
+                    changes.change(topic, partition, leader, epoch, partition.replicas(), List.of(leader), List.of(leader));
                     failover.onUncleanElection(leader, topic.id(), partition.index());
                     elected.add(new TopicPartition(topic.name(), partition.index()));
                 }
@@ -89,8 +90,9 @@ public final class UncleanElections {
     }
 
     private int candidate(TopicImage topic, PartitionImage partition) {
-        return Stream.concat(partition.replicas().stream().filter(replica -> failover.canLead(replica, topic.id(), partition.index())),
-                partition.replicas().stream().filter(replica -> failover.canCreateLog(replica, topic.id(), partition.index())))
-                .findFirst().orElse(-1);
+        Stream<Integer> candidates = Stream.concat(
+                partition.replicas().stream().filter(replica -> failover.canLead(replica, topic.id(), partition.index())),
+                partition.replicas().stream().filter(replica -> failover.canCreateLog(replica, topic.id(), partition.index())));
+        return failover.longestLiveLog(topic.id(), partition).or(candidates::findFirst).orElse(-1);
     }
 }

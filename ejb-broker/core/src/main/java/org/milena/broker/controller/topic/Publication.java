@@ -65,7 +65,7 @@ final class Publication {
 
     private CompletableFuture<Void> undo(TopicImage partitions, Runnable forget, Throwable cause) {
         if (cause instanceof PendingPartitions.CreationInDoubtException) {
-            return CompletableFuture.failedFuture(cause);
+            return CompletableFuture.failedFuture(cause.getCause()); // The cause determines the client's error code.
         }
         CompletableFuture<Void> undone;
         try {

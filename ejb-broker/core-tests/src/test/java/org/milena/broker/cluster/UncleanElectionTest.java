@@ -2,6 +2,7 @@ package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.common.TopicPartition;
@@ -155,5 +156,28 @@ class UncleanElectionTest {
         cluster.node(3).start();
         cluster.world.advance(5_000);
         assertReplicaHas(3, "orders", "später");
+    }
+
+    @Test
+    void aReplicaWhoseLogStartsBeyondTheEndOfTheNewLeaderCopiesItsRecords() {
+        start(Map.of());
+        topics.create("orders", 2, 3);
+        topics.write("orders", "a");
+        cluster.node(3).kill();
+        cluster.world.advance(5_000);
+        topics.write("orders", "lost");
+        topics.write("orders", "lost too");
+        topics.leader("orders").log().advanceLogStart(3);
+        topics.leader("orders").log().directory().keepLogStarts();
+        cluster.node(2).kill();
+        cluster.node(3).start();
+        cluster.world.advance(5_000);
+        assertThat(admin.electUncleanly("orders")).isEqualTo(Errors.NONE);
+        cluster.node(2).start();
+        assertThat(cluster.node(2).log(new TopicPartition("orders", 0)).logStartOffset()).isEqualTo(3);
+        cluster.world.advance(5_000);
+        List.of("b", "c", "d").forEach(value -> topics.write("orders", value));
+        cluster.world.advance(5_000);
+        assertReplicaHas(2, "orders", "b", "c", "d");
     }
 }

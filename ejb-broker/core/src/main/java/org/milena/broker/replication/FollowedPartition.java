@@ -326,12 +326,16 @@ public final class FollowedPartition implements ReadableReplica {
                     topicPartition(), endOffset, log.logEndOffset(), leader);
         }
         highWatermark = Math.min(highWatermark, endOffset);
-        log.truncateTo(Math.max(endOffset, log.logStartOffset()));
+        if (endOffset < log.logStartOffset()) { // After an unclean election, the leader may write these offsets again.
+            log.restartAt(endOffset);
+        } else {
+            log.truncateTo(endOffset);
+        }
     }
 
     /**
      * Handles OFFSET_OUT_OF_RANGE. A log that ends below the leader's log start offset restarts there; one that is too long is truncated to the
-     * leader's high watermark.
+     * leader's high watermark. That loses no records: a log that is too long and has a leader epoch gets a diverging epoch instead of this error.
      */
     void handleOutOfRange(long leaderStartOffset, long leaderHighWatermark) {
         if (ended) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.group.SimWorld;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage.Address;
+import org.milena.broker.testing.Logged;
 
 /** Tests {@link Membership} with two brokers that send heartbeats to the same store. */
 class MembershipTest {
@@ -172,6 +173,28 @@ class MembershipTest {
         heartbeatFor(Membership.SESSION_TIMEOUT_MS + Membership.LEVEL_RAISE_DELAY_MS + 2_000, upgraded);
         assertThat(upgraded.level).isEqualTo(2);
         assertThatThrownBy(first.membership::heartbeat).as("the older broker was only paused").isInstanceOf(StaleBrokerEpochException.class);
+    }
+
+    @Test
+    void aFeatureLevelThatAnOlderBrokerHasJustPreventedIsNotLogged() {
+        Broker upgraded = new Broker(2, 12, 2);
+        new Broker(1, 13, 2);
+        MemberStore racingStore = (MemberStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MemberStore.class},
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("raiseLevel") && store.view().members().size() == 2) {
+                        new Broker(3, 14, 1);
+                    }
+                    return method.invoke(upgraded.ownStore, arguments);
+                });
+        Membership membership = new Membership(racingStore, 2, 12, world, upgraded);
+        try (Logged log = new Logged(Membership.class.getName())) {
+            for (int i = 0; i < 1_000 && upgraded.level < 2; i++) { // The level rises once the older broker is considered dead.
+                world.advance(Membership.HEARTBEAT_INTERVAL_MS);
+                membership.heartbeat();
+            }
+            assertThat(upgraded.level).isEqualTo(2);
+            assertThat(log.messages()).filteredOn(message -> message.startsWith("The cluster now uses feature level 2")).hasSize(1);
+        }
     }
 
     @Test

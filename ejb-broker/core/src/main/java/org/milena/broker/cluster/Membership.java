@@ -236,8 +236,10 @@ public final class Membership {
         int commonLevel = running.stream().mapToInt(Member::level).min().orElse(view.level());
         if (commonLevel > view.level() && clock.nanoTime() - stableSinceNanos >= TimeUnit.MILLISECONDS.toNanos(LEVEL_RAISE_DELAY_MS)) {
             store.raiseLevel(commonLevel, deadIncarnations);
-            LOG.log(Level.INFO, "The cluster now uses feature level {0}, which all brokers support. Brokers of an earlier release can no longer join",
-                    String.valueOf(commonLevel));
+            if (store.view().level() >= commonLevel) { // An older broker may have registered since the heartbeat.
+                LOG.log(Level.INFO, "The cluster now uses feature level {0}, which all brokers support. Brokers of an earlier release can no longer "
+                        + "join", String.valueOf(commonLevel));
+            }
         }
     }
 

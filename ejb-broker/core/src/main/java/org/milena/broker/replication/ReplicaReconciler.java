@@ -404,6 +404,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
                 missing++;
             }
         }
+        // A retry also counts the logs of the earlier attempt as missing. On a full disk their files may remain, so the topic id must be remembered.
         boolean complete = missing == 0 && logs.directories().stream().allMatch(LogDirectory::online);
         CompletableFuture.allOf(byDirectory.entrySet().stream()
                 .map(each -> runOnDisk(each.getKey(), () -> partitions.remove(topic, each.getValue())))

@@ -59,12 +59,13 @@ class DeletedRecordsTest {
     @Test
     void theResponseWaitsUntilAllInSyncReplicasHaveDeleted() {
         CompletableFuture<ApiMessage> response = delete(7, 30_000);
-        response.thenRun(() -> cluster.nodes.forEach(node -> assertThat(node.log(ORDERS).logStartOffset()).as("node " + node.id).isEqualTo(7)));
+        CompletableFuture<List<Long>> startOffsetsAtResponse = response.thenApply(done ->
+                cluster.nodes.stream().map(node -> node.log(ORDERS).logStartOffset()).toList());
         cluster.world.advance(1);
         assertThat(response).as("the followers don't know yet").isNotDone();
         cluster.world.advance(1_000);
         assertThat(result(response).lowWatermark()).isEqualTo(7);
-        assertThat(response.thenRun(() -> { })).isCompleted();
+        assertThat(startOffsetsAtResponse).isCompletedWithValue(List.of(7L, 7L, 7L));
         CompletableFuture<ApiMessage> again = delete(3, 30_000);
         cluster.world.advance(10);
         assertThat(result(again).lowWatermark()).as("the offset is below the log start offset").isEqualTo(7);

@@ -63,7 +63,7 @@ final class SimClient {
             return to.serve(-1, ApiKeys.forId(message.apiKey()), (short) version, message).thenApply(SimPeers::withCopiedRecords)
                     .thenApply(response -> {
                 cluster.trace(() -> "broker " + to.id + " answers " + message + " with " + response);
-                onServed.accept(type.cast(response));
+                runCheck(() -> onServed.accept(type.cast(response)));
                 return type.cast(response);
             });
         }, onResponse, onNoResponse);
@@ -91,10 +91,22 @@ final class SimClient {
         cluster.transmit(HOST, to.id, () -> {
             if (to.running()) {
                 serve.get().thenAccept(response -> {
-                    history.onResponse(to);
+                    runCheck(() -> history.onResponse(to));
                     cluster.transmit(to.id, HOST, () -> once.accept(() -> onResponse.accept(response)));
                 });
             }
         });
+    }
+
+    /** Runs a check in a future's callback. The future would swallow a failure, so the simulation's next task throws it. */
+    private void runCheck(Runnable check) {
+        try {
+            check.run();
+        } catch (RuntimeException | AssertionError e) {
+            cluster.world.execute(() -> {
+                throw new AssertionError(e);
+            });
+            throw e;
+        }
     }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  */
 public final class AddedSources {
 
-    private static final String[] CHANGES = {"--name-status", "--find-renames", "-l0"};
+    /** Lists each changed file with its status. {@code -l0} lifts git's limit on the number of files among which it detects renames. */
+    private static final String[] DIFF_OPTIONS = {"--name-status", "--find-renames", "-l0"};
 
     private final Path root;
 
@@ -43,7 +44,7 @@ public final class AddedSources {
 
     private Stream<String> changes(String command, String... arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(command));
-        all.addAll(List.of(CHANGES));
+        all.addAll(List.of(DIFF_OPTIONS));
         all.addAll(List.of(arguments));
         all.addAll(List.of("--", "*.java"));
         return git(all.toArray(String[]::new)).lines();

@@ -28,19 +28,21 @@ public final class SpreadsheetCells {
 
     private static String escapeFormulas(String text) {
         StringBuilder escaped = new StringBuilder(text.length() + 1);
-        boolean atStart = true;
-        // The separators after which a cell would begin here, with at most padding in between.
+        boolean atStart = true; // whether only padding precedes the current character
+        // The separators that precede the current character with only padding in between. A parser that splits at one of them starts a cell here.
         String openingSeparators = "";
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             boolean formula = (atStart || !openingSeparators.isEmpty()) && FORMULA_PREFIXES.indexOf(c) >= 0
-                    && !isNumber(text, i, atStart, openingSeparators);
+                    && !isNegativeNumberCell(text, i, atStart, openingSeparators);
             if (formula || i == 0 && "\t\r\n".indexOf(c) >= 0) {
                 escaped.append('\'');
             }
             escaped.append(c);
             atStart &= isPadding(c);
-            if (c == '"') { // a parser that splits at this comma ignores quoting, so its cell begins with a literal quote and is not a formula
+            // A parser that splits at a comma inside the text ignores quoting. After a comma, it reads a quote as the cell's first character, so
+            // no formula can start there. After other separators, a quote may be stripped, so they stay open.
+            if (c == '"') {
                 openingSeparators = openingSeparators.replace(",", "");
             } else if (!isPadding(c)) {
                 openingSeparators = "";
@@ -57,8 +59,8 @@ public final class SpreadsheetCells {
         return Character.isSpaceChar(c) || Character.isISOControl(c) || Character.getType(c) == Character.FORMAT;
     }
 
-    /** Whether the cell that begins here holds only a negative number, however the file is split. */
-    private static boolean isNumber(String text, int from, boolean atStart, String openingSeparators) {
+    /** Whether the cell that begins at {@code from} holds only a negative number, however the file is split. Such a minus sign needs no escape. */
+    private static boolean isNegativeNumberCell(String text, int from, boolean atStart, String openingSeparators) {
         Matcher number = NEGATIVE_NUMBER.matcher(text).region(from, text.length());
         if (!number.lookingAt()) {
             return false;
@@ -67,6 +69,8 @@ public final class SpreadsheetCells {
             return true;
         }
         char next = text.charAt(number.end());
+        // More text follows. At the start, that text is part of the cell. Elsewhere the number must be followed by something that ends the cell in
+        // every parser: CR, LF, or the same comma, semicolon or tab that opened the cell.
         return !atStart && (next == '\r' || next == '\n' || openingSeparators.equals(String.valueOf(next)) && LINE_BREAKS.indexOf(next) < 0);
     }
 }

@@ -4,8 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Identifies the in-doubt XA branches that block the committed offsets of a group, once for each partition and branch. Not thread-safe: only the
- * thread that maintains the group membership calls it.
+ * Identifies the in-doubt XA branches that block the committed offsets of a group. A branch that contains an offset commit blocks that offset: the
+ * broker does not return it until the branch ends. Each branch is reported once per partition.
+ *
+ * <p>Not thread-safe: only the thread that maintains the group membership calls it.
  */
 final class BlockedOffsets {
 
@@ -18,7 +20,7 @@ final class BlockedOffsets {
      * The transaction that most recently blocked the committed offset of a partition.
      *
      * @param resolved whether no further lookup is needed, because one has succeeded or the producer id is unknown
-     * @param reported whether the transaction is an XA branch, which {@link BlockedOffsets#identifyBranch} has then returned
+     * @param reported whether {@link BlockedOffsets#identifyBranch} has found the transaction to be an XA branch and has returned it
      */
     private record Blocker(long producerId, boolean resolved, boolean reported) {
     }
@@ -34,7 +36,7 @@ final class BlockedOffsets {
 
     /**
      * Must be called each time an offset fetch fails with {@code UNSTABLE_OFFSET_COMMIT}. A transaction is looked up only when it blocks the
-     * partition for the second time, because at the first time it may be about to end.
+     * partition for the second time, because a transaction that blocks only one fetch was simply about to end.
      *
      * @param producerId the producer id of the blocking transaction; -1 if the broker did not report it
      * @return the blocking branch if this call has identified it; otherwise null

@@ -38,7 +38,7 @@ final class TopicCreation {
         this.cluster = cluster;
     }
 
-    /** See {@link Cluster#define}. */
+    /** Creates the topic if it does not exist, and otherwise returns how it differs from the definition. Implements {@link Cluster#define}. */
     TopicDifferences define(TopicDefinition definition, Deadline deadline) throws ClientException {
         MetadataResponseData response = cluster.metadata(new MetadataRequestData().setAllowAutoTopicCreation(false)
                 .setTopics(List.of(new MetadataRequestTopic().setName(definition.name()))), deadline);

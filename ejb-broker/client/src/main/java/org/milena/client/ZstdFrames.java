@@ -24,15 +24,17 @@ final class ZstdFrames {
     private static final int MAX_WINDOW_BYTES = 8 * 1024 * 1024;
     /** {@link #MAX_WINDOW_BYTES} encoded as a window descriptor: exponent 13 (1 KiB times 2^13) and mantissa 0. */
     private static final byte MAX_WINDOW_DESCRIPTOR = 13 << 3;
+    /** The size of the shortest frame header: the magic number, the frame header descriptor and the window descriptor. */
     private static final int MIN_HEADER_BYTES = 6;
-    private static final int SINGLE_SEGMENT = 0x20;
-    private static final int CHECKSUM = 0x04;
-    private static final int DICTIONARY = 0x03;
+    private static final int SINGLE_SEGMENT_FLAG = 0x20;
+    private static final int CHECKSUM_FLAG = 0x04;
+    private static final int DICTIONARY_ID_MASK = 0x03;
 
     /**
      * The position and limits of one frame.
      *
      * @param blocksOffset the offset of the first block, after the frame header
+     * @param end the offset after the frame's last byte
      * @param window the window size, which is the maximum distance of a back-reference
      * @param maxBytes   an upper bound of the decompressed size
      */
@@ -69,28 +71,29 @@ final class ZstdFrames {
             throw new IOException("the zstd data does not begin with a frame header");
         }
         int descriptor = in.get();
-        boolean singleSegment = (descriptor & SINGLE_SEGMENT) != 0;
-        if ((descriptor & DICTIONARY) != 0) {
+        boolean singleSegment = (descriptor & SINGLE_SEGMENT_FLAG) != 0;
+        if ((descriptor & DICTIONARY_ID_MASK) != 0) {
             throw new IOException("the zstd data requires a dictionary, which Kafka does not support");
         }
-        long window = singleSegment ? 0 : window(in.get());
+        long window = singleSegment ? 0 : windowSize(in.get());
         long size = contentSize(in, descriptor >> 6 & 3, singleSegment);
         int blocksOffset = in.position();
         long maxBytes = 0;
         for (boolean last = false; !last; ) {
+            // A block header has three bytes: a last-block bit, two bits for the type (0 raw, 1 one repeated byte, 2 compressed), and the length.
             int header = in.get() & 0xff | (in.getShort() & 0xffff) << 8;
             last = (header & 1) != 0;
             int length = header >>> 3;
             int type = header >> 1 & 3;
             maxBytes += type == 2 ? MAX_BLOCK_BYTES : length;
-            in.position(in.position() + (type == 1 ? 1 : length)); // a block of type 1 is one byte, repeated
+            in.position(in.position() + (type == 1 ? 1 : length));
         }
-        boolean hasChecksum = (descriptor & CHECKSUM) != 0;
+        boolean hasChecksum = (descriptor & CHECKSUM_FLAG) != 0;
         in.position(in.position() + (hasChecksum ? 4 : 0));
         return new Frame(blocksOffset, in.position(), singleSegment ? size : window, size < 0 ? maxBytes : Math.min(size, maxBytes), hasChecksum);
     }
 
-    private static long window(byte descriptor) {
+    private static long windowSize(byte descriptor) {
         long base = 1L << 10 + (descriptor >> 3 & 31);
         return base + base / 8 * (descriptor & 7);
     }
@@ -111,11 +114,12 @@ final class ZstdFrames {
         ZstdDecompressor zstd = new ZstdDecompressor();
         int length = 0;
         for (Frame frame : frames) {
-            int header = frame.blocksOffset() - MIN_HEADER_BYTES;
-            ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(header).putInt(MAGIC).put((byte) (frame.hasChecksum() ? CHECKSUM : 0))
-                    .put(MAX_WINDOW_DESCRIPTOR);
+            // Overwrite the bytes before the first block with a minimal frame header that declares a window of 8 MiB.
+            int headerOffset = frame.blocksOffset() - MIN_HEADER_BYTES;
+            ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(headerOffset).putInt(MAGIC)
+                    .put((byte) (frame.hasChecksum() ? CHECKSUM_FLAG : 0)).put(MAX_WINDOW_DESCRIPTOR);
             try {
-                length += zstd.decompress(bytes, header, frame.end() - header, output, length, output.length - length);
+                length += zstd.decompress(bytes, headerOffset, frame.end() - headerOffset, output, length, output.length - length);
             } catch (RuntimeException e) {
                 if (maxBytes > output.length) {
                     throw new IOException("the zstd data has a window of " + frame.window() + " bytes and appears to exceed the "

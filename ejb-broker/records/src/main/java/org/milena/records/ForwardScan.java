@@ -33,6 +33,7 @@ public final class ForwardScan {
         this.limit = limit;
     }
 
+    /** Starts the scan. The stage completes with this instance, whose {@link #found} and {@link #positions} then hold the result. */
     public CompletionStage<ForwardScan> read() {
         for (int i = 0; i < positions.size(); i++) {
             if (!positions.get(i).end() && found.size() < limit && bytes < RecordQuery.MAX_SHOWN_BYTES && pages < MAX_PAGES) {

@@ -20,7 +20,7 @@ public record Message(int partition, StoredRecord stored) {
         return length(stored.key()) + length(stored.value()) + stored.headers().stream().mapToInt(header -> length(header.value())).sum();
     }
 
-    /** Returns an estimate of the record's size on the heap. */
+    /** Returns an estimate of the record's size on the heap. It assumes 200 bytes of object overhead, 100 more per header, and 2 per character. */
     int heapBytes() {
         int bytes = 200 + length(stored.key()) + length(stored.value());
         for (Header header : stored.headers()) {

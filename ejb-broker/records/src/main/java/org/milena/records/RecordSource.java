@@ -18,29 +18,36 @@ import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
 
-/** A blocking wrapper around a {@link TopicReader} that reads committed records. All methods report failures as {@link OperationException}. */
+/**
+ * Reads one topic for a {@link Search} or a {@link Tail}, like a {@code read_committed} consumer. It wraps the asynchronous {@link TopicReader} and
+ * blocks until each response arrives. Errors and timeouts are thrown as {@link OperationException}.
+ */
 final class RecordSource {
 
-    /** Longer than the broker's own request timeout of 40 seconds. */
+    /** Longer than the broker's own request timeout of 40 seconds, so that the broker's error is reported if there is one. */
     private static final int TIMEOUT_SECONDS = 45;
+    /** The total wait for the offsets of several partitions. It is short, so that one unavailable partition does not hold up the others. */
     private static final int OFFSETS_TIMEOUT_SECONDS = 5;
-    private static final String OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
+    private static final String OFFSET_OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
 
     private final TopicReader reader;
 
     RecordSource(RecordOperations records, TopicOperations topics, Caller caller, String topic) {
-        this.reader = new TopicReader(topics, records, caller, topic, true);
+        this.reader = new TopicReader(topics, records, caller, topic, /* committed= */ true);
     }
 
     List<Integer> partitions() throws InterruptedException {
         return await(reader.partitions());
     }
 
+    /** Returns the partition's log start offset, high watermark and last stable offset. */
     Offsets offsets(int partition) throws InterruptedException {
         return await(reader.offsets(partition));
     }
 
-    /** Requests the offsets of all partitions concurrently. Partitions whose request fails or takes more than a few seconds are omitted. */
+    /**
+     * Requests the offsets of the given partitions concurrently. A partition whose request fails or times out is omitted; nothing is thrown for it.
+     */
     Map<Integer, Offsets> offsets(Collection<Integer> partitions) throws InterruptedException {
         Map<Integer, CompletionStage<Offsets>> requests = new LinkedHashMap<>();
         partitions.forEach(partition -> requests.put(partition, reader.offsets(partition)));
@@ -50,12 +57,14 @@ final class RecordSource {
             try {
                 offsetsByPartition.put(request.getKey(), await(request.getValue(), deadline - System.nanoTime()));
             } catch (OperationException e) {
+                // The caller recognizes an unavailable partition by its absence from the result.
                 offsetsByPartition.remove(request.getKey());
             }
         }
         return offsetsByPartition;
     }
 
+    /** Returns the offset of the first record whose timestamp is at or after {@code time}, or the high watermark if there is none. */
     long offsetAt(int partition, Instant time) throws InterruptedException {
         return await(reader.offsetAt(partition, time));
     }
@@ -64,12 +73,15 @@ final class RecordSource {
         return await(reader.read(partition, from, limit));
     }
 
-    /** Reads the cursor's next page. Records that were deleted in the meantime are skipped. */
+    /**
+     * Reads the next page at the cursor's position, and advances the cursor. If the records at that position have been deleted, the cursor skips
+     * them and the result is empty. An empty result therefore does not mean that the cursor is done.
+     */
     List<StoredRecord> read(PartitionCursor cursor) throws InterruptedException {
         try {
             return cursor.advance(read(cursor.partition(), cursor.fetchOffset(), cursor.fetchLimit()));
         } catch (OperationException e) {
-            if (!e.error().equals(OUT_OF_RANGE)) {
+            if (!e.error().equals(OFFSET_OUT_OF_RANGE)) {
                 throw e;
             }
             cursor.skipTo(offsets(cursor.partition()).first());
@@ -81,6 +93,7 @@ final class RecordSource {
         return await(stage, TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS));
     }
 
+    /** Waits for a result. The numbers -1 and 7 below are Kafka's error codes, and the booleans state whether the error is retriable. */
     private static <T> T await(CompletionStage<T> stage, long timeoutNanos) throws InterruptedException {
         try {
             return stage.toCompletableFuture().get(timeoutNanos, TimeUnit.NANOSECONDS);

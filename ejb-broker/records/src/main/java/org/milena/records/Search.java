@@ -22,12 +22,14 @@ import org.milena.records.filter.RecordMatcher;
 import org.milena.records.filter.Skipped;
 
 /**
- * A search for one page of records. It always reads the partition whose scan has advanced least in time, so that early results are close to the final
- * ones, and ends when no partition can contribute to the page. One thread at a time calls {@link #advance}; any thread may read the results.
+ * A search for one page of records in a topic. It has one {@link PartitionCursor} per partition, and always reads from the cursor that is furthest
+ * behind by record timestamp, so that early results are close to the final ones. It ends when no partition can contribute to the page. One thread at
+ * a time calls {@link #advance}; any thread may read the results.
  */
 public final class Search {
 
     private static final int MAX_RETRIES = 5;
+    /** Passed to the throttle instead of the fetch time after a failed fetch, so that the throttle pauses before the retry. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int MAX_PROBLEMS = 10;
 
@@ -215,10 +217,11 @@ public final class Search {
         return false;
     }
 
+    /** Opens a cursor for each selected partition. A partition that cannot be read is recorded as a problem. */
     private void prepare() throws InterruptedException {
         List<Integer> existing = source.partitions();
         List<Integer> selected = query.partitions().isEmpty() ? existing.stream().sorted().toList() : List.copyOf(query.partitions());
-        long heldBack = 0;
+        long unstableOffsets = 0;
         for (int partition : selected) {
             if (state == State.CANCELLED) {
                 return;
@@ -231,15 +234,16 @@ public final class Search {
             try {
                 Offsets offsets = source.offsets(partition);
                 openCursor(partition, offsets);
-                heldBack += offsets.end() - offsets.stableEnd();
+                unstableOffsets += offsets.end() - offsets.stableEnd();
             } catch (OperationException e) {
                 updateProgress(0, List.of(), e.getMessage());
             }
         }
         long total = cursors.stream().mapToLong(PartitionCursor::total).sum();
-        lastProgress = new Progress(state, 0, total, 0, 0, 0, false, heldBack, List.of(), lastProgress.problems);
+        lastProgress = new Progress(state, 0, total, 0, 0, 0, false, unstableOffsets, List.of(), lastProgress.problems);
     }
 
+    /** @param index the partition's position among the searched partitions, not its number */
     private long requestedPageStart(int index) {
         if (query.page() != null) {
             return query.page().offset(index);
@@ -279,7 +283,7 @@ public final class Search {
                 if (cursor.isNew()) {
                     return cursor;
                 }
-                if (next == null || isBefore(cursor.reachedTime(), next.reachedTime())) {
+                if (next == null || comesFirstInScan(cursor.reachedTime(), next.reachedTime())) {
                     next = cursor;
                 }
             }
@@ -287,7 +291,7 @@ public final class Search {
         return next;
     }
 
-    private boolean isBefore(long one, long other) {
+    private boolean comesFirstInScan(long one, long other) {
         return query.isBackward() ? one > other : one < other;
     }
 
@@ -313,7 +317,7 @@ public final class Search {
         updateProgress(cursor.passed() - scannedBefore, page, problem);
     }
 
-    /** Stops reading a partition that has failed. Its unread offsets, including a partly read window, are left to the next page. */
+    /** Stops reading a partition that has failed. Everything beyond the contiguous range that the cursor has read is left to the next page. */
     private void abandon(PartitionCursor cursor) {
         failedCursors.add(cursor);
         results.exclude(cursor.partition(), cursor.reachedOffset());
@@ -325,6 +329,7 @@ public final class Search {
                 && (query.until() == null || stored.timestamp().isBefore(query.until()));
     }
 
+    /** Adds one fetch to the counters. {@code found} and {@code shortened} are left unset, because {@link #progress} takes them from the results. */
     private void updateProgress(long scanned, List<StoredRecord> page, String problem) {
         Progress previous = lastProgress;
         long bytes = 0;

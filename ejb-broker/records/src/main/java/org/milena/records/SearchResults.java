@@ -9,9 +9,9 @@ import java.util.TreeSet;
 /**
  * One page of matching records, limited by count and by memory. Thread-safe.
  *
- * <p>For each partition, the page holds a <em>run</em>: all matches from the offset at which the scan began, without gaps. When the page overflows,
- * the run whose last record is furthest in time, in scan direction, is shortened. One offset per partition therefore describes where the page ends,
- * even if timestamps are out of order.
+ * <p>A scan goes forwards or backwards; "first" and "last" refer to that direction. For each partition, the page holds a <em>run</em>: all matches
+ * from the offset at which the scan began, without gaps. When the page overflows, the last records of the runs are compared by timestamp, and the one
+ * that comes last is dropped. One offset per partition therefore describes where the page ends, even if timestamps are out of order.
  */
 final class SearchResults {
 
@@ -87,6 +87,7 @@ final class SearchResults {
 
     /** Returns whether the cursor must continue reading, because its next records may belong to this page. */
     synchronized boolean needsMoreFrom(PartitionCursor cursor) {
+        // A backward scan reads a window of offsets at a time; see PartitionCursor. A partly read window must be finished, or the run has a gap.
         if (cursor.isDone() || !cursor.isBetweenWindows()) {
             return !cursor.isDone();
         }
@@ -96,6 +97,7 @@ final class SearchResults {
         if (!isFull() || cursor.isNew()) {
             return true;
         }
+        // The page is full. Continue only if the cursor has not yet reached the timestamp of the page's last record.
         Message last = runEnds.last();
         int order = Long.compare(cursor.reachedTime(), last.stored().timestamp().toEpochMilli());
         order = order != 0 ? order : Integer.compare(cursor.partition(), last.partition());

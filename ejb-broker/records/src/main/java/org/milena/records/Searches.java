@@ -17,7 +17,7 @@ import org.milena.records.content.ContentReader;
 import org.milena.records.filter.ExpressionException;
 
 /**
- * Runs and retains the searches of this application server. Thread-safe.
+ * Runs and retains the record searches of this application server; see {@link Search}. Thread-safe.
  *
  * <p>{@value #MAX_CONCURRENT} searches run at a time, on dedicated threads. While other searches are queued, a running search yields its thread after
  * a time slice of a few seconds, so that a short search never waits for a scan of a terabyte. A search continues if its user leaves the page. Once it
@@ -58,19 +58,19 @@ public final class Searches implements AutoCloseable {
         }
     }
 
-    /** @param threads the application server's thread factory, whose threads may call the broker */
-    public Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threads) {
-        this(records, topics, reader, threads, ScanThrottle.QUARTER_DUTY_CYCLE, System::nanoTime);
+    /** @param threadFactory the application server's thread factory, whose threads may call the broker */
+    public Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threadFactory) {
+        this(records, topics, reader, threadFactory, ScanThrottle.QUARTER_DUTY_CYCLE, System::nanoTime);
     }
 
-    Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threads, ScanThrottle throttle,
+    Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threadFactory, ScanThrottle throttle,
              LongSupplier nanoTime) {
         this.records = records;
         this.topics = topics;
         this.reader = reader;
         this.throttle = throttle;
         this.nanoTime = nanoTime;
-        this.threads = new ScheduledThreadPoolExecutor(MAX_CONCURRENT, threads);
+        this.threads = new ScheduledThreadPoolExecutor(MAX_CONCURRENT, threadFactory);
         this.threads.setKeepAliveTime(10, TimeUnit.SECONDS);
         this.threads.allowCoreThreadTimeOut(true);
     }

@@ -36,7 +36,7 @@ public final class Tail {
     private final RecordMatcher matcher;
     /** The next offset to read, by partition. */
     private final Map<Integer, Long> nextOffsets = new HashMap<>();
-    /** The partitions that existed at the first poll and whose offsets have been unavailable ever since. */
+    /** The partitions that existed at the first poll and have no entry in {@link #nextOffsets} yet, because their offsets have been unavailable. */
     private final Set<Integer> unpositioned = new HashSet<>();
     /** The most recent matching records, newest first. */
     private final Deque<Message> retained = new ArrayDeque<>();
@@ -75,11 +75,13 @@ public final class Tail {
         if (nextOffsets.isEmpty()) {
             unpositioned.addAll(partitions);
         }
+        // Start shortly before the end of each partition, so that the first poll shows a few existing records.
         readable.forEach((partition, offsets) -> {
             if (unpositioned.remove(partition)) {
                 nextOffsets.put(partition, Math.max(offsets.first(), offsets.stableEnd() - Math.max(1, INITIAL_RECORDS / readable.size())));
             }
         });
+        // Keep only the partitions that have new records.
         readable.keySet().removeIf(partition -> resumeOffset(partition, readable.get(partition)) >= readable.get(partition).stableEnd());
         List<Message> matches = new ArrayList<>();
         int remainingBytes = MAX_READ_BYTES;

@@ -19,6 +19,7 @@ public final class Tails {
     private final RecordOperations records;
     private final TopicOperations topics;
     private final ContentReader reader;
+    /** In access order, which the argument {@code true} selects, so that the eldest entry is the least recently used one. */
     private final Map<Key, Tail> tails = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 

@@ -28,7 +28,10 @@ public interface Monitoring {
      */
     List<String> singleCopies();
 
-    /** Returns the sorted ids of the brokers that lead less than half their share of the partitions, such as brokers that have just joined. */
+    /**
+     * Returns the sorted ids of the live brokers that are the preferred leader of less than half the average number of partitions. A broker that has
+     * just joined is an example.
+     */
     List<Integer> underusedBrokers();
 
     /** Returns the latency of each request type that was received in the last five minutes, slowest first. */

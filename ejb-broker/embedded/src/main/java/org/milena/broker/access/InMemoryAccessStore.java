@@ -2,7 +2,7 @@ package org.milena.broker.access;
 
 import java.util.List;
 
-/** A {@link MemoryAccessStore} that counts its reads, and can fail like a database. */
+/** A test variant of {@link MemoryAccessStore}, the store of users, tokens and the audit log. It counts reads and can simulate a database outage. */
 public final class InMemoryAccessStore extends MemoryAccessStore {
 
     /** The number of calls of {@link #users}. */
@@ -10,7 +10,7 @@ public final class InMemoryAccessStore extends MemoryAccessStore {
     /** While this is set, all store operations fail, except for reading the users and the tokens. */
     volatile boolean down;
 
-    /** Returns a store with only {@link #addAdministrator this administrator}. */
+    /** Returns a store whose only user is an administrator who cannot log in. The broker then saves the time of generating one at its start. */
     public static InMemoryAccessStore withAdministrator(String name) {
         InMemoryAccessStore store = new InMemoryAccessStore();
         store.addAdministrator(name);

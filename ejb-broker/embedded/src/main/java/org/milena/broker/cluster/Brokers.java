@@ -27,6 +27,7 @@ public final class Brokers implements AutoCloseable {
 
     private final Path dir;
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
+    /** Each broker's own view of the shared {@link #store}, in which failures can be injected. */
     private final Map<Integer, InMemoryMetadataStore> storeHandles = new HashMap<>();
     private final Map<Integer, EmbeddedBroker> running = new TreeMap<>();
     /** A broker keeps its port across restarts, because clients remember the addresses. */
@@ -51,7 +52,7 @@ public final class Brokers implements AutoCloseable {
         Wait.until("all brokers know each other", () -> images().stream().allMatch(image -> image.brokers().size() == 3));
     }
 
-    /** Starts a cluster without Infinispan, whose start takes several seconds of CPU time. */
+    /** Starts a cluster without the segment cache, because starting its library, Infinispan, takes several seconds of CPU time. */
     public static Brokers withoutSegmentCache(Path dir) {
         return new Brokers(dir, id -> Map.of("milena.segment.cache.bytes", "0"));
     }
@@ -66,7 +67,7 @@ public final class Brokers implements AutoCloseable {
         running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), storeHandles.get(id), config, disk));
     }
 
-    /** @param error thrown by every later call of a running broker to the metadata store; null ends the outage */
+    /** Simulates an outage of the metadata store: all later calls from the running brokers throw {@code error}. Null ends the outage. */
     void failStoreWith(RuntimeException error) {
         storeHandles.values().forEach(handle -> handle.failWith(error));
     }
@@ -83,6 +84,7 @@ public final class Brokers implements AutoCloseable {
         return List.copyOf(running.values());
     }
 
+    /** Returns client properties for the running brokers. {@code extra} holds further properties as alternating keys and values. */
     public Properties properties(String... extra) {
         return EmbeddedBroker.clientProperties(all().stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(",")), extra);
     }

@@ -2,7 +2,10 @@ package org.milena.broker.faults;
 
 import java.util.Arrays;
 
-/** The acknowledged offsets of one producer's records, indexed by record number. Uses only eight bytes per record, because a run may take hours. */
+/**
+ * The acknowledged offsets of one producer's records, indexed by record number. The producer numbers its records from 0 in the order of sending. Each
+ * record takes only eight bytes, because a test may run for hours.
+ */
 final class AcknowledgedOffsets {
 
     private static final long NONE = -1;

@@ -26,13 +26,14 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.testing.Wait;
 
 /**
- * Runs Kafka clients with their default configs, each in a sequential loop: producers, a transactional producer, consumers of both group protocols,
- * and an admin client. The loops handle no errors, so any error that would reach an application stops that client and is thrown by {@link #check}.
- * The longest time without a response is measured for each client.
+ * A test workload that checks whether a broker fault is visible to applications. It runs Kafka clients with their default configs: one producer
+ * thread per partition, a transactional producer, one consumer group for each group protocol, and an admin client. Each has its own thread, which
+ * repeats one operation. The threads handle no errors, so any error that would reach an application stops that thread and is thrown by
+ * {@link #check}. The longest time without a response is measured for each thread.
  */
 public final class DefaultClients implements AutoCloseable {
 
-    private static final int MEMBERS = 2;
+    private static final int MEMBERS_PER_GROUP = 2;
 
     /** Counts the completed operations of one client, and measures the longest time between two of them. */
     private static final class ClientProgress {
@@ -56,6 +57,7 @@ public final class DefaultClients implements AutoCloseable {
             return count == 0 ? 0 : Math.max(longestNanos, System.nanoTime() - lastNanos);
         }
 
+        /** Forgets the longest wait, and starts measuring the current wait from now. */
         private synchronized void reset() {
             longestNanos = 0;
             lastNanos = System.nanoTime();
@@ -66,7 +68,7 @@ public final class DefaultClients implements AutoCloseable {
         }
     }
 
-    private interface Step {
+    private interface Operation {
         void run() throws Exception;
     }
 
@@ -76,6 +78,7 @@ public final class DefaultClients implements AutoCloseable {
     private final List<ClientProgress> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<Throwable> error = new AtomicReference<>();
+    /** Counts partition assignments: one rebalance of a group counts once for each member. */
     private final AtomicInteger rebalances = new AtomicInteger();
     private final KafkaProducer<byte[], byte[]> producer;
     private volatile boolean stopping;
@@ -88,12 +91,12 @@ public final class DefaultClients implements AutoCloseable {
         this.producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap), new ByteArraySerializer(), new ByteArraySerializer());
         for (int i = 0; i < partitions; i++) {
             int partition = i;
-            start("producer to partition " + i, progress -> repeat(progress, () -> send(producer, partition).get()));
+            startClient("producer to partition " + i, progress -> repeat(progress, () -> send(producer, partition).get()));
         }
-        start("transactions", this::transact);
+        startClient("transactions", this::runTransactions);
         for (String protocol : List.of("classic", "consumer")) {
-            for (int i = 0; i < MEMBERS; i++) {
-                start(protocol + " member " + i, progress -> consume(progress, protocol));
+            for (int i = 0; i < MEMBERS_PER_GROUP; i++) {
+                startClient(protocol + " member " + i, progress -> consume(progress, protocol));
             }
         }
         try {
@@ -106,26 +109,28 @@ public final class DefaultClients implements AutoCloseable {
 
     private void awaitStableGroups() throws Exception {
         awaitProgress();
-        start("admin client", this::administer);
+        startClient("admin client", this::runAdminClient);
         int before;
-        do { // members that join one after another cause more than one rebalance
+        // Members that join one after another cause several rebalances. Wait until the members of the two groups have received at least as many
+        // assignments as there are members, and all clients then make progress without a further assignment.
+        do {
             before = rebalances.get();
             awaitProgress();
-        } while (before != rebalances.get() || before < 2 * MEMBERS);
+        } while (before != rebalances.get() || before < 2 * MEMBERS_PER_GROUP);
         rebalances.set(0);
         reset();
     }
 
-    private interface Body {
+    private interface ClientLoop {
         void run(ClientProgress progress) throws Exception;
     }
 
-    private void start(String name, Body body) {
+    private void startClient(String name, ClientLoop loop) {
         ClientProgress progress = new ClientProgress(name);
         clients.add(progress);
         Thread thread = new Thread(() -> {
             try {
-                body.run(progress);
+                loop.run(progress);
             } catch (Throwable e) {
                 if (!stopping) {
                     error.compareAndSet(null, new AssertionError(name + ": " + e, e));
@@ -136,9 +141,9 @@ public final class DefaultClients implements AutoCloseable {
         thread.start();
     }
 
-    private void repeat(ClientProgress progress, Step step) throws Exception {
+    private void repeat(ClientProgress progress, Operation operation) throws Exception {
         while (!stopping) {
-            step.run();
+            operation.run();
             progress.recordCompletion();
             TimeUnit.MILLISECONDS.sleep(5); // leaves CPU time for the other clients and the brokers
         }
@@ -148,7 +153,7 @@ public final class DefaultClients implements AutoCloseable {
         return sender.send(new ProducerRecord<>(topic, partition, null, new byte[100]));
     }
 
-    private void transact(ClientProgress progress) throws Exception {
+    private void runTransactions(ClientProgress progress) throws Exception {
         Map<String, Object> properties = new TreeMap<>(Map.of("bootstrap.servers", bootstrap, "transactional.id", "default-clients"));
         try (KafkaProducer<byte[], byte[]> transactional = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
             transactional.initTransactions();
@@ -167,7 +172,7 @@ public final class DefaultClients implements AutoCloseable {
             consumer.subscribe(List.of(topic), new ConsumerRebalanceListener() {
                 @Override
                 public void onPartitionsRevoked(Collection<TopicPartition> revoked) {
-                    // an assignment follows
+                    // Only assignments are counted.
                 }
 
                 @Override
@@ -184,13 +189,14 @@ public final class DefaultClients implements AutoCloseable {
         }
     }
 
-    private void administer(ClientProgress progress) throws Exception {
+    private void runAdminClient(ClientProgress progress) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
             repeat(progress, () -> {
                 admin.describeCluster().nodes().get();
                 admin.listOffsets(Map.of(new TopicPartition(topic, 0), OffsetSpec.latest())).all().get();
                 admin.describeConsumerGroups(List.of("consumer-group", "classic-group")).all().get();
+                // The value differs each time, so that the config really changes. It is long enough (11 days) that no record is deleted.
                 admin.incrementalAlterConfigs(Map.of(resource, List.of(new AlterConfigOp(
                         new ConfigEntry("retention.ms", String.valueOf(1_000_000_000 + progress.count())), AlterConfigOp.OpType.SET)))).all().get();
                 TimeUnit.MILLISECONDS.sleep(50);
@@ -226,6 +232,7 @@ public final class DefaultClients implements AutoCloseable {
         return waits;
     }
 
+    /** Restarts the measurement of {@link #longestWaits}. The rebalance count and a recorded error are kept. */
     public void reset() {
         clients.forEach(ClientProgress::reset);
     }

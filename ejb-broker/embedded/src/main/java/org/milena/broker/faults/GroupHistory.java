@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Records what the members of a consumer group have read and committed, and detects violations. Supports only topics without transactions.
+ * Records what the members of a consumer group have read and committed. It detects skipped records, committed records that are read again, and
+ * partitions with two owners. A record's number is its position in the producer's sending order. Supports only topics without transactions.
  * Thread-safe.
  */
 final class GroupHistory {
@@ -27,7 +28,7 @@ final class GroupHistory {
     }
 
     private static final class Partition {
-        /** The numbers of the records that were read, indexed by offset. */
+        /** The numbers of the records that were read, indexed by offset. This is the reverse of the mapping for which the class is named. */
         private final AcknowledgedOffsets read = new AcknowledgedOffsets();
         private final Map<Integer, Generation> generations = new TreeMap<>();
         /** The offset whose commit was acknowledged last. */
@@ -72,6 +73,7 @@ final class GroupHistory {
         }
     }
 
+    /** Must be called when the partition is assigned to the member. */
     synchronized Session begin(int partition, String member) {
         return new Session(partition, member);
     }
@@ -95,6 +97,7 @@ final class GroupHistory {
         known.last = Math.max(known.last, offset);
     }
 
+    /** Returns the offset whose commit was acknowledged last. */
     synchronized long committed(int partition) {
         return partitions.get(partition).committed;
     }
@@ -115,7 +118,11 @@ final class GroupHistory {
         return all;
     }
 
-    /** @param sent the offsets of the acknowledged records; a record's partition is its number modulo the number of partitions */
+    /**
+     * Asserts that the members read each partition in order, and that every acknowledged record was read.
+     *
+     * @param sent the offsets of the acknowledged records; a record's partition is its number modulo the number of partitions
+     */
     synchronized void verify(AcknowledgedOffsets sent, int recordCount) {
         assertThat(readViolations).as("reads that continue neither at the next offset nor from the committed offset").isEmpty();
         List<Integer> skipped = new ArrayList<>();

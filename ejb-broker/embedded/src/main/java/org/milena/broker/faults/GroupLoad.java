@@ -38,6 +38,7 @@ public final class GroupLoad implements AutoCloseable {
     private final String protocol;
     private final GroupHistory history;
     private final AcknowledgedOffsets sent = new AcknowledgedOffsets();
+    /** By partition, the offset after the last acknowledged record. */
     private final long[] endOffsets;
     private final Thread producer;
     private final List<Thread> members = new ArrayList<>();
@@ -102,6 +103,7 @@ public final class GroupLoad implements AutoCloseable {
         }
     }
 
+    /** Runs one consumer after another. Each joins the group, polls a random number of times, and leaves. */
     private void runMembers(Random random) {
         while (!stopping) {
             Properties properties = properties();
@@ -229,8 +231,8 @@ public final class GroupLoad implements AutoCloseable {
     }
 
     /**
-     * Verifies that no acknowledged record was skipped, or read again by a member that took over after it was committed. With the classic protocol,
-     * also verifies that no partition had two owners.
+     * Verifies that no acknowledged record was skipped, and that no new owner of a partition read a record again that was already committed. With the
+     * classic protocol, also verifies that no partition had two owners.
      */
     public void verify() {
         history.verify(sent, sentCount);

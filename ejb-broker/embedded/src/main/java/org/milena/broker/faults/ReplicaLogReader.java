@@ -18,7 +18,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /** A cursor over the batches or records in the segment files of one replica. The replica's broker may be running or stopped. */
 final class ReplicaLogReader implements Closeable {
 
-    private static final String SEGMENT = "\\d{20}\\.log";
+    private static final String SEGMENT_FILE_PATTERN = "\\d{20}\\.log";
 
     private final int node;
     private final long start;
@@ -37,11 +37,12 @@ final class ReplicaLogReader implements Closeable {
         this.start = start;
         this.end = end;
         try (Stream<Path> files = Files.list(logDir.resolve(partition.toString()))) {
-            files.filter(file -> file.getFileName().toString().matches(SEGMENT)).sorted().forEach(segments::add);
+            files.filter(file -> file.getFileName().toString().matches(SEGMENT_FILE_PATTERN)).sorted().forEach(segments::add);
         }
         next();
     }
 
+    /** Returns the id of the broker that holds this replica. */
     int node() {
         return node;
     }
@@ -51,6 +52,7 @@ final class ReplicaLogReader implements Closeable {
         return batch;
     }
 
+    /** Returns a copy of the current batch's bytes. */
     ByteBuffer bytes() {
         ByteBuffer bytes = ByteBuffer.allocate(batch.sizeInBytes());
         batch.writeTo(bytes);
@@ -62,6 +64,7 @@ final class ReplicaLogReader implements Closeable {
         return record;
     }
 
+    /** Advances to the next record, or to the first one on the first call. Do not mix this method with calls of {@link #next}. */
     void nextRecord() throws IOException {
         while (batch != null && (records == null || !records.hasNext())) {
             if (records != null) {
@@ -72,6 +75,7 @@ final class ReplicaLogReader implements Closeable {
         record = batch == null ? null : records.next();
     }
 
+    /** Advances to the next batch. */
     void next() throws IOException {
         do {
             while (!batches.hasNext() && !segments.isEmpty()) {

@@ -41,7 +41,7 @@ public final class ReplicaVerifier {
      * Waits until all replicas of the topics are in sync, and compares them from the leader's log start offset on. If retention is deleting records,
      * a follower may delete them before its leader does, and is then reported as missing records.
      *
-     * @return the number of batches, or in compacted topics records, that each replica has
+     * @return the number of batches compared; for compacted topics, records are counted instead
      * @throws AssertionError if replicas differ; the message names the partition, the offset and the brokers
      */
     public long verify(Collection<String> topics) throws Exception {
@@ -129,11 +129,13 @@ public final class ReplicaVerifier {
             for (ReplicaLogReader replica : replicas) {
                 replica.nextRecord();
             }
+            // By key, the error for a record that a replica lacks. A later record with that key clears the error, because it allows compaction.
             Map<ByteBuffer, String> missing = new HashMap<>();
             long compared = 0;
             for (ReplicaLogReader first = lowestOffsetReplica(replicas); first != null; first = lowestOffsetReplica(replicas), compared++) {
                 Record record = first.record();
                 ByteBuffer key = record.hasKey() ? ByteBuffer.wrap(Utils.toArray(record.key())) : null; // a slice would retain the whole batch
+                // Compaction may remove a tombstone, a marker or an aborted record even if it is the last one for its key.
                 boolean removable = !record.hasValue() || first.batch().isTransactional();
                 missing.remove(key);
                 for (ReplicaLogReader replica : replicas) {

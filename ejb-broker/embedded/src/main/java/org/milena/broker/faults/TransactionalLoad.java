@@ -22,8 +22,8 @@ public final class TransactionalLoad implements AutoCloseable {
     private History history;
 
     /**
-     * @param firstTopic an existing, empty topic that no other client writes to, as is {@code secondTopic}. The group id and the transactional ids
-     *                   begin with its name
+     * @param firstTopic an existing, empty topic that no other client writes to. The group id and the transactional ids begin with its name
+     * @param secondTopic another such topic
      * @param partitions the number of partitions of each topic
      * @param protocol   the group protocol: {@code classic} or {@code consumer}
      */
@@ -33,7 +33,7 @@ public final class TransactionalLoad implements AutoCloseable {
         this.writers = new Workload(bootstrap, all, writers, protocol, Duration.ofSeconds(Scene.PATIENCE_S), seed);
     }
 
-    /** Waits until more transactions, with offset commits in them, have been committed. */
+    /** Waits until 20 more transactions have been committed and 20 more records have been consumed. */
     public void awaitProgress() throws InterruptedException {
         writers.awaitProgress(20);
     }

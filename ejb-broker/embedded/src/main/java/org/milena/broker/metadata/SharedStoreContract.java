@@ -34,7 +34,13 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
-/** The tests that every store must pass if several brokers share it. The store may contain data left by other tests. */
+/**
+ * The tests that every metadata store must pass if several brokers share it. The store may contain data left by other tests.
+ *
+ * <p>The store numbers its changes in ascending order. A broker passes the last change number that it has seen to {@code changesSince}, or 0 for a
+ * full snapshot; {@code Changes.changes()} is the number to pass next. A {@link Member} is a registered broker, and an incarnation is a number that
+ * identifies one start of a broker, like Kafka's broker epoch. {@code decideAs} sets the controller epoch with which a connection writes.
+ */
 public abstract class SharedStoreContract {
 
     /** One broker's connection to the shared store. */
@@ -47,6 +53,7 @@ public abstract class SharedStoreContract {
     /** The feature level of all test brokers. The tests share a store, whose level another test may have raised to this value. */
     protected static final int LEVEL = 9;
 
+    /** The connections of two brokers to the same store. */
     private Access a;
     private Access b;
 
@@ -57,10 +64,12 @@ public abstract class SharedStoreContract {
         a.metadata.clusterId("cluster");
     }
 
+    /** Returns the state of a partition with replicas 1 and 2, of which only 1 is in the ISR. */
     private static PartitionRow row(int index, int leader, int epoch, long version) {
         return new PartitionRow(index, leader, epoch, List.of(1, 2), List.of(1), version);
     }
 
+    /** Returns a new topic with two partitions, the second of which has no leader yet. */
     private static TopicRow topic(Map<String, String> configs) {
         Uuid id = Uuid.randomUuid();
         return new TopicRow(id, "t-" + id, false, false, List.of(row(0, 1, 0, 0), row(1, -1, -1, 0)), configs);
@@ -205,6 +214,7 @@ public abstract class SharedStoreContract {
         assertThat(b.metadata.changesSince(changed.changes()).settings()).isNull();
     }
 
+    /** Makes the broker the controller, and returns the new controller epoch. */
     private static long takeControl(Access access, Member member) {
         long epoch = access.members.takeControl(member.id(), member.incarnation(), access.members.heartbeat(member.id(), member.incarnation())
                 .controllerEpoch());
@@ -254,6 +264,7 @@ public abstract class SharedStoreContract {
         long before = lastChange(b);
         assertThat(a.metadata.lastChange()).isEqualTo(before);
 
+        // As after a restore from a backup: move the change number and the controller epoch past the values that brokers have already seen.
         a.metadata.countAbove(before + 50, epoch + 7);
 
         Changes all = b.metadata.changesSince(before);
@@ -272,13 +283,13 @@ public abstract class SharedStoreContract {
         TopicRow topic = topic(Map.of());
         a.metadata.createTopic(topic);
         Changes before = b.metadata.changesSince(0);
-        b.metadata.decideAs(-1);
+        b.metadata.decideAs(-1); // -1: this broker is not the controller
         for (ThrowingCallable change : allKindsOfChanges(b, topic, topic)) {
             assertThatThrownBy(change).isInstanceOf(NotControllerException.class).hasMessage("This broker is not the controller");
         }
         assertThat(b.metadata.changesSince(0)).isEqualTo(before);
         assertThat(b.metadata.allocateProducerIds(0, 10)).as("any broker may allocate producer ids").isPositive();
-        b.metadata.decideAs(0);
+        b.metadata.decideAs(0); // 0: a standalone broker, whose writes are not checked
         b.metadata.deleteTopic(topic.id());
     }
 
@@ -421,6 +432,7 @@ public abstract class SharedStoreContract {
             }
             changes.topics().forEach(topic -> {
                 topics.put(topic.id(), topic);
+                // The writers create two partitions and always set configs a and b to the same value in one change.
                 if (topic.partitions().size() < 2 || !topic.configs().containsKey("a") || !topic.configs().get("a")
                         .equals(topic.configs().get("b"))) {
                     partiallyRead.add(topic.id());

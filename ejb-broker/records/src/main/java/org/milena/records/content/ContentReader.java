@@ -14,7 +14,7 @@ import org.milena.schema.wire.SchemaFrame;
 import org.milena.schema.wire.SchemaId;
 
 /**
- * Decodes keys and values. Content that does not fit the requested format is returned in another format, together with the reason. Only
+ * Decodes record keys and values. Content that does not fit the requested format is returned in another format, together with the reason. Only
  * {@link #decodeWithSchema(Content)} throws an exception instead.
  */
 public final class ContentReader {
@@ -36,7 +36,7 @@ public final class ContentReader {
         this.topic = topic;
     }
 
-    /** Returns a reader that looks schema ids up in the context of this topic's subjects. */
+    /** Returns a reader for the records of one topic. It resolves schema ids in the schema registry context that holds the topic's subjects. */
     public ContentReader forTopic(String name) {
         return new ContentReader(registry, name);
     }
@@ -81,13 +81,14 @@ public final class ContentReader {
         if (decoded.format() == Format.HEX) {
             return hexDump(Arrays.copyOf(content.bytes(), Math.min(content.size(), BYTES_PER_LINE))) + (content.size() > BYTES_PER_LINE ? " …" : "");
         }
+        // Only a prefix is processed. It is several times the requested length, because collapsing whitespace and decoding escapes shorten it.
         String text = decoded.text().substring(0, Math.min(decoded.text().length(), 8 * length));
         String line = WHITESPACE.matcher(JsonText.looksLikeJson(text) ? JsonEscapes.decodeLetters(text) : text).replaceAll(" ");
         return PlainText.abbreviate(PlainText.escapeInvisible(line), length, text.length() < decoded.text().length());
     }
 
     private DecodedContent detect(Content content) {
-        SchemaFrame frame = frame(content);
+        SchemaFrame frame = findSchemaFrame(content);
         if (frame == null) {
             return detectWithoutSchema(content);
         }
@@ -154,19 +155,20 @@ public final class ContentReader {
         return uuid.variant() == 2 && uuid.version() >= 1 && uuid.version() <= 8;
     }
 
-    private SchemaFrame frame(Content content) {
+    /** Splits the content into its schema id and payload. Returns null if it names no schema, or if there is no registry. */
+    private SchemaFrame findSchemaFrame(Content content) {
         return registry == null ? null : SchemaFrame.of(content.schemaHeader(), content.bytes());
     }
 
     private RegisteredSchema schema(Content content, SchemaId id) {
-        if (id.guid() == null && id.number() <= 0) { // Every small Long looks like a frame with schema id 0.
+        if (id.guid() == null && id.number() <= 0) { // Every small Long looks like a magic byte followed by schema id 0.
             throw new RegistryClientException(Kind.NOT_FOUND, "The schema registry has no schema " + id, null);
         }
         return registry.schema(id, topic == null || content.part() == null ? null : content.part().subject(topic));
     }
 
     /**
-     * Decodes content that is not null with the schema that it names. The message of either exception can be shown to a user.
+     * Decodes content with the schema that it names. The content must not be null. The message of either exception can be shown to a user.
      *
      * @throws RegistryClientException if the schema cannot be obtained
      */
@@ -174,11 +176,12 @@ public final class ContentReader {
         return decodeWithSchema(content, true);
     }
 
+    /** @param withBranches whether to also record which branch of each union a value has; an export needs that, but displaying does not */
     private SchemaContent decodeWithSchema(Content content, boolean withBranches) throws InvalidPayloadException {
         if (registry == null) {
             throw new RegistryClientException(Kind.UNAVAILABLE, "No schema registry is available", null);
         }
-        SchemaFrame frame = frame(content);
+        SchemaFrame frame = findSchemaFrame(content);
         if (frame == null) {
             throw new InvalidPayloadException("The bytes do not begin with a schema id");
         }
@@ -204,7 +207,7 @@ public final class ContentReader {
         if (content.isNull()) {
             return new ExportedContent("null", null);
         }
-        if (frame(content) == null) {
+        if (findSchemaFrame(content) == null) {
             return exportWithoutSchema(content);
         }
         try {
@@ -238,7 +241,7 @@ public final class ContentReader {
         if (content.isNull()) {
             return null;
         }
-        SchemaFrame frame = frame(content);
+        SchemaFrame frame = findSchemaFrame(content);
         if (frame != null) {
             try {
                 return SchemaContent.value(content, frame, schema(content, frame.id()));

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 public final class ContentWriter {
 
     static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    /** A number with commas as thousands separators, such as 1,234,567. */
     private static final Pattern GROUPED_DIGITS = Pattern.compile("[+-]?[1-9]\\d{0,2}(,\\d{3}){1,6}");
 
     private ContentWriter() {
@@ -72,6 +73,7 @@ public final class ContentWriter {
         }
     }
 
+    /** Removes whitespace from base64 text, and throws {@link IllegalArgumentException} for any other character that base64 does not use. */
     private static String withoutWhitespace(String text) {
         text.codePoints().filter(c -> !Character.isWhitespace(c) && !(c < 128 && Character.isLetterOrDigit(c)) && "+/=".indexOf(c) < 0).findFirst()
                 .ifPresent(c -> {
@@ -96,7 +98,10 @@ public final class ContentWriter {
         return bytes;
     }
 
-    /** Returns the most readable format in which an HTML text area preserves the bytes. It drops control characters, CR and a leading line break. */
+    /**
+     * Returns the most readable format in which the bytes can be edited in an HTML text area without loss. A text area drops control characters, CR
+     * and a leading line break, so text that contains them is edited as base64.
+     */
     public static Format formatFor(byte[] bytes) {
         String text = bytes == null ? "" : PlainText.decode(Content.of(bytes));
         if (text == null || !PlainText.isReadable(text)) {

@@ -2,7 +2,7 @@ package org.milena.records.content;
 
 /** How the bytes of a key, a value or a header are decoded or encoded. */
 public enum Format {
-    /** The first that fits: a registered schema, JSON, text, a number or UUID of that length, hex. */
+    /** Detects the format. It tries a registered schema, JSON, text, then a number or UUID if the length matches, and falls back to hex. */
     AUTO,
     TEXT,
     JSON,

@@ -25,8 +25,8 @@ public final class PlainText {
     }
 
     /**
-     * Whether the text has no NUL character and at most a quarter of control characters. A binary number may be valid UTF-8 by chance, but then
-     * consists mostly of control characters.
+     * Whether the text has no NUL character, and at most a quarter of its characters are control characters. A binary number may be valid UTF-8 by
+     * chance, but then consists mostly of control characters.
      */
     static boolean isReadable(String text) {
         int controls = 0;
@@ -79,6 +79,7 @@ public final class PlainText {
         return c == '\n' || c == '\r' || c == '\t';
     }
 
+    /** Returns the visible replacement of a character, or null if it needs none. U+2400 to U+2421 are the control pictures. */
     private static String replacement(int c) {
         if (c < ' ') {
             return String.valueOf((char) ('\u2400' + c));
@@ -87,6 +88,7 @@ public final class PlainText {
             return "\u2421";
         }
         int type = Character.getType(c);
+        // The zero-width joiner and non-joiner are kept, because emoji and some scripts need them.
         boolean hidden = type == Character.CONTROL || type == Character.FORMAT && c != '\u200d' && c != '\u200c'
                 || type == Character.LINE_SEPARATOR || type == Character.PARAGRAPH_SEPARATOR || c == 0xfffe || c == 0xffff;
         return hidden ? String.format("<U+%04X>", c) : null;

@@ -10,7 +10,8 @@ import org.milena.schema.format.ParsedSchema;
 import org.milena.schema.wire.SchemaFrame;
 
 /**
- * A schema with its id in a registry.
+ * A schema with its id in a schema registry. A registry context is a namespace of subjects that assigns its own ids; a GUID is the same in all
+ * contexts.
  *
  * @param id      0 if the schema was found by its GUID and its id in the context of the record's topic is unknown
  * @param guid    null if the registry reports none
@@ -35,9 +36,10 @@ public record RegisteredSchema(int id, UUID guid, String ruleSet, ParsedSchema p
     /**
      * Encodes JSON in Confluent's wire format: a zero byte, the schema id, and the payload.
      *
-     * @param messageName the Protobuf message; null for the first one, and for the other formats
-     * @param branches    see {@link SchemaContent#branches}; a union without an entry takes the first branch that fits
-     * @throws RegistryClientException if the schema has {@link WriteRules}
+     * @param messageName the name of the Protobuf message type; null for the first type, and always null for Avro and JSON Schema
+     * @param branches    the branch to use for each union, see {@link SchemaContent#branches}; a union without an entry takes the first branch that
+     *     fits
+     * @throws RegistryClientException if the schema has rules that a serializer must execute, which Milena cannot do; see {@link WriteRules}
      */
     public byte[] encode(String json, String messageName, Map<String, String> branches) throws InvalidPayloadException {
         WriteRules.requireNone(id, ruleSet == null ? null : JsonValues.parse(ruleSet).asJsonObject());

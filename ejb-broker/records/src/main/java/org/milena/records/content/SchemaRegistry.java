@@ -10,13 +10,15 @@ public interface SchemaRegistry {
     /**
      * Returns the schema that a record names, even if its versions are soft-deleted.
      *
-     * @param subject the subject of the record's topic, which selects the context of an id; may be null
+     * @param subject the subject of the record's topic; may be null. It selects the registry context, which is the namespace in which the id is
+     *     resolved
      * @throws RegistryClientException with a message that can be shown to a user
      */
     RegisteredSchema schema(SchemaId id, String subject);
 
     /**
-     * Checks that consumers of a topic will find this schema by its id. They do not if it is in a different context than the topic's subject.
+     * Checks that consumers of a topic will find the chosen schema by its id. They resolve the id in the registry context of the topic's subject, so
+     * they miss a schema from another context.
      *
      * @throws RegistryClientException if the id resolves to no schema or to a different one
      */

@@ -47,14 +47,16 @@ import org.milena.records.content.ContentReader;
 final class Expression {
 
     private static final int MAX_LENGTH = 4000;
-    private static final int MAX_STEPS = 10_000;
+    private static final int MAX_ITERATIONS = 10_000;
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final CelOptions OPTIONS = CelOptions.current().maxExpressionCodePointSize(MAX_LENGTH).maxParseRecursionDepth(50)
-            .comprehensionMaxIterations(MAX_STEPS).enableHeterogeneousNumericComparisons(true).build();
+            .comprehensionMaxIterations(MAX_ITERATIONS).enableHeterogeneousNumericComparisons(true).build();
 
+    /** The functions that build strings, bytes or lists. The compiler rejects them. */
     private static final Set<?> DISABLED_OVERLOADS = Set.of(Overload.Arithmetic.ADD_STRING, Overload.Arithmetic.ADD_BYTES,
             Overload.Arithmetic.ADD_LIST, Overload.Conversions.STRING_TO_BYTES, Overload.Conversions.BYTES_TO_STRING);
+    /** The same functions for the runtime, and CEL's own {@code matches}, which {@link RegexMatches} replaces. */
     private static final Set<?> DISABLED_AT_RUNTIME = Set.of(AddOverload.ADD_STRING, AddOverload.ADD_BYTES, AddOverload.ADD_LIST,
             BytesOverload.STRING_TO_BYTES, StringOverload.BYTES_TO_STRING, MatchesOverload.MATCHES, MatchesOverload.MATCHES_STRING);
 
@@ -110,6 +112,7 @@ final class Expression {
             Map<String, Optional<Object>> variables = new HashMap<>();
             CelVariableResolver resolver = name ->
                     variables.computeIfAbsent(name, variableName -> Optional.ofNullable(variable(variableName, partition, stored)));
+            // Tracing calls the listener after each subexpression, which allows a long evaluation to be aborted.
             Object result = program.trace(resolver, (part, value) -> checkDeadline());
             if (result instanceof Boolean matched) {
                 return matched;

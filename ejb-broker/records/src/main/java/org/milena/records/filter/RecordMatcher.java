@@ -39,7 +39,8 @@ public final class RecordMatcher {
     private String skipDetail;
 
     /**
-     * @param cancelled checked while an expression is evaluated, which is aborted if it returns true; the record does not count as skipped
+     * @param cancelled polled while an expression is evaluated. If it returns true, the evaluation is aborted, and the record does not count as
+     *     skipped
      * @throws ExpressionException if the filter's expression is invalid
      */
     public RecordMatcher(Filter filter, ContentReader reader, BooleanSupplier cancelled) throws ExpressionException {
@@ -82,6 +83,7 @@ public final class RecordMatcher {
         return List.copyOf(skipped.values());
     }
 
+    /** Clears the skip reason first, so that only the condition that rejects the record determines whether it counts as skipped. */
     private boolean checkCondition(BooleanSupplier condition) {
         setSkipReason(null, null);
         return condition.getAsBoolean();

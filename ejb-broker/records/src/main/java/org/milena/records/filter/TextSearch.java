@@ -16,23 +16,27 @@ import org.milena.records.content.PlainText;
 final class TextSearch {
 
     private static final String JSON_PUNCTUATION = "{}[]:,";
-    private static final int MAX_MARKS = 30;
+    private static final int MAX_COMBINING_MARKS = 30;
 
-    private final byte[] utf8;
+    /** The search text in UTF-8, with ASCII letters in lower case. */
+    private final byte[] lowerCaseUtf8;
+    /** The search text after {@link #fold}. */
     private final String folded;
+    /** Like {@link #folded}, but with JSON escapes in the search text decoded. */
     private final String unescaped;
     /** Whether comparing bytes is enough for ASCII content. */
     private final boolean plain;
-    /** The bytes that the text represents as hex digits (empty if it is not hex), and as a Long and an Integer (null if it is not such a number). */
+    /** The bytes that the search text denotes if it is read as hex digits; empty if it is not hex. */
     private final byte[] hex;
+    /** The search text encoded as a big-endian Long, and below as an Integer; null if it is not such a number. */
     private final byte[] asLong;
     private final byte[] asInteger;
 
     /** @param text not blank */
     TextSearch(String text) {
-        utf8 = text.getBytes(StandardCharsets.UTF_8);
-        for (int i = 0; i < utf8.length; i++) {
-            utf8[i] = lower(utf8[i]);
+        lowerCaseUtf8 = text.getBytes(StandardCharsets.UTF_8);
+        for (int i = 0; i < lowerCaseUtf8.length; i++) {
+            lowerCaseUtf8[i] = lower(lowerCaseUtf8[i]);
         }
         folded = fold(PlainText.escapeInvisible(text));
         unescaped = fold(PlainText.escapeInvisible(JsonEscapes.decodeAll(text)));
@@ -57,8 +61,8 @@ final class TextSearch {
      * number may happen to be readable as text, and would then not be decoded as a number.
      */
     boolean isInBytes(byte[] bytes) {
-        byte first = utf8[0];
-        for (int from = 0; from <= bytes.length - utf8.length; from++) {
+        byte first = lowerCaseUtf8[0];
+        for (int from = 0; from <= bytes.length - lowerCaseUtf8.length; from++) {
             if (lower(bytes[from]) == first && matchesAt(bytes, from)) {
                 return true;
             }
@@ -67,16 +71,16 @@ final class TextSearch {
     }
 
     private boolean matchesAt(byte[] bytes, int from) {
-        for (int i = 1; i < utf8.length; i++) {
-            if (lower(bytes[from + i]) != utf8[i]) {
+        for (int i = 1; i < lowerCaseUtf8.length; i++) {
+            if (lower(bytes[from + i]) != lowerCaseUtf8[i]) {
                 return false;
             }
         }
         return true;
     }
 
-    private static byte lower(byte letter) {
-        return letter >= 'A' && letter <= 'Z' ? (byte) (letter + 32) : letter;
+    private static byte lower(byte b) {
+        return b >= 'A' && b <= 'Z' ? (byte) (b + 32) : b;
     }
 
     /** Whether the displayed form may contain the text although the bytes do not. */
@@ -129,13 +133,13 @@ final class TextSearch {
         return hasLongRunOfMarks(cased) ? cased : Normalizer.normalize(cased, Normalizer.Form.NFC);
     }
 
-    /** Normalizing a run of combining marks takes quadratic time. No natural text has a long one. */
+    /** Detects text that must not be normalized: normalizing a run of combining marks takes quadratic time, and no natural text has a long run. */
     private static boolean hasLongRunOfMarks(String text) {
         int run = 0;
-        for (int i = 0; i < text.length() && run <= MAX_MARKS; i = text.offsetByCodePoints(i, 1)) {
+        for (int i = 0; i < text.length() && run <= MAX_COMBINING_MARKS; i = text.offsetByCodePoints(i, 1)) {
             int type = Character.getType(text.codePointAt(i));
             run = type == Character.NON_SPACING_MARK || type == Character.COMBINING_SPACING_MARK ? run + 1 : 0;
         }
-        return run > MAX_MARKS;
+        return run > MAX_COMBINING_MARKS;
     }
 }

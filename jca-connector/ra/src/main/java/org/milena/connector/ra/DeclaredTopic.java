@@ -13,8 +13,8 @@ import org.milena.client.TopicDefinition;
 import org.milena.connector.MilenaTopic;
 
 /**
- * A topic declared by the properties of an {@code @AdministeredObjectDefinition}. The topic is created when the application server sets the
- * resource adapter, after the properties: WildFly does so at deployment, Payara at the first lookup.
+ * A topic declared by the properties of an {@code @AdministeredObjectDefinition}. The application server first sets the properties and then calls
+ * {@link #setResourceAdapter}, which creates the topic. WildFly makes that call at deployment, Payara at the first lookup.
  */
 public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, Referenceable, Serializable {
 
@@ -59,7 +59,11 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         }
     }
 
-    /** @param defaults the adapter whose connection properties apply, or null */
+    /**
+     * Returns the broker address and credentials with which the topic is created.
+     *
+     * @param defaults the resource adapter, which supplies the connection properties that this declaration does not set; may be null
+     */
     BrokerAccess access(Object defaults) {
         return connection.access(defaults).requireCredentials();
     }
@@ -112,7 +116,7 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         return "Topic " + topic;
     }
 
-    // ---- configuration
+    // ---- Configuration properties. orBefore(value, null) turns an empty value into null, which means that the property is not set.
 
     public String getTopic() {
         return topic;

@@ -9,7 +9,7 @@ import org.milena.connector.RecordHeader;
  */
 final class KafkaHeaders {
 
-    /** Creates a {@code Headers} object from the Kafka classes that a deserializer was loaded with. */
+    /** Creates a {@code Headers} object, using the Kafka classes from a deserializer's own class loader. */
     @FunctionalInterface
     interface HeadersFactory {
         Object create(List<RecordHeader> headers);

@@ -20,9 +20,11 @@ final class PayaraSetting implements AutomaticRecovery.Setting {
     private static final String CONFIG_PACKAGE = "org.jvnet.hk2.config.";
 
     private final ClassLoader classLoader;
+    /** Payara's HK2 service locator. */
     private final Object locator;
     private final Class<?> locatorType;
     private final Class<?> serviceType;
+    /** Payara's {@code TransactionService} config bean, which holds the setting. */
     private final Object service;
 
     private PayaraSetting(ClassLoader classLoader) throws ReflectiveOperationException {
@@ -59,10 +61,10 @@ final class PayaraSetting implements AutomaticRecovery.Setting {
 
     @Override
     public boolean isLeftToOperator() throws ReflectiveOperationException {
-        return property(service, MARKER_PROPERTY) || property(service, DISABLE_LOG_PROPERTY) || !isConfigWritable();
+        return isPropertyTrue(service, MARKER_PROPERTY) || isPropertyTrue(service, DISABLE_LOG_PROPERTY) || !isConfigWritable();
     }
 
-    private boolean property(Object configBean, String name) throws ReflectiveOperationException {
+    private boolean isPropertyTrue(Object configBean, String name) throws ReflectiveOperationException {
         return Boolean.parseBoolean((String) serviceType.getMethod("getPropertyValue", String.class).invoke(configBean, name));
     }
 
@@ -71,8 +73,8 @@ final class PayaraSetting implements AutomaticRecovery.Setting {
     }
 
     /**
-     * Returns whether a change would persist. It would not on an instance of a Payara cluster, which has only a copy of the domain's configuration,
-     * or if {@code domain.xml} is read-only.
+     * Returns whether a change would persist. That requires the domain administration server (DAS), because other instances of a Payara cluster have
+     * only a copy of the domain's configuration. It also requires a writable {@code domain.xml}.
      */
     private boolean isConfigWritable() throws ReflectiveOperationException {
         Object environment = lookUpService("org.glassfish.api.admin.ServerEnvironment");
@@ -83,8 +85,8 @@ final class PayaraSetting implements AutomaticRecovery.Setting {
 
     /**
      * Writes the setting and the marker property in one configuration change, as {@code asadmin set} would. Payara's {@code ResourceRecoveryManager}
-     * reads the setting again when it is created, which the first transaction triggers asynchronously. It is therefore created before the change, so
-     * that it does not start a recovery in this run.
+     * reads the setting when it is created, and the first transaction creates it asynchronously. This method therefore looks the manager up before
+     * the change, which creates it. Otherwise the manager could see the new value and start a recovery in this run.
      */
     @Override
     public boolean turnOn() throws ReflectiveOperationException {
@@ -101,7 +103,7 @@ final class PayaraSetting implements AutomaticRecovery.Setting {
 
     @SuppressWarnings("unchecked")
     private boolean turnOn(Object writable) throws ReflectiveOperationException {
-        if (property(writable, MARKER_PROPERTY)) { // The connector of another application has already made the change.
+        if (isPropertyTrue(writable, MARKER_PROPERTY)) { // The connector of another application has already made the change.
             return false;
         }
         boolean wasOn = isOn(writable);

@@ -56,9 +56,9 @@ final class PromptRecovery implements AutoCloseable {
 
     private final RecoveryTrigger trigger;
     private final Executor threads;
-    /** The client of each resource manager's most recently deployed bean. */
+    /** By resource manager, the broker client from the latest call of {@link #recoverInBackground}. */
     private final Map<ResourceManager, Cluster> newestClients = new ConcurrentHashMap<>();
-    /** The client that a recovery uses after its first one has failed. */
+    /** By resource manager, the client that replaces the original one after a request has failed. It is taken from {@link #newestClients}. */
     private final Map<ResourceManager, Cluster> replacements = new ConcurrentHashMap<>();
     private boolean closed;
 
@@ -68,8 +68,8 @@ final class PromptRecovery implements AutoCloseable {
     }
 
     /**
-     * Starts recovery in the background, once for each resource manager. If the client fails, it is replaced by the one from the latest call, because
-     * a redeployment may have corrected the credentials.
+     * Starts recovery in the background, once for each resource manager. A later call for the same manager only records its client. Recovery switches
+     * to that client if a request fails, because a redeployment may have corrected the credentials.
      *
      * @param cluster the client, which must remain open until {@link #close}
      */
@@ -126,9 +126,10 @@ final class PromptRecovery implements AutoCloseable {
     }
 
     /**
-     * Runs one more pass for each recovered transaction after the first, because H2 completes only one branch per pass. The records of the remaining
-     * transactions are already being redelivered. Without these passes, their deliveries would block on the rows that their own in-doubt branches
-     * lock until the next periodic pass, and would use up their delivery attempts in the meantime.
+     * Runs extra passes so that the database branches of the recovered transactions are completed too. The H2 database completes only one branch per
+     * pass, so each transaction after the first needs another pass. Meanwhile, the records of those transactions are already being redelivered.
+     * Without the extra passes, the deliveries would wait for rows that the in-doubt database branches still lock, and would use up their delivery
+     * attempts before the next periodic pass.
      */
     private void recoverOtherResources(int transactions) throws ReflectiveOperationException, ExecutionException {
         for (int pass = 1; pass < Math.min(transactions, MAX_PASSES); pass++) {

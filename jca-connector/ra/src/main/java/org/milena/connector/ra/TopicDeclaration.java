@@ -17,8 +17,8 @@ import org.milena.client.TopicDefinition;
 import org.milena.client.TopicDifferences;
 
 /**
- * Creates a declared topic, immediately if the broker is available and otherwise by retrying in the background. If a bean sends to the topic before
- * it exists, the bean's client creates it from the same {@link #definition}.
+ * Creates a topic that an application has declared, for example as a {@link DeclaredTopic}. It does so immediately if the broker is available, and
+ * otherwise retries in the background. If a bean sends to the topic before it exists, the bean's client creates it from the same {@link #definition}.
  */
 final class TopicDeclaration implements AutoCloseable, Runnable {
 
@@ -31,8 +31,10 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
     private static final long DENIED_PAUSE_MS = 5_000;
 
     /**
-     * Identifies a declaration. The key includes the adapter, because WildFly creates one for each declaration: a topic that two applications declare
-     * remains declared until both are undeployed.
+     * Identifies a declaration. The key includes the adapter, because WildFly creates one adapter instance for each declaration. A topic that two
+     * applications declare therefore remains declared until both are undeployed.
+     *
+     * @param owner the application passed to {@link #declareFor}; otherwise the adapter
      */
     private record Key(Object owner, MilenaResourceAdapter adapter, String bootstrapServers, TopicDefinition topic) {
     }
@@ -46,7 +48,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
 
     private TopicDeclaration(Key key, BrokerAccess access, Executor threads) {
         this.key = key;
-        // Uses its own client, because the adapter has none before it is started. Topic creation needs no transactions.
+        // The adapter has no client before it is started, so this class uses its own. The nulls omit transaction support, which is not needed.
         this.clients = new Clients(threads, null, null);
         this.client = clients.acquire(access.with(ClientConfig.DEFAULT));
     }
@@ -67,7 +69,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
             declaration = new TopicDeclaration(key, access, adapter.threads());
             DECLARATIONS.put(key, declaration);
         }
-        declaration.begin();
+        declaration.createNowOrRetry();
         adapter.closeAtStop(declaration);
     }
 
@@ -77,7 +79,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
         Key key = new Key(application, adapter, access.bootstrapServers(), topic);
         TopicDeclaration declaration = new TopicDeclaration(key, access, adapter.threads());
         DECLARATIONS.put(key, declaration);
-        declaration.begin();
+        declaration.createNowOrRetry();
         return declaration;
     }
 
@@ -95,7 +97,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
         return null;
     }
 
-    private void begin() throws ResourceException {
+    private void createNowOrRetry() throws ResourceException {
         try {
             createOrCompare();
             clients.close();

@@ -11,6 +11,12 @@ import org.milena.broker.api.operation.Caller;
  * Manages the users of the console, the REST API and the Kafka listeners, and their tokens. Changes are recorded in the audit log. Unless
  * stated otherwise, they require the administrator role and fail with an {@link org.milena.broker.api.operation.OperationException} without
  * it.
+ *
+ * <p>A token is a secret with which a script authenticates as a user. A user's prefixes restrict the topics and groups that the user may access; see
+ * {@link User}. An {@code address} parameter is the client's IP address. A {@code loginExpiry} parameter is not null if the caller has logged in with
+ * a token that expires. It prevents such a caller from creating a credential that outlives the token.
+ *
+ * <p>The default methods throw {@link UnsupportedOperationException}; the broker overrides them.
  */
 public interface Users {
 
@@ -71,7 +77,7 @@ public interface Users {
     }
 
     /**
-     * Binds a user without a password to an identity, and ends its sessions. Its tokens remain valid until a login raises its role.
+     * Binds a user that has no password to an identity, and ends the user's sessions. The user's tokens remain valid until a login raises the role.
      *
      * @param identity null removes the binding, so that the next single sign-on with the user's name binds it
      * @param loginExpiry the caller's {@link Login#expiry}; the request is refused unless it is null
@@ -126,7 +132,8 @@ public interface Users {
     }
 
     /**
-     * Like {@link #setPassword(Caller, String, String, Instant)} with a random password, which makes logins on the Kafka port much cheaper.
+     * Like {@link #setPassword(Caller, String, String, Instant)}, but generates a random password. Such a password needs fewer SCRAM iterations,
+     * which makes logins on the Kafka listeners much cheaper.
      *
      * @return the password; it cannot be read again
      */

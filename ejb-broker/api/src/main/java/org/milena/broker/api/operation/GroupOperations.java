@@ -32,8 +32,9 @@ public interface GroupOperations {
     }
 
     /**
-     * Returns the listener methods that have reported to the group's coordinator in the last 35 seconds, sorted by application, name and server. The
-     * group need not exist. The text of a last error is returned only if the caller may read every topic of the group.
+     * Returns the application methods that consume for this group through the connector, sorted by application, name and server. A method is listed
+     * if it has reported its status to the group's coordinator in the last 35 seconds. The group need not exist. The text of a method's last error is
+     * returned only if the caller may read every topic of the group.
      */
     default CompletionStage<List<GroupListener>> listeners(Caller caller, String group) {
         return CompletableFuture.completedStage(List.of());
@@ -158,7 +159,7 @@ public interface GroupOperations {
      * @param start the log start offset; -1 if currently unavailable
      * @param end the high watermark; -1 if currently unavailable
      * @param age the age of the oldest unconsumed record; zero if there is no lag, null if unknown
-     * @param held whether an open transaction blocks that record for {@code read_committed} consumers
+     * @param held whether an open transaction blocks the oldest unconsumed record for {@code read_committed} consumers
      * @param finished how many records after the offset do not count as lag, because a share group has already finished them
      */
     record Progress(String topic, int partition, long offset, long start, long end, Duration age, boolean held, long finished) {
@@ -174,8 +175,8 @@ public interface GroupOperations {
         }
 
         /**
-         * Returns the number of offsets from the committed offset, or from the log start offset if that is later, to {@code end}, less
-         * {@code finished}; -1 if it is unknown. Unlike in Kafka's tools, the lag is 0 if only transaction markers and aborted records remain.
+         * Returns the lag, or -1 if it is unknown. The lag is {@code end - max(start, offset) - finished}. Unlike in Kafka's tools, it is 0 if only
+         * transaction markers and aborted records remain.
          */
         public long lag() {
             return end < 0 ? -1 : Duration.ZERO.equals(age) ? 0 : Math.max(0, end - Math.max(start, offset) - finished);

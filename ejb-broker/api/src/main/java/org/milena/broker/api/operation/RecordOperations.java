@@ -31,8 +31,8 @@ public interface RecordOperations {
     CompletionStage<SentRecord> send(Caller caller, String topic, NewRecord content);
 
     /**
-     * Like {@link #send}, but compresses the record, for one that would otherwise exceed the topic's size limit. The default implementation does not
-     * compress.
+     * Like {@link #send}, but compresses the record. Use it for a record that would otherwise exceed the topic's size limit. The default
+     * implementation does not compress.
      */
     default CompletionStage<SentRecord> sendCompressed(Caller caller, String topic, NewRecord content) {
         return send(caller, topic, content);

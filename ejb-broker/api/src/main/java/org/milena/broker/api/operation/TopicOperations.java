@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Administrative operations to list, describe, create, alter and delete topics. */
+/** Administrative operations to list, describe, create, alter and delete topics. The default methods fail; the broker overrides them. */
 public interface TopicOperations {
 
     /** Lists topics. All names are scanned, but partitions are inspected only for the topics on the requested page. */
@@ -41,7 +41,6 @@ public interface TopicOperations {
         return unsupported("validateSettings");
     }
 
-    /** The broker overrides every default method. */
     private static <T> CompletionStage<T> unsupported(String operation) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not support " + operation));
     }
@@ -74,7 +73,7 @@ public interface TopicOperations {
     /**
      * Elects a leader for a partition that has none, or elects the preferred leader.
      *
-     * @param unclean whether to elect a leader even if no replica that has the records can lead; the partition then restarts without them
+     * @param unclean whether to elect a leader even if no replica that has the partition's records is available; those records are then lost
      */
     CompletionStage<Void> electLeader(Caller caller, String topic, int partition, boolean unclean);
 
@@ -167,7 +166,7 @@ public interface TopicOperations {
      * @param compact whether the topic is compacted
      * @param ms the retention time; -1 for no limit
      * @param bytes the retention size per partition; -1 for no limit
-     * @param held whether deletion is suspended because the topic's configs are unknown; it resumes when they are set
+     * @param held whether the deletion of old records is suspended because the topic's configs are unknown; it resumes when they are set
      */
     record Retention(boolean delete, boolean compact, long ms, long bytes, boolean held) {
     }

@@ -23,7 +23,10 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** Previews, starts, lists and cancels the reassignments that balance the partitions or drain brokers. */
+/**
+ * Previews, starts, lists and cancels the reassignments that balance the partitions or drain brokers (move all replicas off them). A {@link Move} is
+ * the reassignment of one partition.
+ */
 @Named
 @RequestScoped
 public class BalancePage {
@@ -59,7 +62,7 @@ public class BalancePage {
         }
     }
 
-    /** Returns the ids of the brokers to drain, as the user entered them. */
+    /** Returns the ids of the brokers to drain, as the user entered them in the request parameter {@code empty}. */
     public String getEmptied() {
         String input = Faces.getRequestParameter("empty");
         return input == null ? "" : input.strip();
@@ -84,6 +87,7 @@ public class BalancePage {
         return moves;
     }
 
+    /** Returns the total number of bytes that the reassignments in progress copy. */
     public long getBytes() {
         return getMoves().stream().mapToLong(Move::bytes).sum();
     }
@@ -103,7 +107,10 @@ public class BalancePage {
         return problem;
     }
 
-    /** Identifies the plan that the form shows. Sizes are left out, because they change with every message. */
+    /**
+     * Returns a hash of the displayed plan. The form submits the hash as the parameter {@code plan}, so that {@link #start} can detect that the plan
+     * has changed. Partition sizes are not hashed, because they change with every message.
+     */
     public String getFingerprint() {
         return getPlan() == null ? "" : fingerprint(plan.moves());
     }

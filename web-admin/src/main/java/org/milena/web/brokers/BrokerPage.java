@@ -21,7 +21,11 @@ import org.milena.web.page.ListParameters;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** The page that shows the brokers of the cluster and the clients that are connected to this broker. */
+/**
+ * The page that shows the brokers of the cluster and the clients that are connected to this broker. A {@link Client} stands for all connections of
+ * one version of a client library. Each of its {@link Source}s groups the connections with the same client id, address, user, listener and SASL
+ * mechanism.
+ */
 @Named
 @RequestScoped
 public class BrokerPage {
@@ -117,7 +121,7 @@ public class BrokerPage {
         return Stream.of(texts).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search));
     }
 
-    /** Returns the name and version of a client library, or a placeholder text if the library is unknown. */
+    /** Returns the name and version of a client library. If the name is unknown, the text is "No requests yet" or "Unknown library". */
     public String title(Client client) {
         return !client.name().isEmpty() ? client.name() + " " + client.version()
                 : Texts.of("Brokers", client.requests().isEmpty() ? "silent" : "unknown");

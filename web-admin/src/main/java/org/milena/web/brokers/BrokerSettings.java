@@ -32,8 +32,10 @@ import org.omnifaces.util.Faces;
 @RequestScoped
 public class BrokerSettings extends SettingsPage {
 
+    /** Matches the names of the broker configs that are the defaults of topic configs. */
     private static final Pattern TOPIC_DEFAULT = Pattern.compile("log\\.(retention\\.(?!check)|roll|segment|cleanup|flush\\.interval|message|index"
             + "|cleaner\\.(min|max|delete)\\.).*|compression\\..*|message\\.max\\.bytes|min\\.insync\\.replicas|unclean\\.leader\\..*");
+    /** Matches the names of the configs whose change can make the broker delete messages. */
     private static final Pattern DELETES_MESSAGES = Pattern.compile("log\\.(retention\\.(ms|bytes)|cleanup\\.policy)");
 
     @EJB
@@ -47,7 +49,8 @@ public class BrokerSettings extends SettingsPage {
 
     private int broker;
     private List<Integer> brokerIds = List.of();
-    private Boolean alone;
+    /** The scope that the user chose: true for the displayed broker only, false for all brokers, null if the user has not chosen. */
+    private Boolean perBrokerChosen;
 
     @Override
     protected List<Setting> read() {
@@ -102,6 +105,7 @@ public class BrokerSettings extends SettingsPage {
         return effects;
     }
 
+    /** Returns the sentences that the preview shows: which brokers the change affects, its effect on topics, and warnings about the value. */
     private List<String> effects(String name, String value, boolean perBroker) {
         List<String> effects = new ArrayList<>();
         effects.add(Texts.of("Settings", perBroker ? "effect.one" : isSeveral() ? "effect.all" : "effect.now", broker));
@@ -119,19 +123,24 @@ public class BrokerSettings extends SettingsPage {
 
     @Override
     protected void validate(Setting before, String after) {
-        Await.result(brokers.validateSettings(me.caller(), target(before, after), Collections.singletonMap(before.name(), after)));
+        Await.result(brokers.validateSettings(me.caller(), targetBroker(before, after), Collections.singletonMap(before.name(), after)));
     }
 
     @Override
     protected void alter(Setting before, String after) {
-        Await.result(brokers.alterSettings(me.caller(), target(before, after), Collections.singletonMap(before.name(), after)));
+        Await.result(brokers.alterSettings(me.caller(), targetBroker(before, after), Collections.singletonMap(before.name(), after)));
     }
 
-    /** Returns the id of the broker to alter, or null for the cluster-wide default. A reset removes the override at the level where it is set. */
-    private Integer target(Setting before, String after) {
+    /**
+     * Returns the id of the broker to alter, or null for the cluster-wide default.
+     *
+     * @param after the new value, or null for a reset, which removes the override at the level where it is set
+     */
+    private Integer targetBroker(Setting before, String after) {
         return (after == null ? isPerBroker(before) : isAlone()) ? Integer.valueOf(broker) : null;
     }
 
+    /** Includes the scope, so that choosing another scope after the preview leads to a new preview instead of a saved change. */
     @Override
     protected String input() {
         return super.input() + isAlone();
@@ -143,7 +152,7 @@ public class BrokerSettings extends SettingsPage {
     }
 
     public List<Integer> getBrokerIds() {
-        all();
+        all(); // calls read() if the page has not been loaded yet
         return brokerIds;
     }
 
@@ -153,16 +162,16 @@ public class BrokerSettings extends SettingsPage {
     }
 
     public int getBroker() {
-        all();
+        all(); // calls read() if the page has not been loaded yet
         return broker;
     }
 
-    /** Whether the change applies to this broker only. Unless the user has chosen a scope, the change has the scope of the current value. */
+    /** Whether the change applies only to the displayed broker. Unless the user has chosen a scope, the change has the scope of the current value. */
     public boolean isAlone() {
-        return alone != null ? alone : getCurrent() != null && isPerBroker(getCurrent());
+        return perBrokerChosen != null ? perBrokerChosen : getCurrent() != null && isPerBroker(getCurrent());
     }
 
-    public void setAlone(boolean alone) {
-        this.alone = alone;
+    public void setAlone(boolean perBroker) {
+        this.perBrokerChosen = perBroker;
     }
 }

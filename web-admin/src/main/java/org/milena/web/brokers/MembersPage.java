@@ -16,7 +16,11 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** Lists the registered brokers with their replicas and segment caches, and unregisters a broker that is stopped and has no replicas. */
+/**
+ * Lists the brokers that are registered in the cluster, with their replica counts and the statistics of their caches of log segments. The operations
+ * API calls such a broker a {@link Member}; it has nothing to do with the members of a consumer group. The page can also unregister a broker that is
+ * not running and has no replicas.
+ */
 @Named
 @RequestScoped
 public class MembersPage {
@@ -39,32 +43,33 @@ public class MembersPage {
         return members;
     }
 
-    /** The brokers that are not running and have no replicas. */
+    /** Returns the brokers that can be unregistered: they have no replicas, and were shut down ({@code STOPPED}) or went offline ({@code AWAY}). */
     public List<Member> getRemovable() {
-        return getMembers().stream().filter(member -> member.replicas() == 0
-                && (member.state() == MemberState.STOPPED || member.state() == MemberState.AWAY)).toList();
+        return getMembers().stream().filter(broker -> broker.replicas() == 0
+                && (broker.state() == MemberState.STOPPED || broker.state() == MemberState.AWAY)).toList();
     }
 
-    public String state(Member member) {
-        return Texts.of("Brokers", "state." + member.state().name());
+    /** Returns the broker's state as display text in the user's language. */
+    public String state(Member broker) {
+        return Texts.of("Brokers", "state." + broker.state().name());
     }
 
-    /** The kind of the badge that shows the broker's state. A stopped broker is a problem only if it has replicas. */
-    public String badge(Member member) {
-        return member.state() == MemberState.UP ? "good"
-                : member.state() == MemberState.STARTING ? "warn" : member.replicas() > 0 ? "bad" : "neutral";
+    /** Returns the style of the badge that shows the broker's state. A broker that is not running is a problem only if it has replicas. */
+    public String badge(Member broker) {
+        return broker.state() == MemberState.UP ? "good"
+                : broker.state() == MemberState.STARTING ? "warn" : broker.replicas() > 0 ? "bad" : "neutral";
     }
 
-    /** Returns the percentage of the requested bytes that the cache served, or a dash before the first request. */
+    /** Returns display text: the percentage of the requested bytes that the cache served, or a dash before the first request. */
     public String hitRate(CacheUse cache) {
         long requested = cache.hitBytes() + cache.missedBytes();
         return requested == 0 ? "–" : Math.round(100.0 * cache.hitBytes() / requested) + "%";
     }
 
-    /** Removes the broker whose id the form submitted. */
+    /** Unregisters the broker whose id is in the form field {@code removed}. Without that field the id is -1, which matches no broker. */
     public void remove() {
-        int broker = Faces.getRequestParameter("removed", Integer::valueOf, () -> -1);
-        Await.result(brokers.unregister(me.caller(), broker));
-        notices.done(Texts.of("Brokers", "removed", String.valueOf(broker)), CurrentUrl.of("brokers"));
+        int brokerId = Faces.getRequestParameter("removed", Integer::valueOf, () -> -1);
+        Await.result(brokers.unregister(me.caller(), brokerId));
+        notices.done(Texts.of("Brokers", "removed", String.valueOf(brokerId)), CurrentUrl.of("brokers"));
     }
 }

@@ -54,8 +54,8 @@ public class GroupCleanup {
     }
 
     /**
-     * Removes the selected member. The selection lists are plain HTML, because Faces would silently reject a choice that no longer exists, whereas
-     * the broker returns an error that names the cause.
+     * Removes the selected member. The drop-down lists of this page are plain HTML, not Faces components. If the selected member or topic no longer
+     * exists, a component would reject the form silently, whereas the broker returns an error that names the cause.
      */
     public void removeMember() {
         String member = selectedValue("member:id");
@@ -84,8 +84,8 @@ public class GroupCleanup {
     }
 
     /**
-     * Whether the request has not yet reached the render phase. Until then every form counts as rendered, so that a form that no longer applies to
-     * the group is still processed, and is rejected with an error that names the cause.
+     * Whether the request has not yet reached the render phase. Faces processes only forms that count as rendered, so the template treats every form
+     * as rendered while this method returns true. A stale form, which no longer applies to the group, thus gets an error that names the cause.
      */
     public boolean isSubmitting() {
         return Faces.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE;

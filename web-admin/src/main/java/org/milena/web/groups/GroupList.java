@@ -54,7 +54,7 @@ public class GroupList {
         deliveries = Await.result(ShareTotals.of(shares, me.caller(), found));
     }
 
-    /** Returns the delivery figures of the share groups on this page, by group id. */
+    /** Returns the record counts by delivery state (acquired, awaiting redelivery and so on) of the share groups on this page, by group id. */
     public Map<String, Deliveries> getDeliveries() {
         return deliveries;
     }

@@ -39,7 +39,9 @@ import org.milena.web.page.Texts;
 import org.milena.web.transactions.TransactionList;
 
 /**
- * The page of one group: its lag with history and trend, the transactions and stalled offsets that block it, its partitions, members and listeners.
+ * The page of one group. It shows the lag with its history and trend, the partitions, the members, and the listener methods ({@link GroupListener})
+ * of applications. It also points out two reasons why a group makes no progress: a {@link Stall} is a committed offset that has stopped
+ * advancing, and a {@link Hold} is an unfinished transaction that blocks the group.
  */
 @Named
 @RequestScoped
@@ -53,7 +55,10 @@ public class GroupPage {
     private static final int MAX_HINTS = 3;
 
     /**
-     * A notice about a committed offset that does not advance, with links to view and to skip the next record. A share group cannot skip a record.
+     * A notice about a committed offset that does not advance.
+     *
+     * @param recordUrl the link that shows the next record; null if there is no such record or the user may not read it
+     * @param skipUrl   the link that skips the next record; null for a share group, which cannot skip a record
      */
     public record StallHint(String text, String recordUrl, String skipUrl) {
     }

@@ -45,20 +45,20 @@ public class NewGroupForm {
     private Notices notices;
 
     private String name = "";
-    private String read = "";
+    private String topicNames = "";
 
     public void create() {
         String group = name.strip();
         if (group.isEmpty()) {
             throw new InputException(Texts.of("Groups", "name.missing"));
         }
-        List<PartitionName> partitions = Arrays.stream(read.split("[,;\\s]+")).filter(topic -> !topic.isEmpty()).distinct().flatMap(this::partitions)
-                .toList();
+        List<PartitionName> partitions = Arrays.stream(topicNames.split("[,;\\s]+")).filter(topic -> !topic.isEmpty()).distinct()
+                .flatMap(this::partitions).toList();
         if (partitions.isEmpty()) {
             throw new InputException(Texts.of("Groups", "topics.wrong"));
         }
         OffsetPlanner planner = new OffsetPlanner(groups, records, me.caller(), group);
-        List<OffsetRow> planned = planner.plan(planner.rows(partitions), getTarget(), false);
+        List<OffsetRow> planned = planner.plan(planner.rows(partitions), getTarget(), /* keepFields */ false);
         if (getKind().isShare()) {
             Await.result(shares.create(me.caller(), group, OffsetPlanner.offsets(planned)));
         } else {
@@ -82,6 +82,7 @@ public class NewGroupForm {
         return GroupKind.of(Faces.getRequestParameter("type"));
     }
 
+    /** Returns the position at which the group starts to consume, as the user entered it. */
     public Target getTarget() {
         return Target.of(Faces::getRequestParameter);
     }
@@ -96,10 +97,10 @@ public class NewGroupForm {
 
     /** Returns the names of the topics that the group will read, as the user entered them. */
     public String getRead() {
-        return read;
+        return topicNames;
     }
 
-    public void setRead(String read) {
-        this.read = read;
+    public void setRead(String topicNames) {
+        this.topicNames = topicNames;
     }
 }

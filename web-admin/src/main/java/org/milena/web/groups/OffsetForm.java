@@ -27,9 +27,10 @@ import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
 /**
- * The form that resets a group's offsets. If the form shows a preview of the current target, the reset commits the previewed offsets; otherwise it
- * computes them from the target. A reset is rejected if it would change nothing, omit a selected partition, or commit an offset that was adjusted to
- * the log's range without the user having seen it.
+ * The form that resets a group's offsets to a {@link Target}, such as the earliest offset or a time. The user can preview the new offsets first. If
+ * the target has not changed since the preview, the reset commits the previewed offsets; otherwise it computes them again. A reset is rejected if it
+ * would change nothing or omit a selected partition. It is also rejected if an offset had to be adjusted to the range of the log and the user has
+ * not seen the adjusted offset yet.
  */
 @Named
 @RequestScoped
@@ -57,7 +58,7 @@ public class OffsetForm {
     private String name;
     private String topic;
     private Target target;
-    private String previewed;
+    private String previewedSignature;
     private OffsetPlanner planner;
     private GroupDescription group;
     private Map<String, OffsetRow> rows;
@@ -69,7 +70,7 @@ public class OffsetForm {
         name = parameter("name");
         topic = parameter("topic").strip();
         target = Target.of(Faces::getRequestParameter);
-        previewed = parameter("previewed");
+        previewedSignature = parameter("previewed");
         planner = new OffsetPlanner(groups, records, me.caller(), name);
     }
 
@@ -80,9 +81,10 @@ public class OffsetForm {
     /** Loads the partitions. If the URL already selects partitions (parameter {@code choose}) and a target, the reset is previewed. */
     public void load() {
         rows();
-        Map<String, String> linked = OffsetRow.parseSelection(parameter("choose").replace(",", "=\n") + "=");
-        if (!linked.isEmpty()) {
-            plan(linked, false);
+        // "choose" is a comma-separated list of partition names. It is converted to lines of "name=", that is, partitions with empty fields.
+        Map<String, String> urlSelection = OffsetRow.parseSelection(parameter("choose").replace(",", "=\n") + "=");
+        if (!urlSelection.isEmpty()) {
+            plan(urlSelection, false);
         }
     }
 
@@ -112,7 +114,12 @@ public class OffsetForm {
         rows.put(row.name(), row);
     }
 
-    /** Plans the new offsets. The selection and its field values are stored in the rows first, so that a rejected form keeps the user's input. */
+    /**
+     * Computes the new offsets. The selection is stored in the rows first, so that a rejected form keeps the user's input.
+     *
+     * @param selection  maps the name of each selected partition to the text in its field for the new offset
+     * @param keepFields whether to use the offsets in those fields, because they come from a preview of the current target
+     */
     private List<OffsetRow> plan(Map<String, String> selection, boolean keepFields) {
         List<OffsetRow> selected = selection.entrySet().stream().filter(entry -> rows().containsKey(entry.getKey()))
                 .map(entry -> rows.get(entry.getKey()).selected(entry.getValue())).toList();
@@ -126,17 +133,18 @@ public class OffsetForm {
         }
         List<OffsetRow> planned = planner.plan(selected, target, keepFields);
         planned.forEach(this::putRow);
-        previewed = target.signature();
+        previewedSignature = target.signature();
         return planned;
     }
 
+    /** Shows the new offsets without committing them. The hidden form field {@code chosen} holds the selected partitions. */
     public void preview() {
         plan(OffsetRow.parseSelection(parameter("chosen")), false);
     }
 
     /** Commits the new offsets. Active members are removed from the group only if the page warned about that (parameter {@code rejoin}). */
     public void reset() {
-        List<OffsetRow> planned = plan(OffsetRow.parseSelection(parameter("chosen")), previewed.equals(target.signature()));
+        List<OffsetRow> planned = plan(OffsetRow.parseSelection(parameter("chosen")), previewedSignature.equals(target.signature()));
         List<NewOffset> offsets = OffsetPlanner.offsets(planned);
         // A share group's reset also discards delivery counts, so it changes a partition whose start offset stays the same.
         long changed = planned.stream().filter(row -> row.after() != row.before() || getKind().isShare()).count();
@@ -152,7 +160,7 @@ public class OffsetForm {
                 CurrentUrl.of("group", "name", name));
     }
 
-    /** Why a row's new offset is missing or is not the requested one; "" otherwise. */
+    /** Returns display text that explains why a row's new offset is missing or is not the requested one; "" if there is nothing to explain. */
     public String remark(OffsetRow row) {
         boolean isAfterLastRecord = row.remark() == Remark.MOVED_TO_END && target.strategy().equals("time");
         return row.remark() == Remark.NONE ? "" : Texts.of(TEXTS, isAfterLastRecord ? "remark.no.later.record" : "remark." + row.remark());
@@ -191,9 +199,9 @@ public class OffsetForm {
         return target;
     }
 
-    /** The signature of the target that the fields were computed for. */
+    /** Returns the {@link Target#signature} of the previewed target, which the form submits again; "" if there has been no preview. */
     public String getPreviewed() {
-        return previewed;
+        return previewedSignature;
     }
 
     public String getName() {

@@ -14,7 +14,8 @@ import org.milena.broker.api.operation.GroupOperations.Remark;
  * @param end    the log end offset
  * @param chosen whether the user has selected the partition
  * @param field  the text in the field for the new offset
- * @param after  the new offset, once it is planned
+ * @param after  the new offset; -1 until it has been computed
+ * @param remark why the new offset is missing or differs from the requested one
  */
 public record OffsetRow(String topic, int partition, long before, long start, long end, boolean chosen, String field, long after, Remark remark) {
 
@@ -35,10 +36,12 @@ public record OffsetRow(String topic, int partition, long before, long start, lo
         return after < 0 || before < 0 ? -1 : Math.abs(after - before);
     }
 
+    /** Returns a copy of this row that is selected and has the given text in its field, but no new offset yet. */
     OffsetRow selected(String input) {
         return new OffsetRow(topic, partition, before, start, end, true, input, -1, Remark.NONE);
     }
 
+    /** Returns a copy of this row with the given new offset, which is also written into its field. */
     OffsetRow planned(long offset, Remark newRemark) {
         return new OffsetRow(topic, partition, before, start, end, true, offset < 0 ? "" : String.valueOf(offset), offset, newRemark);
     }

@@ -17,8 +17,8 @@ import org.milena.broker.api.operation.GroupOperations.Progress;
  * @param start  the log start offset
  * @param end    the log end offset
  * @param ageMs  the age of the oldest unread record
- * @param member the client id of the assigned member, or those of a share group's members; "" if there is none
- * @param held   whether an open transaction keeps {@code read_committed} consumers from the next record
+ * @param member the client id of the assigned member; in a share group, the comma-separated ids of all assigned members; "" if there is none
+ * @param held   whether an open transaction prevents {@code read_committed} consumers from reading the next record
  */
 public record PartitionRow(String topic, int partition, long offset, long start, long end, long lag, long ageMs, String member, boolean held) {
 
@@ -29,7 +29,10 @@ public record PartitionRow(String topic, int partition, long offset, long start,
         return topic + "-" + partition;
     }
 
-    /** Returns the key of a text that explains why the lag differs from the log end offset minus the committed offset; null if it does not differ. */
+    /**
+     * Returns the resource bundle key of a text that explains why the lag differs from {@code end - offset}. Returns null if the lag does not differ
+     * or is unknown.
+     */
     public String explanation() {
         if (lag < 0 || lag == end - offset) {
             return null;

@@ -18,7 +18,7 @@ import org.milena.web.page.Times;
  */
 public record Target(String strategy, String time, String number, String group) {
 
-    /** The strategy that skips the next record. That record need not be at the committed offset. */
+    /** The strategy that skips the next record. That record can lie after the committed offset, because not every offset holds a record. */
     static final String SKIP = "skip";
     /** The strategy in which the user enters an offset for each partition. */
     static final String MANUAL = "manual";
@@ -48,7 +48,11 @@ public record Target(String strategy, String time, String number, String group) 
         }
     }
 
-    /** @throws InputException if a field is invalid, or the broker has no such strategy */
+    /**
+     * Converts this target for the broker. The console computes the offsets for {@link #SKIP} and {@link #MANUAL} itself, so they are rejected here.
+     *
+     * @throws InputException if a field is invalid, or the broker has no such strategy
+     */
     OffsetTarget resolve() {
         return switch (strategy) {
             case "earliest" -> new OffsetTarget.Earliest();
@@ -66,7 +70,11 @@ public record Target(String strategy, String time, String number, String group) 
         };
     }
 
-    /** @param field names the field in the error message */
+    /**
+     * Parses an offset that the user entered.
+     *
+     * @param field the label of the input field, for the error message
+     */
     static long offset(String input, String field) {
         long offset = integer(input, "offset.wrong", field);
         if (offset < 0) {

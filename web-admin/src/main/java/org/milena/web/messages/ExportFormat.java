@@ -21,7 +21,11 @@ import org.milena.records.content.ContentReader;
 import org.milena.records.content.ExportedContent;
 import org.milena.web.page.Csv;
 
-/** The formats in which messages are exported, one message per line. Truncation marks and union branches appear only in files that need them. */
+/**
+ * The file formats in which the console exports messages, one message per line. Two kinds of columns or JSON members appear only where they are
+ * needed. One kind marks a key, value or header list that was read only in part. The other kind, the "branches", names the type that each Avro union
+ * in the content has.
+ */
 public enum ExportFormat {
 
     /** CSV for spreadsheets. The file begins with a byte order mark, and no cell can be interpreted as a formula. */
@@ -75,7 +79,7 @@ public enum ExportFormat {
     /**
      * Writes the messages line by line.
      *
-     * @param incomplete the result of {@link #whyIncomplete}
+     * @param incomplete the reasons why the list may lack messages, from {@link #whyIncomplete}; empty if it is complete
      */
     public abstract void write(List<Message> messages, List<String> incomplete, ContentReader reader, Writer out) throws IOException;
 

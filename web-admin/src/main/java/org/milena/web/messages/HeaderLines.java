@@ -31,7 +31,8 @@ public final class HeaderLines {
     private static final String BINARY_PREFIX = BASE64 + ":";
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}\\p{N}_$@./-]+");
     private static final Pattern LINE = Pattern.compile("([^=:]*)([=:])(.*)", Pattern.DOTALL);
-    private static final int QUOTED_LENGTH = 60;
+    /** The maximum number of characters of the input that an error message quotes. */
+    private static final int MAX_EXCERPT_LENGTH = 60;
 
     private HeaderLines() {
     }
@@ -99,6 +100,7 @@ public final class HeaderLines {
         if (name.isEmpty()) {
             throw invalidHeader("name", line);
         }
+        // In "a:b=c" the name could be "a" or "a:b". A space after the colon resolves the ambiguity.
         if (parts.group(2).equals(":") && value.contains("=") && !Character.isWhitespace(value.charAt(0))) {
             throw invalidHeader("ambiguous", line);
         }
@@ -160,6 +162,6 @@ public final class HeaderLines {
     }
 
     private static InputException invalidHeader(String cause, String text) {
-        return new InputException(Texts.of("Messages", "headers.invalid." + cause, PlainText.abbreviate(text, QUOTED_LENGTH, false)));
+        return new InputException(Texts.of("Messages", "headers.invalid." + cause, PlainText.abbreviate(text, MAX_EXCERPT_LENGTH, false)));
     }
 }

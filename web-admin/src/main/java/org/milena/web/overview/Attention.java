@@ -33,12 +33,12 @@ import org.milena.web.service.Service;
 import org.milena.web.service.ServiceReports;
 import org.milena.web.transactions.TransactionList;
 
-/** The problems that need an operator, the severe ones first, each with a link to the page that helps to fix it. */
+/** The section of the overview page that lists the problems that need an operator. Each problem links to the page that helps to fix it. */
 @Named
 @RequestScoped
 public class Attention {
 
-    /** A full disk has its own entry, which links to the largest topics. */
+    /** This readiness check is not listed like the others, because {@link #addDisk} reports a full disk with a link to the largest topics. */
     private static final String DISK_CHECK = CheckNames.DISK_SPACE;
     private static final String DATABASE_CHECK = CheckNames.METADATA;
     /** An open transaction that blocks consumers is reported once it is older than this. */
@@ -103,6 +103,7 @@ public class Attention {
         return check == null ? null : check.data().get(Check.WARNING);
     }
 
+    /** Returns the broker's readiness checks by name. */
     private Map<String, Check> checks() {
         if (checks == null) {
             checks = BrokerStatus.current().readiness();
@@ -138,7 +139,7 @@ public class Attention {
         return problems;
     }
 
-    /** A check that fails, for example just after startup, must not hide the results of the others. */
+    /** Runs a check and lists its failure as a problem. A check that fails, for example just after startup, must not hide the other results. */
     private static void runCheck(List<Point> problems, Runnable check) {
         try {
             check.run();
@@ -160,6 +161,7 @@ public class Attention {
         }
     }
 
+    /** Reports prepared XA transaction branches that are in doubt, and open transactions that have blocked consumers for too long. */
     private void addTransactions(List<Point> problems) {
         long inDoubt = Await.result(transactions.waitingBranches(me.caller())).stream()
                 .filter(branch -> branch.state() == WaitingBranch.State.IN_DOUBT).count();
@@ -181,6 +183,7 @@ public class Attention {
         return candidates.size() == 1 ? transactionList.address(candidates.get(0)) : CurrentUrl.ofPath("transactions");
     }
 
+    /** Reports the groups whose committed offset has stalled, and the groups whose records were deleted before they were consumed. */
     private void addGroups(List<Point> problems) {
         Troubles troubles = Await.result(groups.troubles(me.caller(), me.limits()));
         troubles.stuck().stream().limit(MAX_ENTRIES).forEach(group -> problems.add(new Point(Texts.of("Overview", "stuck", group.group(),

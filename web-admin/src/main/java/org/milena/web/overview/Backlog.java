@@ -14,7 +14,7 @@ import org.milena.web.groups.GroupRow;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 
-/** The consumer groups with the largest lag, in messages and in time. */
+/** The section of the overview page that lists the five consumer groups with the largest lag. */
 @Named
 @RequestScoped
 public class Backlog {
@@ -44,7 +44,8 @@ public class Backlog {
 
     private Page<GroupOverview> page() {
         if (page == null) {
-            page = Await.result(groups.overview(me.caller(), new GroupQuery(TOP_FIVE, "", GroupQuery.Order.LAG, true), me.limits()));
+            page = Await.result(groups.overview(me.caller(),
+                    new GroupQuery(TOP_FIVE, /* any state */ "", GroupQuery.Order.LAG, /* descending */ true), me.limits()));
         }
         return page;
     }

@@ -4,7 +4,10 @@ import org.milena.broker.api.Monitoring.Disk;
 import org.milena.web.page.Format;
 import org.milena.web.page.Texts;
 
-/** The warnings about a log directory that is full or nearly full. */
+/**
+ * Builds the warnings about a log directory that is full or nearly full. The "reserve" is the free space in bytes below which the broker rejects
+ * writes from producers (see {@link DiskReserve}).
+ */
 public final class DiskAdvice {
 
     /** A disk is nearly full if less than this fraction of it is free. */

@@ -16,7 +16,12 @@ public class DiskReserve {
     /** The value is cached, because every open overview page needs it every few seconds and the broker's response contains all of its configs. */
     private static final long CACHE_TTL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** @param failedUser the user whose request failed, or null if it succeeded; a failure, such as a denial, need not affect other users */
+    /**
+     * The result of the latest lookup. A failed lookup is reused only for the same user, because another user may have the permission that was
+     * missing.
+     *
+     * @param failedUser the user whose lookup failed, or null if it succeeded
+     */
     private record CachedValue(long bytes, long atNanos, String failedUser) {
 
         boolean isValidFor(Caller caller) {

@@ -17,14 +17,14 @@ import org.milena.broker.api.operation.TopicQuery;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 
-/** The overview's totals, largest topics, slowest requests and recent changes. */
+/** Provides the overview page with the broker's totals, the largest topics, the slowest request types and the latest administrative changes. */
 @Named
 @RequestScoped
 public class Overview {
 
     private static final ListQuery TOP_FIVE = new ListQuery("", 0, 5);
     private static final int MAX_CHANGES = 5;
-    private static final int AUDIT_ENTRIES = 50;
+    private static final int AUDIT_ENTRIES_TO_SCAN = 50;
     private static final int MAX_REQUESTS = 5;
 
     @EJB
@@ -54,14 +54,15 @@ public class Overview {
         return totals;
     }
 
+    /** Returns the advertised addresses as a value for {@code bootstrap.servers}. */
     public String getBootstrap() {
         return String.join(",", listener.advertised());
     }
 
     public List<TopicOverview> getLargest() {
         if (largest == null) {
-            largest = Await.result(topics.overview(me.caller(), new TopicQuery(TOP_FIVE, TopicQuery.Order.BYTES, true, false), me.limits()))
-                    .entries();
+            largest = Await.result(topics.overview(me.caller(),
+                    new TopicQuery(TOP_FIVE, TopicQuery.Order.BYTES, /* descending */ true, /* internal */ false), me.limits())).entries();
         }
         return largest;
     }
@@ -77,7 +78,8 @@ public class Overview {
     /** The latest audit entries of operations that succeeded. */
     public List<AuditTrail.Entry> getChanges() {
         if (changes == null) {
-            changes = audit.latest(me.caller(), AUDIT_ENTRIES).stream().filter(entry -> entry.result().equals("done")).limit(MAX_CHANGES).toList();
+            changes = audit.latest(me.caller(), AUDIT_ENTRIES_TO_SCAN).stream().filter(entry -> entry.result().equals("done")).limit(MAX_CHANGES)
+                    .toList();
         }
         return changes;
     }

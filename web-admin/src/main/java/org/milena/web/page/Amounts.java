@@ -14,20 +14,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses durations, sizes and numbers as people type them: {@code 7 days}, {@code 1d12h}, {@code 1,5 GB}, {@code 1,000}. Input with two plausible
- * readings, such as {@code 6M} or {@code 10G}, is rejected. Every parser returns a non-negative value or throws an {@link InputException} that names
- * the cause.
+ * Parses durations, sizes and numbers as people type them, in English or Korean: {@code 7 days}, {@code 1d12h}, {@code 1,5 GB}, {@code 1,000}.
+ * Ambiguous input is rejected, such as {@code 6M} (minutes or months) and {@code 10G} (GB or GiB). Every parser returns a non-negative value or
+ * throws an {@link InputException} that names the cause.
  */
 public final class Amounts {
 
     private static final int MAX_LENGTH = 100;
-    /** A smaller number without a unit, such as 7, is unlikely to mean milliseconds or bytes. */
+    /** A positive number without a unit is rejected below this value: a user who types 7 is unlikely to mean milliseconds or bytes. */
     private static final long MIN_WITHOUT_UNIT = 1000;
 
     private static final String NUMBER = "\\.?\\d++(?:[ _']\\d{3}(?!\\d))*+(?:[.,]\\d++)*+";
     private static final Pattern QUANTITY = Pattern.compile("(" + NUMBER + ") ?(\\p{L}*+)");
     private static final Pattern DURATION_PART = Pattern.compile(QUANTITY.pattern() + "(?:,? and |, ?| )?");
+    /** Matches a number with thousands separators, all of the same kind. */
     private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}([,._' ])\\d{3}(\\1\\d{3})*");
+    /** Matches months and years, which are rejected because their length varies. */
     private static final Pattern CALENDAR_UNIT = Pattern.compile("mos?|mon|months?|y|yrs?|years?|개월|달|월|년");
 
     private static final Map<String, Long> TIME_UNITS = units(Map.of(
@@ -66,22 +68,22 @@ public final class Amounts {
             return withoutUnit(input, "wrong.time.unit");
         }
         BigDecimal millis = BigDecimal.ZERO;
-        long previous = Long.MAX_VALUE;
+        long previousUnit = Long.MAX_VALUE;
         Matcher part = DURATION_PART.matcher(text);
         do {
             if (!part.lookingAt()) {
                 throw invalidInput("wrong.time", input);
             }
-            if (part.group(2).equals("M") && previous == Long.MAX_VALUE) {
+            if (part.group(2).equals("M") && previousUnit == Long.MAX_VALUE) {
                 throw invalidInput("wrong.time.m", input);
             }
             String name = part.group(2).toLowerCase(Locale.ROOT);
             Long unit = TIME_UNITS.get(name);
-            if (unit == null || unit >= previous) {
+            if (unit == null || unit >= previousUnit) {
                 throw invalidInput(CALENDAR_UNIT.matcher(name).matches() ? "wrong.time.calendar" : "wrong.time", input);
             }
             millis = millis.add(number(part.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)));
-            previous = unit;
+            previousUnit = unit;
         } while (part.region(part.end(), text.length()).regionStart() < text.length());
         return toLong(millis, input);
     }
@@ -198,7 +200,12 @@ public final class Amounts {
         return number;
     }
 
-    /** @param whole whether the number must be an integer, in which case the comma in {@code 1,500} is a thousands separator */
+    /**
+     * Parses a number whose point or comma may be a decimal mark or a thousands separator.
+     *
+     * @param whole whether the number must be an integer. If so, {@code 1,500} is 1500; otherwise it is rejected as ambiguous
+     * @param input the user's complete input, for error messages
+     */
     private static BigDecimal number(String digits, boolean whole, String input) {
         if (digits.matches("\\d+")) {
             return new BigDecimal(digits);

@@ -26,6 +26,7 @@ public class CurrentUrl {
     public String with(String name, Object value) {
         Map<String, String> parameters = new LinkedHashMap<>();
         Faces.getRequestParameterValuesMap().forEach((key, values) -> {
+            // Skips the parameters of Faces itself, and form fields, whose names contain a colon.
             if (!key.startsWith("jakarta.faces.") && !key.contains(":") && values.length > 0 && !values[0].isEmpty()) {
                 parameters.put(key, values[0]);
             }

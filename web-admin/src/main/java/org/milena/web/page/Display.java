@@ -16,28 +16,32 @@ public class Display {
     @Inject
     private HttpServletRequest request;
 
+    /** Returns the color theme, as described at {@link #scheme}. The templates use it as the CSS class of the page body. */
     public String getScheme() {
         return scheme(request);
     }
 
-    /** {@code light} or {@code dark} if the user chose one; empty to follow the system. */
+    /** Returns the color theme that the user chose, {@code light} or {@code dark}, or "" to follow the color scheme of the operating system. */
     public static String scheme(HttpServletRequest request) {
-        String chosen = cookie(request, "milena-theme");
-        return chosen.equals("dark") || chosen.equals("light") ? chosen : "";
+        String theme = cookie(request, "milena-theme");
+        return theme.equals("dark") || theme.equals("light") ? theme : "";
     }
 
     public Locale getLocale() {
         return locale(request);
     }
 
-    /** The language that the user chose, else the one that the browser prefers. */
+    /**
+     * Returns the locale for the language that the user chose, or else for the browser's preferred language. The console has only English and Korean
+     * texts, so every language other than Korean results in English.
+     */
     public static Locale locale(HttpServletRequest request) {
         String chosen = cookie(request, "milena-language");
         String language = chosen.isEmpty() ? request.getLocale().getLanguage() : chosen;
         return language.equals("ko") ? Locale.KOREAN : Locale.ENGLISH;
     }
 
-    /** The time zone in which times are shown and read, such as {@code Asia/Seoul}. */
+    /** Returns the id of the time zone in which the console displays times and parses the times that the user enters, such as {@code Asia/Seoul}. */
     public String getZoneName() {
         return Times.zone().getId();
     }

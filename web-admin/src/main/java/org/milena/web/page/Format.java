@@ -15,6 +15,7 @@ public final class Format {
     static final String UNKNOWN = "–";
 
     private static final String[] SIZE_UNITS = {"B", "KB", "MB", "GB", "TB", "PB", "EB"};
+    // The time units are days, hours, minutes and seconds, in this order.
     private static final String[] TIME_UNITS = {" d", " h", " min", " s"};
     private static final String[] KOREAN_TIME_UNITS = {"일", "시간", "분", "초"};
 
@@ -44,7 +45,7 @@ public final class Format {
         return perSecond >= 10 ? count(Math.round(perSecond)) : String.format(Locale.ROOT, perSecond == 0 ? "0" : "%.1f", perSecond);
     }
 
-    /** Formats a short duration, such as a latency, with at least two digits. */
+    /** Formats a short duration, such as a latency: {@code 0.25 ms}, {@code 2.5 ms}, {@code 25 ms} or {@code 2.5 s}. */
     public static String millis(double millis) {
         if (millis < 0) {
             return UNKNOWN;
@@ -77,6 +78,7 @@ public final class Format {
         return millis >= 1000 || millis == 0 ? duration.toSeconds() + units[3] : millis + " ms";
     }
 
+    /** Formats the time that has passed since an instant. */
     public static String age(Instant since) {
         return since == null ? UNKNOWN : duration(Math.max(0, Duration.between(since, Instant.now()).toMillis()));
     }

@@ -28,6 +28,8 @@ public final class LineChart {
     /**
      * One line of the chart.
      *
+     * @param path   the SVG path of the line
+     * @param area   the SVG path of the area below the line
      * @param latest the last value, formatted
      * @param values all values, formatted and separated by {@code |}
      */
@@ -51,7 +53,8 @@ public final class LineChart {
     private final long span;
     private final long start;
     private final List<Series> series = new ArrayList<>();
-    private double limit;
+    /** The value set by {@link #upTo}; 0 if the value axis ends according to the data. */
+    private double axisMaximum;
     private List<Line> lines;
 
     LineChart(long[] times, DoubleFunction<String> format, ZoneId zone) {
@@ -84,17 +87,17 @@ public final class LineChart {
 
     /** Ends the value axis at a natural maximum, such as 100 %, unless a value exceeds it. */
     public LineChart upTo(double maximum) {
-        limit = maximum;
+        axisMaximum = maximum;
         lines = null;
         return this;
     }
 
     public List<Line> getLines() {
         if (lines == null) {
-            double top = top();
+            double axisTop = axisTop();
             int[] x = positions();
             lines = series.stream().map(each -> {
-                SvgPath path = SvgPath.of(x, each.values, top);
+                SvgPath path = SvgPath.of(x, each.values, axisTop);
                 return new Line(each.label, path.line(), path.area(), formatted(x.length == 0 ? Double.NaN : each.values[x.length - 1]),
                         join(Arrays.stream(each.values).mapToObj(this::formatted)));
             }).toList();
@@ -104,11 +107,11 @@ public final class LineChart {
 
     /** Ticks at round values, written as "5 KB" rather than "5.0 KB". */
     public List<Tick> getValueTicks() {
-        double top = top();
-        double step = valueStep(top);
+        double axisTop = axisTop();
+        double step = valueStep(axisTop);
         List<Tick> ticks = new ArrayList<>();
-        for (double value = 0; value <= top; value += step) {
-            ticks.add(new Tick(percent(top - value, top), format.apply(value).replaceFirst("\\.0(?!\\d)", "")));
+        for (double value = 0; value <= axisTop; value += step) {
+            ticks.add(new Tick(percent(axisTop - value, axisTop), format.apply(value).replaceFirst("\\.0(?!\\d)", "")));
         }
         return ticks;
     }
@@ -123,6 +126,7 @@ public final class LineChart {
         DateTimeFormatter labels = DateTimeFormatter.ofPattern(step < DAY_MS ? "HH:mm" : "MM-dd").withZone(zone);
         long offset = zone.getRules().getOffset(Instant.ofEpochMilli(start)).getTotalSeconds() * 1000L;
         List<Tick> ticks = new ArrayList<>();
+        // The first tick is the first multiple of the step, in local time, that is not before the start.
         for (long time = start + Math.floorMod(-start - offset, step); time <= start + span; time += step) {
             ticks.add(new Tick(percent(time - start, span), labels.format(Instant.ofEpochMilli(time))));
         }
@@ -144,10 +148,11 @@ public final class LineChart {
         return Arrays.stream(times).mapToInt(time -> (int) (Math.max(0, Math.min(span, time - start)) * SvgPath.WIDTH / span)).toArray();
     }
 
-    private double top() {
+    /** Returns the value at the upper end of the value axis. */
+    private double axisTop() {
         double highest = series.stream().mapToDouble(each -> SvgPath.highest(each.values)).max().orElse(0);
-        if (limit > 0 && highest <= limit) {
-            return limit;
+        if (axisMaximum > 0 && highest <= axisMaximum) {
+            return axisMaximum;
         }
         double step = valueStep(highest);
         return Math.max(1, Math.ceil(highest / step)) * step;
@@ -155,12 +160,12 @@ public final class LineChart {
 
     /** Returns the smallest step of 1, 2, 5, 10, 20 and so on that reaches the value in at most {@value #MAX_VALUE_STEPS} steps. */
     private static double valueStep(double value) {
-        double least = value / MAX_VALUE_STEPS;
+        double minStep = value / MAX_VALUE_STEPS;
         double unit = 1;
-        while (unit * 10 < least) {
+        while (unit * 10 < minStep) {
             unit *= 10;
         }
-        return unit * (least <= unit ? 1 : least <= 2 * unit ? 2 : least <= 5 * unit ? 5 : 10);
+        return unit * (minStep <= unit ? 1 : minStep <= 2 * unit ? 2 : minStep <= 5 * unit ? 5 : 10);
     }
 
     private String formatted(double value) {

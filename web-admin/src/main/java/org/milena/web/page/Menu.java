@@ -18,6 +18,7 @@ public class Menu {
      * A link in the sidebar.
      *
      * @param page    the path under the context root, which also names the link's icon and its text {@code menu.<page>}
+     * @param role    the lowest role that sees the link
      * @param tabs    the sibling pages that are reached through tabs
      * @param details the subordinate pages, whose breadcrumb leads back to this page
      */

@@ -23,7 +23,10 @@ import org.omnifaces.util.Messages;
  */
 public class ProblemHandler extends ExceptionHandlerWrapper {
 
-    /** The request attribute that is set if the subject of the page could not be loaded. The template then shows only the error message. */
+    /**
+     * The request attribute that is set if the topic, group or other item that the page shows could not be loaded. The template then shows only the
+     * error message.
+     */
     static final String LOAD_FAILED = "nothing";
 
     private static final Pattern NOT_FOUND_ERROR = Pattern.compile("UNKNOWN_.*|.*_NOT_FOUND");
@@ -70,6 +73,7 @@ public class ProblemHandler extends ExceptionHandlerWrapper {
         return cause instanceof OperationException || cause instanceof InputException || cause instanceof RegistryException;
     }
 
+    /** Returns 404 for a missing item and 403 for a denial. For every other error, the page with the message is served with status 200. */
     private static int status(Throwable cause) {
         if (cause instanceof RegistryException registryError) {
             int status = registryError.error().status();

@@ -15,8 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a record's components and getters as properties, the same way on every server: {@code #{topic.name}} calls {@code name()}, {@code isName()}
- * or {@code getName()}, in that order. Without this resolver, EL finds only the getters in Jakarta EE 10, and no getters of records in Jakarta EE 11.
+ * Lets EL expressions read the components and getters of a Java record as properties, the same way on every server: {@code #{topic.name}} calls the
+ * first that exists of {@code name()}, {@code isName()} and {@code getName()}. Without this resolver, EL finds only a record's getters in Jakarta EE
+ * 10, and only its components in Jakarta EE 11.
  */
 public class RecordResolver extends ELResolver {
 
@@ -29,7 +30,8 @@ public class RecordResolver extends ELResolver {
             for (Method method : type.getMethods()) {
                 Matcher getter = GETTER.matcher(method.getName());
                 if (getter.matches() && method.getParameterCount() == 0 && !Modifier.isStatic(method.getModifiers())) {
-                    properties.merge(Introspector.decapitalize(getter.group(2)), method, (other, own) -> getter.group(1).equals("is") ? own : other);
+                    properties.merge(Introspector.decapitalize(getter.group(2)), method,
+                            (existing, added) -> getter.group(1).equals("is") ? added : existing);
                 }
             }
             for (RecordComponent component : type.getRecordComponents()) {

@@ -18,7 +18,10 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** Raises the replication factor of topics to the default for new topics, after a preview of the data to copy. */
+/**
+ * The page that adds replicas to topics, to raise their replication factor to the one that new topics get. It first previews how much data must be
+ * copied.
+ */
 @Named
 @RequestScoped
 public class MoreCopies {
@@ -37,13 +40,13 @@ public class MoreCopies {
 
     private ReplicaPlan plan;
 
-    /** Whether the cluster has several brokers and a visible topic with a single replica. */
+    /** Whether the cluster has several brokers, and the user can see a topic with replication factor 1. */
     public boolean isNeeded() {
         return monitoring.singleCopies().stream().anyMatch(me.limits().topics());
     }
 
     public void load() {
-        plan = Await.result(topics.planReplicas(me.caller(), List.of()));
+        plan = Await.result(topics.planReplicas(me.caller(), List.of())); // an empty list selects all topics that the user may access
     }
 
     public ReplicaPlan getPlan() {
@@ -53,7 +56,7 @@ public class MoreCopies {
         return plan;
     }
 
-    /** The previewed topics, as one form field. */
+    /** Returns the names of the previewed topics, separated by spaces. The form submits them to {@link #start} in the field {@code more:topics}. */
     public String getNames() {
         return getPlan().topics().stream().map(GrowingTopic::name).collect(Collectors.joining(" "));
     }

@@ -29,7 +29,10 @@ import org.milena.web.settings.ConfigValues;
 import org.milena.web.settings.ConfigWarnings;
 import org.omnifaces.util.Faces;
 
-/** Creates a topic, or a clone of the one that the parameter {@code like} names. An empty field sets nothing, so the broker's default applies. */
+/**
+ * The form that creates a topic. If the request parameter {@code like} names an existing topic, the form is prefilled with that topic's partition
+ * count, replication factor and config overrides. An empty field sets nothing, so the broker's default applies.
+ */
 @Named
 @RequestScoped
 public class NewTopicForm {
@@ -71,8 +74,8 @@ public class NewTopicForm {
     }
 
     /**
-     * Fills the fields so that {@link #configs} returns the same overrides. An override that no dedicated field can express goes into {@link
-     * #others}.
+     * Fills the form fields from a topic's config overrides, so that {@link #configs} returns the same overrides. An override that no dedicated
+     * field can express goes into the free-text field {@link #others}.
      */
     void fill(Map<String, String> overrides) {
         Map<String, String> remaining = new TreeMap<>(overrides);
@@ -84,6 +87,7 @@ public class NewTopicForm {
         others = remaining.entrySet().stream().map(config -> config.getKey() + "=" + config.getValue()).collect(Collectors.joining("\n"));
     }
 
+    /** Removes a retention config from the map and returns it as text for its field. A missing or unparsable value gives "" and is not removed. */
     private static String takeRetention(Map<String, String> configs, String name) {
         if (!configs.getOrDefault(name, "").matches("-1|\\d{1,18}")) {
             return "";
@@ -106,7 +110,11 @@ public class NewTopicForm {
         notices.done(String.join(" ", messages), CurrentUrl.of("topic", "name", topic));
     }
 
-    /** @param replicas the replication factor, or -1 for the default */
+    /**
+     * Returns the warnings about the new topic's configs, for display after the topic has been created.
+     *
+     * @param replicas the replication factor, or -1 for the default
+     */
     static List<String> warnings(Map<String, String> configs, int replicas, TopicDefaults defaults) {
         List<String> warnings = new ArrayList<>();
         boolean deletes = configs.getOrDefault(POLICY, defaults.configs().get(POLICY)).contains("delete");
@@ -135,7 +143,10 @@ public class NewTopicForm {
         return configs;
     }
 
-    /** Parses a retention. This form has no preview, so it is stricter than the config page: {@code 7} is rejected instead of being read as 7 ms. */
+    /**
+     * Parses the input for {@code retention.ms} or {@code retention.bytes} into a config value. This form has no preview, so it is stricter than the
+     * config page: {@code 7} is rejected instead of being read as 7 ms.
+     */
     static String retention(String name, String input) {
         if (Amounts.normalized(input).equals("-1") || Amounts.isUnlimited(input)) {
             return "-1";
@@ -152,6 +163,7 @@ public class NewTopicForm {
                 .collect(Collectors.joining("; "));
     }
 
+    /** Parses a positive number. Empty input results in -1, which selects the broker's default. */
     private static int countOrDefault(String label, String input, int max) {
         String text = Amounts.normalized(input);
         return text.isEmpty() || text.equals("-1") ? -1 : Amounts.count(Texts.of("Topics", label), input, 1, max);

@@ -13,12 +13,12 @@ import org.milena.web.page.Texts;
 @ApplicationScoped
 public class Retentions {
 
-    /** @param retention null while the topic has no leader */
+    /** Returns the summary as display text, or "" if {@code retention} is null, as it is while the topic has no leader. */
     public String inWords(Retention retention) {
         if (retention == null) {
             return "";
         }
-        if (retention.held()) {
+        if (retention.held()) { // the broker has suspended deletion, because the topic's configs are unknown
             return Texts.of("Topics", "kept.held");
         }
         List<String> parts = new ArrayList<>();

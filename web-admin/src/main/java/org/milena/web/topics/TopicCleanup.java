@@ -29,7 +29,8 @@ import org.omnifaces.util.Faces;
 
 /**
  * The page that deletes a topic or its messages. The request parameter {@code what} selects the messages ({@code time}, {@code offset} or
- * {@code all}), the page previews them per partition, and the form deletes exactly the previewed offsets.
+ * {@code all}), the page previews them per partition, and the form deletes exactly the previewed offsets. The preview, or "plan", is a list of
+ * {@link Cut}s, each of which holds a partition's current and new log start offset.
  */
 @Named
 @RequestScoped
@@ -126,7 +127,10 @@ public class TopicCleanup {
         notices.done(Texts.of("Topics", "deleted", getTopic()), CurrentUrl.of("topics"));
     }
 
-    /** Whether a submitted form is being processed. Faces acts only on a button that is rendered during decoding, which precedes {@link #load}. */
+    /**
+     * Whether a submitted form is being processed. The template treats its buttons as rendered during that time, because Faces ignores a button that
+     * is not rendered, and decodes the form before {@link #load} has determined which buttons apply.
+     */
     public boolean isSubmitting() {
         return Faces.isPostback() && Faces.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE;
     }
@@ -139,6 +143,7 @@ public class TopicCleanup {
         return overview;
     }
 
+    /** Returns display text that summarizes what the topic contains; "" before {@link #load}. */
     public String getContents() {
         return overview == null ? "" : Deletions.contents(overview);
     }
@@ -153,7 +158,7 @@ public class TopicCleanup {
         return messageObstacle;
     }
 
-    /** Whether a change of the cleanup policy would allow deleting messages. */
+    /** Whether the topic's cleanup policy is only {@code compact}, so that its messages can be deleted only after the policy has been changed. */
     public boolean isCompacted() {
         return compacted;
     }

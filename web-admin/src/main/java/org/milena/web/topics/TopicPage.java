@@ -26,12 +26,12 @@ import org.milena.web.page.ListParameters;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 
-/** The overview of a topic: its figures, partitions and consumer groups. */
+/** The overview page of a topic: its totals, partitions and consumer groups. */
 @Named
 @RequestScoped
 public class TopicPage {
 
-    /** A partition. Its offsets and size are -1 while its leader is unavailable. */
+    /** A partition with its log start offset, high watermark and size. These numbers are -1 while its leader is unavailable. */
     public record Row(Partition partition, long start, long end, long bytes, List<OutOfSync> outOfSync) {
 
         public long messages() {
@@ -133,7 +133,7 @@ public class TopicPage {
         return rows;
     }
 
-    /** Whether the user may add partitions. Before {@link #load} it is true, so that Faces decodes the form. */
+    /** Whether the user may add partitions. Before {@link #load} it is true, because Faces ignores a submitted form that is not rendered. */
     public boolean isAlterable() {
         return overview == null || alterable;
     }

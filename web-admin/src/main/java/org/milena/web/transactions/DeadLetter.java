@@ -10,9 +10,11 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.Content;
 
 /**
- * A record of a dead-letter topic. Information that is missing from the record's headers is null or -1.
+ * A record of a dead-letter topic. Information that is missing from the record's headers is null or -1. To "replay" a dead letter is to produce it to
+ * its original topic again. "The connector" is Milena's Jakarta Connectors resource adapter, unless Kafka Connect is named.
  *
  * @param partition the partition of the dead-letter topic
+ * @param format    the framework that wrote the dead letter, which determines the names of its headers
  * @param topic     the original topic; {@code origin} and {@code originOffset} are the original partition and offset
  * @param consumer  the consumer group that failed; for Kafka Connect, the connector
  * @param attempts  the number of deliveries; 0 if the record could not be deserialized
@@ -22,11 +24,12 @@ import org.milena.records.content.Content;
 public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat format, String topic, int origin, long originOffset, String consumer,
                          long attempts, String cause, String message, boolean replayed) {
 
-    // These header names duplicate those in the connector's class DeadLetter, because the connector is a library of other applications.
+    // These header names are copied from the connector's own class DeadLetter, because the connector is a separate library for applications.
     static final String PREFIX = "milena.dead-letter.";
     static final String TOPIC = PREFIX + "topic";
     static final String PARTITION = PREFIX + "partition";
     static final String OFFSET = PREFIX + "offset";
+    /** Present only if the dead letter stands for a whole record batch that could not be read. */
     static final String LAST_OFFSET = PREFIX + "last-offset";
     static final String TIMESTAMP = PREFIX + "timestamp";
     static final String GROUP = PREFIX + "group";
@@ -61,12 +64,15 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         return cause == null ? "" : cause.substring(cause.lastIndexOf('.') + 1);
     }
 
-    /** Returns the consumer group that failed. For a sink connector, this is the group id that the connector uses by default. */
+    /** Returns the consumer group that failed. For a Kafka Connect sink connector, this is the group id that it uses by default. */
     String group() {
         return format == DeadLetterFormat.CONNECT && consumer != null ? "connect-" + consumer : consumer;
     }
 
-    /** Returns why the dead letter cannot be replayed, or null if it can. A truncated stack trace is no obstacle, because a replay removes it. */
+    /**
+     * Returns why the dead letter cannot be replayed, or null if it can. A truncated header with a stack trace is no obstacle, because a replay
+     * removes the headers that the framework added.
+     */
     public Obstacle obstacle() {
         if (topic == null || topic.isEmpty()) {
             return Obstacle.NO_ORIGIN;
@@ -74,7 +80,8 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         if (connectorHeader(LAST_OFFSET) != null) {
             return Obstacle.UNREADABLE;
         }
-        // The headers that a replay removes are emptied here instead of dropped, because too many headers also count as a truncation.
+        // The values of the framework's headers must not count as truncated, so they are emptied. The headers themselves stay in the list, because
+        // a list that has reached the maximum number of headers counts as truncated too.
         List<Header> headers = record.headers().stream().map(header -> format.owns(header) ? new Header(header.name(), new byte[0]) : header)
                 .toList();
         boolean tooLarge = Math.max(record.keyBytes(), record.valueBytes()) > RecordQuery.MAX_LARGE_FIELD_BYTES

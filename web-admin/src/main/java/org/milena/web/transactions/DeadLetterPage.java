@@ -25,7 +25,9 @@ import org.milena.web.page.ListParameters;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** The page that lists the dead letters of one topic with the cause of each failure, and replays them. */
+/**
+ * The page that lists the records of one dead-letter topic with the cause of each failure, and replays them (produces them to their original topics).
+ */
 @Named
 @RequestScoped
 public class DeadLetterPage {
@@ -55,6 +57,7 @@ public class DeadLetterPage {
     private DeadLetterReader reader;
     private String name;
     private boolean all;
+    /** The cursor of the page to show; "" for the first page. See {@link DeadLetterReader}. */
     private String from;
     private DeadLetterReader.LetterPage page;
 
@@ -108,6 +111,7 @@ public class DeadLetterPage {
         return page().unavailable();
     }
 
+    /** Returns the running or latest replay of this topic, or null if there is none. */
     public Replay getReplay() {
         return replays.latest(name);
     }
@@ -118,9 +122,10 @@ public class DeadLetterPage {
                 .toList();
     }
 
-    /** Returns null if the topic no longer exists or the user may not see it. */
+    /** Returns the notice for one original topic, or null if the topic no longer exists or the user may not see it. */
     private Readers readers(String topic) {
-        TopicQuery query = new TopicQuery(new ListQuery(topic, 0, ListQuery.MAX_SIZE), TopicQuery.Order.NAME, false, true);
+        TopicQuery query = new TopicQuery(new ListQuery(topic, 0, ListQuery.MAX_SIZE), TopicQuery.Order.NAME, /* descending */ false,
+                /* internal */ true);
         TopicOverview found = Await.result(topics.overview(me.caller(), query, me.limits())).entries().stream()
                 .filter(candidate -> candidate.name().equals(topic)).findFirst().orElse(null);
         if (found == null) {
@@ -152,7 +157,7 @@ public class DeadLetterPage {
     }
 
     public void replayAll() {
-        replay(null);
+        replay(null); // null selects all dead letters that have not been replayed yet
     }
 
     private void replay(List<Replay.Location> locations) {

@@ -24,8 +24,9 @@ import org.milena.broker.api.operation.TopicOperations.Partition;
 import org.milena.web.page.Await;
 
 /**
- * Reads a dead-letter topic page by page. The partitions are merged by timestamp, oldest record first. A partition without a leader is counted as
- * unavailable and keeps its position in the cursor.
+ * Reads a dead-letter topic page by page. The partitions are merged by timestamp, oldest record first. A page is addressed by a cursor, which is a
+ * text that holds the next offset to read in each partition. A partition without a leader is counted as unavailable and keeps its offset in the
+ * cursor. {@link ReplayMarks} tells which dead letters have been replayed, that is, produced to their original topic again.
  */
 final class DeadLetterReader {
 
@@ -106,7 +107,7 @@ final class DeadLetterReader {
         long next = Math.max(Math.max(fromOffset, offsets.first()), includeReplayed ? 0 : marks.firstPending(partition));
         List<DeadLetter> letters = new ArrayList<>();
         for (int read = 0; read < MAX_READS && next < offsets.stableEnd() && letters.size() < pageSize; read++) {
-            RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, partition, next, pageSize, true)));
+            RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, partition, next, pageSize, /* committed */ true)));
             for (StoredRecord record : page.records()) {
                 DeadLetter letter = DeadLetter.of(partition, record, marks.contains(partition, record.offset()));
                 if (includeReplayed || !letter.replayed()) {

@@ -18,14 +18,14 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 
 /**
- * Lists the dead-letter topics of share groups and the topics whose name suggests a dead-letter topic, largest first. Any other topic can be opened
- * by its name.
+ * Lists dead-letter topics, largest first. A topic is listed if a share group is configured to use it, or if its name looks like that of a
+ * dead-letter topic. The user can open any other topic by entering its name.
  */
 @Named
 @RequestScoped
 public class DeadLetterTopics {
 
-    /** Matches the default topic names of the connector and Spring Kafka, and the usual names for Kafka Connect, which has no default. */
+    /** Matches the default names that Milena's resource adapter and Spring Kafka use, and the usual names for Kafka Connect, which has no default. */
     private static final Pattern DEAD_LETTER_NAME = Pattern.compile("(?i)(^|[._-])(dlt|dlq|dead[._-]?letter(s|queue)?)([._-]|$)");
 
     @EJB
@@ -40,7 +40,8 @@ public class DeadLetterTopics {
     private List<TopicOverview> found;
 
     public void load() {
-        TopicQuery query = new TopicQuery(new ListQuery("", 0, ListQuery.MAX_SIZE), TopicQuery.Order.BYTES, true, false);
+        TopicQuery query = new TopicQuery(new ListQuery("", 0, ListQuery.MAX_SIZE), TopicQuery.Order.BYTES, /* descending */ true,
+                /* internal */ false);
         Set<String> configured = Await.result(shares.deadLetterTopics(me.caller()));
         NameLimits limits = new NameLimits(topic -> configured.contains(topic) || isDeadLetterTopic(topic), group -> true).and(me.limits());
         found = Await.result(topics.overview(me.caller(), query, limits)).entries();
@@ -54,7 +55,10 @@ public class DeadLetterTopics {
         return found;
     }
 
-    /** Whether some records may not have been replayed: the group that records replays has a lag, or does not exist. */
+    /**
+     * Whether the topic may hold records that have not been replayed (produced to their original topic again). {@link ReplayMarks} stores the
+     * progress of replays as the offsets of a consumer group. So records may be waiting if that group has a lag or does not exist.
+     */
     public boolean isWaiting(TopicOverview topic) {
         return topic.bytes() > 0 && topic.readers().stream().filter(reader -> reader.group().equals(ReplayMarks.group(topic.name())))
                 .mapToLong(Reader::lag).allMatch(lag -> lag > 0);

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /**
  * A set of offsets of one partition that can be stored in a committed offset and its metadata. The set consists of all offsets below a watermark and
- * of ranges above it. In the text form, the ranges are separated by commas, and each is written as its distance from the end of the previous range
- * (or from the watermark) and its length, such as {@code 12+3}.
+ * of ranges above it. The watermark is stored as the committed offset and is unrelated to the partition's high watermark. The ranges are stored as
+ * comma-separated text in the metadata. Each range is written as {@code gap+length}, where the gap is counted from the end of the previous range, or
+ * from the watermark for the first range. With watermark 100, {@code 12+3} stands for the offsets 112 to 114.
  */
 final class OffsetRanges {
 

@@ -22,9 +22,10 @@ import org.milena.broker.api.operation.TopicOperations.Partition;
 import org.milena.web.page.Await;
 
 /**
- * Produces dead letters to their original topics, one at a time, and records them in {@link ReplayMarks}. The marks are committed after the records
- * were sent: after each batch of up to {@value #BATCH_SIZE} records, or once at the end for a selection. If the application server crashes in
- * between, the next replay sends those records again, but no record is lost.
+ * Produces the records of a dead-letter topic to their original topics again, one at a time, and marks their offsets as replayed in
+ * {@link ReplayMarks}. Dead letters without a mark are "pending". The marks are committed after the records were sent: after each batch of up to
+ * {@value #BATCH_SIZE} records, or once at the end if the user selected individual records. If the application server crashes between sending and
+ * committing, the next replay sends those records again, but no record is lost.
  *
  * <p>A replay runs on its own thread. Request threads may read its progress, wait for it and stop it.
  */
@@ -36,7 +37,10 @@ public final class Replay implements Runnable {
     /** The state of a replay. */
     public enum State {
         RUNNING, DONE, STOPPED, FAILED,
-        /** The replay stopped because no more marks fit into the offset metadata: too many pending dead letters lie between replayed ones. */
+        /**
+         * The replay stopped because the marks, which are stored as ranges in the metadata of a committed offset, have filled that metadata. This
+         * happens if replayed and pending dead letters alternate too often.
+         */
         SCATTERED
     }
 
@@ -53,10 +57,10 @@ public final class Replay implements Runnable {
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile State state = State.RUNNING;
-    private volatile boolean stopped;
+    private volatile boolean stopRequested;
     private boolean marksFull;
     private volatile long sent;
-    private volatile long left;
+    private volatile long skipped;
     private volatile String problem;
 
     /**
@@ -77,7 +81,8 @@ public final class Replay implements Runnable {
         try {
             ReplayMarks marks = ReplayMarks.read(groups, caller, topic);
             List<Partition> partitions = Await.result(topics.describe(caller, topic)).partitions();
-            // Commit first, so that nothing is sent unless the caller may commit the marks. The group's lag then also covers every partition.
+            // Commit an empty range for every partition first, so that nothing is sent unless the caller may commit the marks. This also gives the
+            // consumer group that stores the marks an offset in every partition, so that its lag covers the whole topic.
             partitions.forEach(partition -> marks.add(partition.index(), 0, 0));
             marks.commit();
             try {
@@ -89,7 +94,7 @@ public final class Replay implements Runnable {
             } finally {
                 marks.commit();
             }
-            state = marksFull ? State.SCATTERED : stopped ? State.STOPPED : State.DONE;
+            state = marksFull ? State.SCATTERED : stopRequested ? State.STOPPED : State.DONE;
         } catch (OperationException e) {
             problem = e.getMessage();
             state = State.FAILED;
@@ -104,12 +109,14 @@ public final class Replay implements Runnable {
 
     private void sendSelected(ReplayMarks marks) {
         for (Location location : selected) {
-            if (stopped) {
+            if (stopRequested) {
                 return;
             }
+            // Offsets below the log start offset are marked, because their records have been deleted.
             marks.add(location.partition(), 0, Await.result(records.offsets(caller, topic, location.partition())).first());
             if (!marks.contains(location.partition(), location.offset())) {
-                RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, location.partition(), location.offset(), 1, true)));
+                RecordPage page = Await.result(records.read(caller,
+                        new RecordQuery(topic, location.partition(), location.offset(), /* limit */ 1, /* committed */ true)));
                 if (!page.records().isEmpty() && page.records().get(0).offset() == location.offset()) {
                     send(location.partition(), page.records().get(0), page.next(), marks);
                 }
@@ -117,7 +124,10 @@ public final class Replay implements Runnable {
         }
     }
 
-    /** Returns when every request has completed. An unavailable partition fails the replay only when the replay reaches it. */
+    /**
+     * Requests the offsets of all partitions and waits for all responses. A failure stays in its stage, so that an unavailable partition fails the
+     * replay only when the replay reaches that partition.
+     */
     private Map<Integer, CompletionStage<Offsets>> readOffsets(List<Partition> partitions) {
         Map<Integer, CompletionStage<Offsets>> offsets = new LinkedHashMap<>();
         partitions.forEach(partition -> offsets.put(partition.index(), records.offsets(caller, topic, partition.index())));
@@ -125,14 +135,15 @@ public final class Replay implements Runnable {
         return offsets;
     }
 
+    /** Sends the pending dead letters below {@code end}. Offsets that hold no record are marked too, so that the marked ranges can merge. */
     private void sendAll(int partition, long end, ReplayMarks marks) {
         marks.add(partition, 0, Await.result(records.offsets(caller, topic, partition)).first());
         long position = marks.firstPending(partition);
-        while (position < end && !stopped) {
-            RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, partition, position, BATCH_SIZE, true)));
+        while (position < end && !stopRequested) {
+            RecordPage page = Await.result(records.read(caller, new RecordQuery(topic, partition, position, BATCH_SIZE, /* committed */ true)));
             List<StoredRecord> found = page.records().stream().filter(record -> record.offset() < end).toList();
             marks.add(partition, position, found.isEmpty() ? Math.min(page.next(), end) : found.get(0).offset());
-            for (int i = 0; i < found.size() && !stopped; i++) {
+            for (int i = 0; i < found.size() && !stopRequested; i++) {
                 long next = i + 1 < found.size() ? found.get(i + 1).offset() : Math.min(page.next(), end);
                 if (!marks.contains(partition, found.get(i).offset())) {
                     send(partition, found.get(i), next, marks);
@@ -143,6 +154,7 @@ public final class Replay implements Runnable {
         }
     }
 
+    /** Sends one dead letter and marks the offsets from its own up to {@code next} (exclusive). A dead letter that cannot be replayed is skipped. */
     private void send(int partition, StoredRecord record, long next, ReplayMarks marks) {
         DeadLetter letter = DeadLetter.of(partition, record, false);
         if (letter.obstacle() == null && letter.truncated()) {
@@ -150,12 +162,12 @@ public final class Replay implements Runnable {
                     .filter(complete -> complete.offset() == record.offset()).findFirst().orElse(record), false);
         }
         if (letter.obstacle() != null || letter.truncated()) {
-            left = left + 1;
+            skipped = skipped + 1;
             return;
         }
         if (!marks.hasRoom(partition)) {
             marksFull = true;
-            stopped = true;
+            stopRequested = true;
             return;
         }
         produce(letter.topic(), letter.toReplayRecord(partitionCounts.computeIfAbsent(letter.topic(),
@@ -178,7 +190,7 @@ public final class Replay implements Runnable {
 
     /** Asks the replay to stop after the record that is currently being sent. */
     void stop() {
-        stopped = true;
+        stopRequested = true;
     }
 
     /** Waits until the replay has finished, for at most the given time. */
@@ -201,7 +213,7 @@ public final class Replay implements Runnable {
 
     /** Returns the number of dead letters that were skipped because the console cannot replay them. They remain pending. */
     public long getLeft() {
-        return left;
+        return skipped;
     }
 
     /** Returns the error message if the replay failed, otherwise null. */

@@ -12,9 +12,9 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.web.page.Await;
 
 /**
- * Records which dead letters of a topic have been replayed. The marks are stored as the committed offsets of the group {@code TOPIC.replayed}, which
- * has no members: all records below the committed offset have been replayed, and the replayed ranges above it are listed in the offset's metadata
- * (see {@link OffsetRanges}).
+ * Records which dead letters of a topic have been replayed, that is, produced to their original topic again. These "marks" are stored as the
+ * committed offsets of the group {@code TOPIC.replayed}, which has no members. All records below the committed offset have been replayed, and the
+ * replayed ranges above it are listed in the offset's metadata (see {@link OffsetRanges}).
  *
  * <p>The marks are therefore as durable as any committed offsets, are deleted with the topic, and require no change to the topic itself. The group's
  * lag, which monitoring already reports, shows whether dead letters are pending. This class is not thread-safe.
@@ -25,7 +25,7 @@ final class ReplayMarks {
     private static final String GROUP_NOT_FOUND = "GROUP_ID_NOT_FOUND";
     /** The default of {@code offset.metadata.max.bytes}. */
     private static final int MAX_METADATA_BYTES = 4096;
-    /** An upper bound for the text of one range: two numbers and their separators. */
+    /** An upper bound for the text of one range: two numbers, each of up to 19 digits and one separator. */
     private static final int MAX_RANGE_BYTES = 2 * 20;
 
     private final GroupOperations groups;
@@ -69,7 +69,8 @@ final class ReplayMarks {
     /**
      * Marks a range of offsets as replayed, in memory until {@link #commit()} is called.
      *
-     * @param end the exclusive end: the offset of the next dead letter, or the end of the partition, so that offsets without a record leave no gap
+     * @param end the exclusive end. Callers pass the offset of the next dead letter or the end of the partition, so that offsets without a record
+     *     are marked too and adjacent ranges merge
      */
     void add(int partition, long from, long end) {
         partitions.computeIfAbsent(partition, unused -> new OffsetRanges(0)).add(from, end);

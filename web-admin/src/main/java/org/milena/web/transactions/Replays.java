@@ -16,8 +16,8 @@ import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
 
 /**
- * Starts replays and keeps the latest replay of each dead-letter topic. Each replay runs on its own thread, so it continues after the user has left
- * the page. Running replays are stopped with the application. Thread-safe.
+ * Starts {@link Replay}s, which produce dead letters to their original topics again, and keeps the latest replay of each dead-letter topic. Each
+ * replay runs on its own thread, so it continues after the user has left the page. Running replays are stopped with the application. Thread-safe.
  */
 @ApplicationScoped
 public class Replays {
@@ -52,7 +52,7 @@ public class Replays {
         }
         Replay replay = new Replay(topics, records, groups, caller, topic, selected);
         threads.newThread(replay).start();
-        latestByTopic.remove(topic);
+        latestByTopic.remove(topic); // moves the topic to the end of the map, so that the oldest replays are evicted first
         latestByTopic.put(topic, replay);
         latestByTopic.entrySet().removeIf(entry -> latestByTopic.size() > MAX_RETAINED && entry.getValue().getState() != Replay.State.RUNNING);
         return replay;

@@ -24,7 +24,11 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** The page of one unfinished transaction. An operator can abort an open transaction, and commit, roll back or forget an XA branch. */
+/**
+ * The page of one unfinished transaction. An operator can abort an open transaction. If the transaction is a prepared branch of an XA transaction,
+ * the operator can commit it or roll it back in place of the transaction manager. The broker remembers such a "heuristic decision" (state
+ * {@code DECIDED}) until it is told to forget it.
+ */
 @Named
 @RequestScoped
 public class TransactionPage {
@@ -97,8 +101,8 @@ public class TransactionPage {
     }
 
     /**
-     * Aborts the open transaction. A producer uses one transactional id for all its transactions, so the form submits the start time of the
-     * transaction that it showed, and no other transaction is aborted.
+     * Aborts the open transaction. A producer uses one transactional id for all its transactions. The form therefore submits the start time of the
+     * displayed transaction (field {@code end:started}), and the request is rejected if another transaction has started since.
      */
     public void abort() {
         load();
@@ -141,8 +145,8 @@ public class TransactionPage {
     }
 
     /**
-     * Whether the page offers the form for a transaction in the given state. Before the render phase every form counts as offered to an operator, so
-     * that a stale form is still processed, and is rejected with an error that names the cause.
+     * Whether the page shows the form that applies to a transaction in the given state. Faces processes only forms that count as rendered, so before
+     * the render phase this method returns true for every state if the user is an operator. A stale form thus gets an error that names the cause.
      */
     public boolean offers(String state) {
         return me.isOperator() && (Faces.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE

@@ -50,7 +50,7 @@ public class MessageFile extends HttpServlet {
         }
         try {
             SearchQuery query = new SearchParameters(request::getParameter, Instant.now()).query();
-            Await.result(topics.describe(me.caller(), query.topic()));
+            Await.result(topics.describe(me.caller(), query.topic())); // fails if the topic does not exist or the user may not see it
             Search search = services.searches().find(me.getName(), query).filter(cached -> cached.state() != Search.State.FAILED).orElse(null);
             if (search == null) {
                 search = services.searches().start(me.caller(), query);

@@ -62,6 +62,7 @@ public class MessageForm {
     @Inject
     private Refresh refresh;
 
+    /** The message to resend, if the URL names one. */
     @Inject
     private OpenMessage original;
 
@@ -81,7 +82,7 @@ public class MessageForm {
     @PostConstruct
     void fill() {
         topic = Faces.getRequestParameterMap().getOrDefault("topic", "");
-        if (refresh.isAsked()) { // new-message.js requests the preview of the typed headers
+        if (refresh.isAsked()) { // a background request from new-message.js, which only updates the preview of the headers
             headers = Faces.getRequestParameterMap().getOrDefault("headers", "");
             return;
         }
@@ -158,7 +159,10 @@ public class MessageForm {
         return Integer.parseInt(input);
     }
 
-    /** Encodes the key or value. Encoding with a schema removes the part's schema header, which would override the schema id in the new content. */
+    /**
+     * Encodes the key or value. If a schema is used, the header that carries a schema id for this part is removed from {@code sentHeaders}, because
+     * that header would override the schema id in the newly encoded bytes.
+     */
     private byte[] encode(RecordPart part, String input, Format format, SchemaFields schema, List<Header> sentHeaders) {
         if (format == Format.SCHEMA) {
             sentHeaders.removeIf(header -> header.name().equals(part.headerName()));

@@ -32,7 +32,11 @@ import org.omnifaces.util.Faces;
 
 /**
  * The results of the search in {@link SearchForm}. A slow search continues in the background, and its URL shows the results so far. A fast search is
- * run again for each page load, so that reloading the page shows new messages.
+ * run again for each page load, so that reloading the page shows new messages. In live mode there is no search; a {@link Tail} supplies the messages
+ * as they arrive.
+ *
+ * <p>Paging has two levels. A search returns a limited number of messages, which the parameter {@code page} divides into pages. Paging beyond those
+ * messages runs another search, which begins at the offsets in a {@link PageStart}.
  */
 @Named
 @RequestScoped
@@ -44,9 +48,12 @@ public class MessageList {
     private static final long WAIT_MS = 1500;
     /** The results of a search that took longer than this are reused when the page is reloaded. */
     private static final long SLOW_MS = 3000;
-    private static final int KEY_LENGTH = 80;
-    private static final int VALUE_LENGTH = 300;
-    /** A URL is sent twice in a request, once as its referrer, and servers commonly accept 8 KiB of headers. */
+    private static final int KEY_PREVIEW_LENGTH = 80;
+    private static final int VALUE_PREVIEW_LENGTH = 300;
+    /**
+     * The maximum length of an encoded {@link PageStart} in a URL. Servers commonly accept 8 KiB of headers, and a request can contain such a URL
+     * twice: as its target and as its referrer.
+     */
     private static final int MAX_PAGE_START_LENGTH = 3000;
 
     @Inject
@@ -72,13 +79,13 @@ public class MessageList {
     private int total;
     private int page = 1;
     private String problem;
-    private ExpressionException mistake;
+    private ExpressionException expressionError;
 
     /**
      * A message in the list.
      *
      * @param size   the size of the value in bytes; -1 for a tombstone
-     * @param fields the cells of the JSON columns
+     * @param fields the values of the JSON fields that the user chose as extra columns
      * @param open   whether this message is shown in detail
      */
     public record Row(Message message, String id, Preview key, Preview value, int size, List<String> fields, boolean open) {
@@ -101,7 +108,7 @@ public class MessageList {
             }
             selectRows(tail != null ? tail.messages() : search.messages(), query.filter());
         } catch (ExpressionException e) {
-            mistake = e;
+            expressionError = e;
         } catch (InputException | TooManySearchesException | OperationException e) {
             problem = e.getMessage();
         } catch (InterruptedException e) {
@@ -109,6 +116,10 @@ public class MessageList {
         }
     }
 
+    /**
+     * Returns the cached search or starts a new one. The cached search is used while it is running, for an automatic refresh, for paging, and for
+     * opening one of its messages. A slow or cancelled search is used until the user requests a new run (see {@link #getAgain}).
+     */
     private Search search(SearchQuery query) throws ExpressionException, InterruptedException {
         Search cached = services.searches().find(me.getName(), query).orElse(null);
         if (cached != null && (!cached.state().isTerminal() || refresh.isAsked() || !form.text("page").isEmpty() || hasOpenMessage(cached)
@@ -120,7 +131,7 @@ public class MessageList {
         return started;
     }
 
-    /** Whether the opened message is in the cached results. They are then reused, so that opening a message does not shift the list. */
+    /** Whether the message that is shown in detail is in the cached results. Reusing them keeps the list from shifting when a message is opened. */
     private boolean hasOpenMessage(Search cached) {
         String open = form.text("show");
         return !open.isEmpty() && cached.messages().stream().anyMatch(message -> message.id().equals(open));
@@ -146,8 +157,9 @@ public class MessageList {
         Content value = Content.ofValue(message.stored());
         ContentReader reader = services.reader(form.getTopic());
         DecodedContent decoded = reader.decode(value, filter.valueFormat());
-        return new Row(message, message.id(), Preview.of(key, reader.decode(key, filter.keyFormat()), KEY_LENGTH, "content.null"),
-                Preview.of(value, decoded, VALUE_LENGTH, "tombstone"), value.size(), columns.cells(decoded), message.id().equals(form.text("show")));
+        return new Row(message, message.id(), Preview.of(key, reader.decode(key, filter.keyFormat()), KEY_PREVIEW_LENGTH, "content.null"),
+                Preview.of(value, decoded, VALUE_PREVIEW_LENGTH, "tombstone"), value.size(), columns.cells(decoded),
+                message.id().equals(form.text("show")));
     }
 
     public List<Row> getRows() {
@@ -158,7 +170,7 @@ public class MessageList {
         return columns;
     }
 
-    /** Whether there is a search or a live list to show. */
+    /** Whether there are search results or live messages to show. */
     public boolean isListed() {
         return progress != null || tail != null;
     }
@@ -221,6 +233,7 @@ public class MessageList {
         }
     }
 
+    /** Returns the text to show in place of an empty list. */
     public String getEmptyText() {
         if (tail != null) {
             return Texts.of(TEXTS, "empty.live");
@@ -249,10 +262,10 @@ public class MessageList {
         return search == null ? null : adjacentUrl(isNewestFirst() ? search.older() : search.newer(), 1);
     }
 
-    private String adjacentUrl(Optional<PageStart> adjacent, int number) {
+    private String adjacentUrl(Optional<PageStart> adjacent, int pageNumber) {
         return adjacent.filter(MessageList::fitsUrl).map(start -> form.link(SearchParameters.BEFORE, "", SearchParameters.AFTER, "", "show", "",
                 start.older() ? SearchParameters.BEFORE : SearchParameters.AFTER, SearchParameters.encode(start),
-                "page", number == 1 ? "" : String.valueOf(number))).orElse(null);
+                "page", pageNumber == 1 ? "" : String.valueOf(pageNumber))).orElse(null);
     }
 
     private static boolean fitsUrl(PageStart start) {
@@ -278,18 +291,18 @@ public class MessageList {
 
     /** Returns the error in the filter expression, or null. */
     public ExpressionException getMistake() {
-        return mistake;
+        return expressionError;
     }
 
     /** Returns the message for the error in the filter expression. */
     public String getMistakeExplained() {
-        return ExpressionErrors.explain(mistake.getMessage());
+        return ExpressionErrors.explain(expressionError.getMessage());
     }
 
     /** Returns the line of the filter expression that has the error, with a caret under the error. */
     public String getMistakeShown() {
-        String line = form.text("expression").lines().skip(mistake.line() - 1L).findFirst().orElse("");
-        return line + "\n" + " ".repeat(Math.min(line.length(), mistake.column() - 1)) + "^";
+        String line = form.text("expression").lines().skip(expressionError.line() - 1L).findFirst().orElse("");
+        return line + "\n" + " ".repeat(Math.min(line.length(), expressionError.column() - 1)) + "^";
     }
 
     public void cancel() {

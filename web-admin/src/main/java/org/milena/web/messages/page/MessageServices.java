@@ -15,8 +15,8 @@ import org.milena.records.content.ContentReader;
 import org.milena.web.messages.MessageSchemas;
 
 /**
- * The services that all message pages share: searches, live tails and content decoding. Searches run on threads of the application server and are
- * stopped with the application.
+ * The services that all message pages share: {@link Searches}, {@link Tails} (which follow a topic to show new messages as they arrive) and the
+ * decoding of keys and values. Searches run on threads of the application server and are stopped with the application.
  */
 @ApplicationScoped
 public class MessageServices {

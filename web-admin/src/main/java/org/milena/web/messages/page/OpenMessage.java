@@ -29,7 +29,10 @@ import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
 
-/** The message that {@code show=PARTITION:OFFSET} names. It is fetched without a search, so that its URL is a permanent link. */
+/**
+ * The message that the message browser shows in detail, selected by the URL parameter {@code show=PARTITION:OFFSET}. The message is fetched without
+ * a search, so that its URL is a permanent link.
+ */
 @Named
 @RequestScoped
 public class OpenMessage {
@@ -62,7 +65,7 @@ public class OpenMessage {
      * @param format   the name of the format in which the content was decoded
      * @param original the text to copy, as Base64 of its UTF-8 bytes, because HTML cannot carry every character
      * @param warnings why the text is incomplete or not in the requested format
-     * @param branches the branches of the content's Avro unions for display, one per line
+     * @param branches for Avro content, the type that each union has, as display text with one union per line; otherwise ""
      */
     public record Part(String text, String format, boolean json, String schema, int size, String original, List<String> warnings, String branches) {
     }
@@ -90,7 +93,8 @@ public class OpenMessage {
         }
         int partition = Integer.parseInt(parts.group(1));
         long offset = Long.parseLong(parts.group(2));
-        List<StoredRecord> found = Await.result(records.read(me.caller(), new RecordQuery(form.getTopic(), partition, offset, 1, false))).records();
+        List<StoredRecord> found = Await.result(records.read(me.caller(),
+                new RecordQuery(form.getTopic(), partition, offset, /* limit */ 1, /* committed */ false))).records();
         if (found.isEmpty() || found.get(0).offset() != offset) {
             throw new InputException(Texts.of("Messages", "open.missing", partition, offset));
         }

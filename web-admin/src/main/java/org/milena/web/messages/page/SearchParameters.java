@@ -24,9 +24,11 @@ import org.milena.web.page.Times;
 /** The query parameters of the message list and its exports. Methods throw {@link InputException} for an invalid parameter. */
 final class SearchParameters {
 
+    /** The value of the parameter {@code from} that shows new messages as they arrive. */
     static final String LIVE = "live";
+    /** The values of the parameter {@code from}, which selects where the search starts. */
     static final List<String> STARTS = List.of("newest", "oldest", "offset", "time", LIVE);
-    /** The two parameters that hold a {@link PageStart}. */
+    /** The parameters that hold the offsets at which a search continues ({@link PageStart}), towards older and newer messages respectively. */
     static final String BEFORE = "before";
     static final String AFTER = "after";
 
@@ -91,7 +93,7 @@ final class SearchParameters {
         Filter filter = new Filter(text("key"), text("value"), text("header"), text("text"), text("expression"), format("keyFormat"),
                 format("valueFormat"));
         return new SearchQuery(text("topic"), partitions(text("partition")), start, start == Start.OFFSET ? number("offset", 0) : 0, since, until,
-                (int) limit, filter, isLive() ? null : page());
+                (int) limit, filter, isLive() ? null : pageStart());
     }
 
     Instant time(String name) {
@@ -149,11 +151,11 @@ final class SearchParameters {
     }
 
     /** Encodes the offsets in base 36, separated by dots. The encoding is compact because a URL must hold one offset for each partition. */
-    static String encode(PageStart page) {
-        return page.offsets().stream().map(offset -> Long.toString(offset, Character.MAX_RADIX)).collect(Collectors.joining("."));
+    static String encode(PageStart pageStart) {
+        return pageStart.offsets().stream().map(offset -> Long.toString(offset, Character.MAX_RADIX)).collect(Collectors.joining("."));
     }
 
-    private PageStart page() {
+    private PageStart pageStart() {
         boolean older = !text(BEFORE).isEmpty();
         String encoded = text(older ? BEFORE : AFTER);
         if (encoded.isEmpty()) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.testing.Logged;
 
 /** Tests how a broker in a cluster determines whether its last shutdown may have lost data. */
 class BootMarkTest {
@@ -43,5 +44,28 @@ class BootMarkTest {
         assertThat(start("second").isIntact()).isFalse();
         start("second").markReported();
         assertThat(start("second").isIntact()).isTrue();
+    }
+
+    @Test
+    void aPowerFailureIsRememberedOnAFullDisk() throws IOException {
+        start("a boot id of the usual length").markReported();
+        disk.capacity(disk.used());
+        assertThat(start("second").isIntact()).isFalse();
+        disk.capacity(Long.MAX_VALUE);
+        stopCleanly();
+        assertThat(start("second").isIntact()).isFalse();
+    }
+
+    @Test
+    void aPowerFailureThatCannotBeRecordedIsLoggedWithItsEffect() {
+        disk.fault((operation, file) -> {
+            if (operation == SimulatedDisk.Operation.WRITE) {
+                throw new IOException("Input/output error");
+            }
+        });
+        try (Logged log = new Logged(BootMark.class.getName())) {
+            assertThat(start("second").isIntact()).isFalse();
+            assertThat(log.messages()).singleElement().asString().contains("the next start does not detect the loss");
+        }
     }
 }

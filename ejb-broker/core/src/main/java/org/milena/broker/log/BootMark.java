@@ -1,6 +1,7 @@
 package org.milena.broker.log;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ public final class BootMark implements LastShutdown {
         BootMark mark = new BootMark(disk, directories, boot);
         if (!mark.intact) { // A broker that has always been standalone has no boot id file, and no controller to notify.
             directories.stream().filter(directory -> disk.exists(directory.resolve(FILE_NAME)))
-            .forEach(directory -> mark.writeMark(directory, UNREPORTED));
+            .forEach(directory -> mark.markUnreported(directory));
         }
         return mark;
     }
@@ -85,7 +86,7 @@ public final class BootMark implements LastShutdown {
     @Override
     public void markReported() {
         intact = true;
-        directories.forEach(directory -> writeMark(directory, bootId));
+        directories.forEach(directory -> writeBootId(directory));
     }
 
     @Override
@@ -93,12 +94,31 @@ public final class BootMark implements LastShutdown {
         return incarnations;
     }
 
-    private void writeMark(Path directory, String text) {
+    private void writeBootId(Path directory) {
         try {
-            disk.replace(directory.resolve(FILE_NAME), text.getBytes(StandardCharsets.UTF_8), true);
+            disk.replace(directory.resolve(FILE_NAME), bootId.getBytes(StandardCharsets.UTF_8), true);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "The boot id could not be written to " + directory + ", so the next start is treated as one after a "
-                    + "power failure. Check the disk", e);
+            LOG.log(System.Logger.Level.WARNING, "The boot id could not be written to " + directory + ", so the next start may be treated as one "
+                    + "after a power failure. Check the disk", e);
+        }
+    }
+
+    /** Overwrites the file in place if it cannot be replaced, because a full disk has no space for a second file. */
+    private void markUnreported(Path directory) {
+        Path file = directory.resolve(FILE_NAME);
+        byte[] text = UNREPORTED.getBytes(StandardCharsets.UTF_8);
+        try {
+            disk.replace(file, text, true);
+        } catch (IOException notReplaced) {
+            try (Disk.Handle handle = disk.open(file, Disk.Mode.WRITE)) {
+                handle.write(ByteBuffer.wrap(text), 0);
+                handle.truncate(text.length);
+                handle.force();
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.WARNING, "Records may have been lost in an unclean shutdown of the machine, and this could not be "
+                        + "recorded in " + file + ". If the broker is stopped before it has rejoined its cluster, the next start does not detect "
+                        + "the loss. Check the disk, and keep the broker running until it has rejoined", e);
+            }
         }
     }
 }

@@ -48,6 +48,19 @@ class SharedUserStoreTest {
     }
 
     @Test
+    void theLatestAuditEntriesIncludeThoseOfAnotherBroker() throws Exception {
+        try (AccessControl local = open()) {
+            local.refreshUsers();
+            assertThat(local.trail().latest(ANNA, 10)).isEmpty();
+            try (AccessControl remote = open()) {
+                remote.users().createToken(ANNA, "anna", "ci", null);
+            }
+            local.refreshUsers();
+            assertThat(local.trail().latest(ANNA, 10)).hasSize(1);
+        }
+    }
+
+    @Test
     void theUseOfATokenOnAnotherBrokerIsShown() throws Exception {
         try (AccessControl local = open()) {
             String token = local.users().createToken(ANNA, "anna", "büro", null);

@@ -75,6 +75,17 @@ class StoredAuditTest {
     }
 
     @Test
+    void prunedEntriesLeaveTheLatestEntriesOnceTheDatabaseCanBeRead() {
+        audit.add(List.of(change("CreateTopics", "first", "first", null), change("CreateTopics", "second", "second", null)));
+        assertThat(subjects(audit.latest(caller("admin"), 10))).containsExactly("second", "first");
+        audit.prune(Instant.EPOCH, 1);
+        store.down = true;
+        assertThat(subjects(audit.latest(caller("admin"), 10))).as("during an outage").containsExactly("second", "first");
+        store.down = false;
+        assertThat(subjects(audit.latest(caller("admin"), 10))).containsExactly("second");
+    }
+
+    @Test
     void aQueueOverflowIsLogged() {
         try (Logged log = new Logged(StoredAudit.class.getName())) {
             audit.add(Collections.nCopies(StoredAudit.MAX_QUEUED + 3, change("CreateTopics", "t", "t", null)));

@@ -119,11 +119,13 @@ public final class AccessControl implements AutoCloseable {
 
     /**
      * Reloads all users if the audit trail has a new entry, because every change to a user is audited. The entry is missing if the other broker
-     * stopped between the change and the audit write, so all users are also reloaded periodically.
+     * stopped between the change and the audit write, so all users are also reloaded periodically. The cache of the latest audit entries expires at
+     * the same times.
      */
     void refreshUsers() {
         long lastAuditId = store.lastAuditId();
         if (lastAuditId != lastSeenAuditId || refreshTicks % TICKS_PER_FULL_RELOAD == 0) {
+            trail.expireCache();
             users.accounts().reload();
             lastSeenAuditId = lastAuditId;
         } else {

@@ -45,6 +45,7 @@ final class StoredAudit implements AuditTrail {
     private final List<AuditedChange> batch = new ArrayList<>();
     /** The most recent stored entries; null if this broker has written an entry since they were read. Guarded by this. */
     private List<AuditedChange> cachedLatest;
+    private final AtomicBoolean cacheExpired = new AtomicBoolean();
 
     /** @param writer a single-threaded executor that may block */
     StoredAudit(AccessStore store, Authorizer authorizer, Executor writer) {
@@ -158,10 +159,22 @@ final class StoredAudit implements AuditTrail {
 
     private synchronized List<AuditedChange> latest() {
         write();
-        if (cachedLatest == null) {
-            cachedLatest = store.latestAuditEntries(MAX_RESULTS);
+        if (cacheExpired.getAndSet(false) || cachedLatest == null) {
+            try {
+                cachedLatest = store.latestAuditEntries(MAX_RESULTS);
+            } catch (RuntimeException e) { // during a database outage, the expired entries are returned
+                expireCache();
+                if (cachedLatest == null) {
+                    throw e;
+                }
+            }
         }
         return cachedLatest;
+    }
+
+    /** Makes the next request for the latest entries read the store, because entries may have been added or deleted there. Does not block. */
+    void expireCache() {
+        cacheExpired.set(true);
     }
 
     /** For callers that may not see all entries: changes to users are hidden, and a limited user sees only changes to its topics and groups. */
@@ -174,5 +187,6 @@ final class StoredAudit implements AuditTrail {
 
     void prune(Instant before, long maxEntries) {
         store.pruneAudit(before, maxEntries);
+        expireCache();
     }
 }

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -61,6 +63,34 @@ class SeveralDirectoriesTest {
             fixture.manager.getOrCreate(tp(i), LogFixture.TOPIC_ID, fixture.config, true);
         }
         assertThat(in(A, 10)).as("the emptier one").contains(7, 8, 9);
+    }
+
+    @Test
+    void aLogIsTrackedWhileAnotherDirectoryDeletesTheOnlyOtherLogOfItsTopic() {
+        fixture.open();
+        SegmentedLog created = fixture.log(tp(0));
+        SegmentedLog deleted = fixture.log(tp(1));
+        SegmentedLog untracked = fixture.log(tp(2));
+        TopicConfigs configs = new TopicConfigs();
+        AtomicBoolean done = new AtomicBoolean();
+        CompletableFuture<Void> otherDirectory = CompletableFuture.runAsync(() -> {
+            while (!done.get()) {
+                configs.add(deleted);
+                configs.delete(deleted);
+            }
+        });
+        try {
+            for (int i = 0; i < 200_000; i++) {
+                configs.add(created);
+                configs.remember(LogFixture.TOPIC_ID, Map.of());
+                configs.delete(untracked); // drops the configs if the topic has no tracked log
+                assertThat(configs.get(LogFixture.TOPIC_ID)).isNotNull();
+                configs.remove(created);
+            }
+        } finally {
+            done.set(true);
+            otherDirectory.join();
+        }
     }
 
     @Test

@@ -15,12 +15,17 @@ import org.milena.broker.log.LogManager.FoundTopic;
 /** Tracks the logs of each topic, and stores the topic's configs in the directory of each log, see {@link TopicConfigsFile}. */
 final class TopicConfigs {
 
+    /** A topic's set is changed only inside the map's compute methods, because the threads of different log directories share it. */
     private final Map<Uuid, Set<SegmentedLog>> logs = new ConcurrentHashMap<>();
     /** The configs by topic id. They are kept in memory for logs that are created later. */
     private final Map<Uuid, Map<String, String>> configs = new ConcurrentHashMap<>();
 
     void add(SegmentedLog log) {
-        logs.computeIfAbsent(log.topicId(), id -> ConcurrentHashMap.newKeySet()).add(log);
+        logs.compute(log.topicId(), (id, existing) -> {
+            Set<SegmentedLog> topicLogs = existing == null ? ConcurrentHashMap.newKeySet() : existing;
+            topicLogs.add(log);
+            return topicLogs;
+        });
     }
 
     void remove(SegmentedLog log) {
@@ -33,9 +38,12 @@ final class TopicConfigs {
     /** Like {@link #remove}, for a log that is deleted. Deleting the last log of a topic also drops the topic's configs. */
     void delete(SegmentedLog log) {
         remove(log);
-        if (!logs.containsKey(log.topicId())) {
-            configs.remove(log.topicId());
-        }
+        logs.compute(log.topicId(), (id, topicLogs) -> {
+            if (topicLogs == null) {
+                configs.remove(id);
+            }
+            return topicLogs;
+        });
     }
 
     /** Returns the configs of a topic, or null if they are unknown. */

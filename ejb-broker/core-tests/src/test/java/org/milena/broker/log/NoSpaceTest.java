@@ -246,6 +246,16 @@ class NoSpaceTest {
     }
 
     @Test
+    void anIncompleteReserveIsDeletedAtStartup() throws IOException {
+        disk = new SimulatedDisk();
+        start(disk);
+        disk.replace(DIR.resolve(SpaceReserve.NAME), new byte[SpaceReserve.BYTES / 2], true);
+        disk.capacity(disk.used());
+        restart(false);
+        assertThat(disk.exists(DIR.resolve(SpaceReserve.NAME))).isFalse();
+    }
+
+    @Test
     void noReserveIsCreatedOnANearlyFullDisk() {
         start();
         disk.capacity(disk.used() + SpaceReserve.REQUIRED_FREE_BYTES - 1);

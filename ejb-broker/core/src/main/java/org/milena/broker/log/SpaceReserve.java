@@ -50,6 +50,9 @@ final class SpaceReserve {
     /** Finds the reserve of an earlier run. Releases it immediately if the disk is full, because opening the logs may need space. */
     synchronized void open() throws IOException {
         exists = disk.exists(file) && disk.size(file) == BYTES;
+        if (!exists) {
+            disk.delete(file); // a crash during its creation leaves a file of another size, which would never be released
+        }
         if (disk.usableSpace(directory) < LOW_SPACE_BYTES) {
             release("at startup");
         }

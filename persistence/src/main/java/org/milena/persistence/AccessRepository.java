@@ -147,12 +147,8 @@ public record AccessRepository(EntityManager entities) {
 
     /** Appends entries with consecutive ids. The counter stays locked until the commit, so a reader that continues after an id misses no entry. */
     public void append(List<AuditEntry> entries) {
-        Counter counter = entities.find(Counter.class, AUDIT, LockModeType.PESSIMISTIC_WRITE);
-        if (counter == null) {
-            counter = new Counter(AUDIT, 1);
-            entities.persist(counter);
-        }
-        long id = counter.take(0, entries.size());
+        Supplier<Counter> find = () -> entities.find(Counter.class, AUDIT, LockModeType.PESSIMISTIC_WRITE);
+        long id = new ClusterRepository(entities).begun(find, () -> new Counter(AUDIT, 1)).take(0, entries.size());
         for (AuditEntry entry : entries) {
             entry.setId(id++);
             entities.persist(entry);

@@ -100,10 +100,16 @@ abstract class DatabaseContract {
         ExecutorService executor = Executors.newFixedThreadPool(brokers);
         try (Database database = Database.open(settings())) {
             for (int round = 0; round < 10; round++) {
-                database.call(e -> e.createQuery("delete from Counter c where c.name = 'producer-id'").executeUpdate());
+                database.call(e -> e.createQuery("delete from Counter c where c.name in ('producer-id', 'audit')").executeUpdate());
+                database.call(e -> e.createQuery("delete from AuditEntry").executeUpdate());
                 database.call(e -> e.createQuery("delete from Cluster").executeUpdate());
                 CyclicBarrier together = new CyclicBarrier(brokers);
                 Callable<String> begin = () -> {
+                    together.await();
+                    database.call(e -> {
+                        new AccessRepository(e).append(List.of()); // creates the audit counter
+                        return null;
+                    });
                     together.await();
                     String id = database.callDurably(e -> new ClusterRepository(e).clusterId(() -> UUID.randomUUID().toString()));
                     return database.<Long>callDurably(e -> new ClusterRepository(e).takeProducerIds(0, 10)) + " " + id;

@@ -82,8 +82,8 @@ final class LogOpening {
     }
 
     private NodeIds ids(Settings settings) {
-        return new NodeIds(parts.get(MetadataStore.class), parts.get(MemberStore.class), settings.database().toString(), settings.dataDirectory(),
-                parts.get(BrokerConfig.class).logDirs());
+        return new NodeIds(parts.get(MetadataStore.class), parts.get(MemberStore.class), settings.database().toString(), new NioDisk(),
+                settings.dataDirectory(), parts.get(BrokerConfig.class).logDirs());
     }
 
     /**

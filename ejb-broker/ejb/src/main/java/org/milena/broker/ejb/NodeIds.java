@@ -1,12 +1,9 @@
 package org.milena.broker.ejb;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +17,7 @@ import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
+import org.milena.broker.log.Disk;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.common.config.PropertiesFiles;
@@ -52,14 +50,16 @@ final class NodeIds {
     private final MetadataStore metadata;
     private final MemberStore members;
     private final String database;
+    private final Disk disk;
     private final Path dataDirectory;
     private final List<Path> logDirectories;
 
     /** @param database the name of the metadata database, for use in messages */
-    NodeIds(MetadataStore metadata, MemberStore members, String database, Path dataDirectory, List<Path> logDirectories) {
+    NodeIds(MetadataStore metadata, MemberStore members, String database, Disk disk, Path dataDirectory, List<Path> logDirectories) {
         this.metadata = metadata;
         this.members = members;
         this.database = database;
+        this.disk = disk;
         this.dataDirectory = dataDirectory;
         this.logDirectories = logDirectories;
     }
@@ -189,13 +189,8 @@ final class NodeIds {
 
     private void storeId(String clusterId, int id) {
         Path file = dataDirectory.resolve(FILE);
-        Path temporary = dataDirectory.resolve(FILE + ".tmp");
         try {
-            Files.writeString(temporary, "version=1\ncluster.id=" + clusterId + "\nnode.id=" + id + "\n", StandardCharsets.UTF_8);
-            try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            disk.replace(file, ("version=1\ncluster.id=" + clusterId + "\nnode.id=" + id + "\n").getBytes(StandardCharsets.UTF_8), true);
         } catch (IOException e) {
             throw new ConfigException("This server was assigned broker id " + id + ", but cannot store it in " + file + ": " + e
                     + ". Make the directory writable, or set node.id");

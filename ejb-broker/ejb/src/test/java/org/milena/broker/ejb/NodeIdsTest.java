@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -17,6 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership;
+import org.milena.broker.log.DelegatingDisk;
+import org.milena.broker.log.Disk;
+import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
@@ -31,6 +35,13 @@ class NodeIdsTest {
     @TempDir
     Path dir;
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
+    private final List<Path> syncedDirectories = new ArrayList<>();
+    private final Disk disk = new DelegatingDisk(new NioDisk()) {
+        @Override
+        public void syncDirectory(Path directory) {
+            syncedDirectories.add(directory);
+        }
+    };
 
     private Path logs(String server) {
         return dir.resolve(server).resolve("logs");
@@ -39,7 +50,7 @@ class NodeIdsTest {
     /** Returns the {@link NodeIds} of a server whose data directory has the given name. */
     private NodeIds ids(String server) throws IOException {
         Files.createDirectories(logs(server));
-        return new NodeIds(store, store, "shared", dir.resolve(server), List.of(logs(server)));
+        return new NodeIds(store, store, "shared", disk, dir.resolve(server), List.of(logs(server)));
     }
 
     private void writeMetaProperties(String server, String text) throws IOException {
@@ -65,6 +76,12 @@ class NodeIdsTest {
         assertThat(ids("c").choose(UNSET)).as("2 has not registered yet").isEqualTo(3);
         assertThat(ids("b").choose(UNSET)).isEqualTo(2);
         assertThat(ids("a").choose(UNSET)).isEqualTo(1);
+    }
+
+    @Test
+    void anAssignedIdIsStoredDurably() throws Exception {
+        ids("a").choose(UNSET);
+        assertThat(syncedDirectories).containsExactly(dir.resolve("a"));
     }
 
     @Test
@@ -141,7 +158,7 @@ class NodeIdsTest {
     @Test
     void aFileDatabaseAllowsOnlyOneBroker() throws Exception {
         try (Database database = Database.open(DatabaseSettings.h2File(dir.resolve("m")))) {
-            NodeIds ids = new NodeIds(new DatabaseMetadataStore(database), new DatabaseMemberStore(database), "file", dir, List.of(logs("a")));
+            NodeIds ids = new NodeIds(new DatabaseMetadataStore(database), new DatabaseMemberStore(database), "file", disk, dir, List.of(logs("a")));
             assertThat(ids.choose(UNSET)).isEqualTo(1);
             assertThat(ids.choose(OptionalInt.of(2))).isEqualTo(2);
             assertThat(dir.resolve("meta.properties")).doesNotExist();

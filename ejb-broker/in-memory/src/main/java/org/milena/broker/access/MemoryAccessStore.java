@@ -138,6 +138,8 @@ public class MemoryAccessStore implements AccessStore {
         checkAvailable();
         return audit.stream().map(AuditedChange::entry).filter(entry -> entry.id() < query.before()).filter(entry -> Stream.of(entry.user(),
                 entry.operation(), entry.subject()).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(query.text().toLowerCase(Locale.ROOT))))
+                .filter(entry -> query.from() == null || entry.at().toEpochMilli() >= query.from().toEpochMilli())
+                .filter(entry -> query.until() == null || entry.at().toEpochMilli() <= query.until().toEpochMilli())
                 .limit(query.limit()).toList();
     }
 

@@ -66,9 +66,13 @@ public final class PgBouncer implements AutoCloseable {
         }
     }
 
-    /** Waits until PgBouncer has logged the text or has exited. */
+    /** Waits until PgBouncer has logged the text. Throws an {@link IOException} if it exits without logging the text. */
     public void awaitInLog(String text) throws IOException, InterruptedException {
         Wait.until("PgBouncer logs " + text, () -> !process.isAlive() || Files.readString(dir.resolve("log")).contains(text));
+        String log = Files.readString(dir.resolve("log"));
+        if (!log.contains(text)) {
+            throw new IOException("PgBouncer exited without logging " + text + ":\n" + log);
+        }
     }
 
     public String url() {

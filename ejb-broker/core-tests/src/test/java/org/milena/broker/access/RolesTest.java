@@ -37,6 +37,7 @@ import org.milena.broker.api.operation.GroupOperations.Members;
 import org.milena.broker.api.operation.GroupOperations.NewOffset;
 import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.broker.api.operation.GroupQuery;
+import org.milena.broker.api.operation.LagHistory;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OffsetTarget;
@@ -265,6 +266,10 @@ class RolesTest {
         }
         assertThat(get(operations().topics().list(eve, ALL)).entries()).isEmpty();
         assertThat(get(operations().groups().overview(eve, new GroupQuery(ALL, "", GroupQuery.Order.NAME, false), NameLimits.NONE)).total()).isZero();
+        assertThat(get(operations().topics().overview(eve, new TopicQuery(ALL, TopicQuery.Order.NAME, false, true), NameLimits.NONE)).entries())
+                .isEmpty();
+        assertThat(get(operations().groups().troubles(eve, NameLimits.NONE))).isEqualTo(new GroupOperations.Troubles(List.of(), List.of()));
+        assertThat(get(operations().groups().lagHistories(eve, List.of(GROUP)))).containsExactly(LagHistory.empty(GROUP));
     }
 
     @Test

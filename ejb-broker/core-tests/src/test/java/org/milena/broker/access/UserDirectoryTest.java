@@ -91,14 +91,14 @@ class UserDirectoryTest {
     }
 
     @Test
-    void theRightPasswordIsRefusedDuringTheBackoff() {
+    void theRightPasswordIsRefusedDuringTheBackoff() throws Exception {
         for (int i = 0; i < LoginThrottle.NAME_THRESHOLD; i++) {
             assertThatThrownBy(() -> users.login("anna", "a guess", ADDRESS)).hasMessage("The user name or the password is wrong");
         }
         assertThatThrownBy(() -> users.login("anna", "anna's password", ADDRESS)).hasMessage("Too many failed logins. Try again in 1 s")
                 .satisfies(thrown -> assertThat(((LoginRefusedException) thrown).getWait()).isEqualTo(Duration.ofSeconds(1)));
         clock.advance(Duration.ofSeconds(1));
-        assertThat(users.find("anna")).isPresent();
+        assertThat(users.login("anna", "anna's password", ADDRESS).name()).isEqualTo("anna");
     }
 
     @Test

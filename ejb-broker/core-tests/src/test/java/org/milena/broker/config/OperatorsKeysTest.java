@@ -55,7 +55,7 @@ class OperatorsKeysTest {
             broker.close();
             broker = broker.again();
             assertThat(entry(broker, "max.connections.per.ip").value()).isEqualTo("7");
-            assertThat(acceptedConnections(broker, 10)).as("after a restart").isLessThan(7);
+            assertConnectionLimit(broker, "max.connections.per.ip", 7);
         } finally {
             broker.close();
         }
@@ -88,11 +88,11 @@ class OperatorsKeysTest {
             for (String key : List.of("max.connections", "max.connections.per.ip")) {
                 assertThat(acceptedConnections(broker, 10)).isEqualTo(10);
                 broker.alter(Type.BROKER, "", key, "6");
-                assertThat(acceptedConnections(broker, 10)).as(key).isLessThan(6);
+                assertConnectionLimit(broker, key, 6);
                 broker.alter(Type.BROKER, "1", key, "1000");
                 assertThat(acceptedConnections(broker, 10)).as("the per-broker config overrides the default").isEqualTo(10);
                 broker.alter(Type.BROKER, "1", key, null);
-                assertThat(acceptedConnections(broker, 10)).as(key).isLessThan(6);
+                assertConnectionLimit(broker, key, 6);
                 broker.alter(Type.BROKER, "", key, null);
             }
         }
@@ -126,6 +126,15 @@ class OperatorsKeysTest {
                 Wait.until("compaction", () -> broker.values(topic).equals(List.of("new")));
             }
         }
+    }
+
+    /**
+     * The clients of {@link LiveBroker} hold up to three connections. Retries only if too few connections are accepted, because the broker may still
+     * count those that were just closed.
+     */
+    private static void assertConnectionLimit(LiveBroker broker, String key, int limit) {
+        int accepted = Wait.forValue("connections are accepted up to " + key, () -> acceptedConnections(broker, 10), count -> count >= limit - 3);
+        assertThat(accepted).as(key).isLessThan(limit);
     }
 
     private static int acceptedConnections(LiveBroker broker, int attempts) throws Exception {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -13,6 +15,8 @@ import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
@@ -20,11 +24,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.api.TransactionCoordination.BranchAnswer;
 import org.milena.broker.api.WaitingBranch;
+import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.TransactionOperations.Transaction;
+import org.milena.broker.operation.routing.CoordinatorClient;
+import org.milena.broker.operation.routing.RequestRouter;
+import org.milena.broker.operation.routing.RequestTarget;
+import org.milena.broker.operation.transaction.TransactionRequests;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
@@ -83,6 +93,49 @@ class TransactionRequestsTest extends OperationsFixture {
         OperationException notFound = assertFails(transactions().describe(ANNA, "nobody's"), "TRANSACTIONAL_ID_NOT_FOUND",
                 "Transactional id nobody's can't be described: " + Errors.TRANSACTIONAL_ID_NOT_FOUND.message());
         assertThat(notFound.retriable()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAbortFailsIfTheProducerCommitsFirst(boolean beginsAnother) throws Exception {
+        admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get(30, TimeUnit.SECONDS);
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties("transactional.id", "shop"), new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "first")).get(30, TimeUnit.SECONDS);
+            CompletableFuture<Void> described = new CompletableFuture<>();
+            CompletableFuture<Void> committed = new CompletableFuture<>();
+            CompletionStage<Void> abort = holdingInitProducerId(described, committed).abort(ANNA, "shop");
+            get(described);
+            producer.commitTransaction();
+            if (beginsAnother) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("orders", "second")).get(30, TimeUnit.SECONDS);
+            }
+            committed.complete(null);
+            assertFails(abort, "INVALID_TXN_STATE", "The transaction of shop can't be aborted: It ended in the meantime and may have been "
+                    + "committed. Its producer may have been fenced");
+        }
+        assertThat(PreparedBranches.committed(broker, "orders")).containsExactly("first");
+    }
+
+    /** Returns operations that complete {@code held} when they are about to send InitProducerId, and send it when {@code released} completes. */
+    private TransactionOperations holdingInitProducerId(CompletableFuture<Void> held, CompletableFuture<Void> released) {
+        int id = broker.broker().config().get().nodeId();
+        RequestTarget real = new OverTheWireTest.SerializingTarget(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { }));
+        RequestRouter router = new RequestRouter(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
+                new RequestTarget() {
+                    @Override
+                    public <R extends ApiMessage> CompletableFuture<R> send(Caller caller, ApiMessage request, Class<R> response) {
+                        if (request instanceof InitProducerIdRequestData) {
+                            held.complete(null);
+                            return released.thenCompose(done -> real.send(caller, request, response));
+                        }
+                        return real.send(caller, request, response);
+                    }
+                }, null, List::of);
+        return new TransactionRequests(router, new CoordinatorClient(router, delayMs -> CompletableFuture.completedFuture(null)));
     }
 
     @Test

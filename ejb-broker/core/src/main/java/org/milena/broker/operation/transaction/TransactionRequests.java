@@ -41,6 +41,7 @@ import org.milena.protocol.schema.XaAdminSchemas.Action;
 public final class TransactionRequests implements TransactionOperations {
 
     private static final String ONGOING = "Ongoing";
+    private static final List<String> ABORTED = List.of("PrepareAbort", "CompleteAbort");
     /** The transaction timeout for an abort's InitProducerId, which only fences the current producer and never writes. */
     private static final int SHORTEST_TIMEOUT_MS = 1;
 
@@ -104,22 +105,35 @@ public final class TransactionRequests implements TransactionOperations {
     @Override
     public CompletionStage<Void> abort(Caller caller, String transactionalId) {
         return Failures.wrap("The transaction of " + transactionalId + " can't be aborted", () ->
-                coordinators.call(coordinator ->
-                        fetchState(coordinator, caller, transactionalId).thenCompose(before -> {
-                            ensureOpen(before);
-                            InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(transactionalId)
-                                    .setTransactionTimeoutMs(SHORTEST_TIMEOUT_MS).setProducerId(-1).setProducerEpoch((short) -1);
-                            return coordinator.send(caller, request, InitProducerIdResponseData.class);
-                        }).thenCompose(response -> {
-                            if (response.errorCode() != Errors.CONCURRENT_TRANSACTIONS.code()) {
-                                Failures.check(response.errorCode(), null);
-                            }
-                            return fetchState(coordinator, caller, transactionalId);
-                        }).thenAccept(after -> {
-                            if (after.transactionState().equals(ONGOING)) {
-                                throw Errors.CONCURRENT_TRANSACTIONS.exception("It is prepared as an XA branch, or its state is changing");
-                            }
-                        })));
+                coordinators.call(coordinator -> fenceProducer(coordinator, caller, transactionalId)).thenCompose(before ->
+                        coordinators.call(coordinator -> fetchState(coordinator, caller, transactionalId))
+                                .thenAccept(after -> ensureAborted(before, after))));
+    }
+
+    /** Returns the state of the transaction before InitProducerId was sent. */
+    private static CompletableFuture<TransactionState> fenceProducer(RequestTarget coordinator, Caller caller, String transactionalId) {
+        return fetchState(coordinator, caller, transactionalId).thenCompose(before -> {
+            ensureOpen(before);
+            InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(transactionalId)
+                    .setTransactionTimeoutMs(SHORTEST_TIMEOUT_MS).setProducerId(-1).setProducerEpoch((short) -1);
+            return coordinator.send(caller, request, InitProducerIdResponseData.class).thenApply(response -> {
+                if (response.errorCode() != Errors.CONCURRENT_TRANSACTIONS.code()) {
+                    Failures.check(response.errorCode(), null);
+                }
+                return before;
+            });
+        });
+    }
+
+    /** The producer may have ended the transaction, and begun another, before InitProducerId arrived. The start time tells the two apart. */
+    private static void ensureAborted(TransactionState before, TransactionState after) {
+        boolean isSameTransaction = after.transactionStartTimeMs() == before.transactionStartTimeMs();
+        if (isSameTransaction && after.transactionState().equals(ONGOING)) {
+            throw Errors.CONCURRENT_TRANSACTIONS.exception("It is prepared as an XA branch, or its state is changing");
+        }
+        if (!isSameTransaction || !ABORTED.contains(after.transactionState())) {
+            throw Errors.INVALID_TXN_STATE.exception("It ended in the meantime and may have been committed. Its producer may have been fenced");
+        }
     }
 
     private static void ensureOpen(TransactionState state) {

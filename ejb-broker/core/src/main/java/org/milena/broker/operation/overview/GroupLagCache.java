@@ -28,7 +28,7 @@ import org.milena.broker.time.BrokerClock;
  * Caches the lag of all groups in the cluster, and the topic statistics of the other brokers. A snapshot is read from the coordinators' memory in one
  * pass and reused for two seconds, so the load on the broker does not depend on how many console pages are open or how often they refresh.
  *
- * <p>A broker or coordinator shard that does not respond within a second is omitted from the snapshot. Thread-safe.
+ * <p>A broker or coordinator shard that does not respond in time is omitted from the snapshot. Thread-safe.
  */
 public final class GroupLagCache {
 
@@ -53,7 +53,8 @@ public final class GroupLagCache {
     private final class Cached<T> {
         private final Supplier<CompletableFuture<T>> loader;
         private CompletableFuture<T> latest;
-        private long loadedAtNanos;
+        /** When the latest load ended. A load that waits for a hung broker takes longer than the maximum age. */
+        private volatile long loadedAtNanos;
 
         private Cached(Supplier<CompletableFuture<T>> loader) {
             this.loader = loader;
@@ -63,8 +64,7 @@ public final class GroupLagCache {
             long now = clock.nanoTime();
             boolean usable = latest != null && !latest.isCompletedExceptionally() && (!latest.isDone() || now - loadedAtNanos < MAX_AGE_NANOS);
             if (!usable) {
-                loadedAtNanos = now;
-                latest = loader.get();
+                latest = loader.get().whenComplete((value, error) -> loadedAtNanos = clock.nanoTime());
             }
             return latest;
         }

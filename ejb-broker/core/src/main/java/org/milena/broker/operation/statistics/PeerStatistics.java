@@ -20,11 +20,17 @@ import org.milena.protocol.schema.StatisticsSchemas;
 
 /**
  * Collects statistics from the other live brokers with private inter-broker requests, which are not authorized against the caller. A broker that
- * fails or does not respond within a second is omitted, so a result can be incomplete. Thread-safe.
+ * fails or does not respond in time is omitted, so a result can be incomplete. Thread-safe.
  */
 public final class PeerStatistics {
 
     private static final long TIMEOUT_MS = 1_000;
+    /**
+     * A broker may itself wait before it responds: a second for its coordinator shards, and for GroupStatistics another second for the
+     * TopicStatistics of the other brokers. These timeouts outlast that, so that one hung broker or shard does not hide the groups of the others.
+     */
+    private static final Map<PrivateApiKey, Long> LONGER_TIMEOUTS_MS =
+            Map.of(PrivateApiKey.SHARE_GROUP_STATISTICS, 2 * TIMEOUT_MS, PrivateApiKey.GROUP_STATISTICS, 3 * TIMEOUT_MS);
 
     private final Supplier<MetadataImage> metadata;
     private final int localId;
@@ -80,7 +86,8 @@ public final class PeerStatistics {
         if (responses.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return CompletableFuture.anyOf(CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new)), delay.apply(TIMEOUT_MS))
+        long timeoutMs = LONGER_TIMEOUTS_MS.getOrDefault(key, TIMEOUT_MS);
+        return CompletableFuture.anyOf(CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new)), delay.apply(timeoutMs))
                 .thenApplyAsync(done -> responses.stream().map(each -> each.getNow(null)).filter(Objects::nonNull).toList(), executor);
     }
 }

@@ -1,0 +1,96 @@
+package org.milena.broker.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.Broker;
+import org.milena.broker.api.operation.GroupOperations.GroupOverview;
+import org.milena.broker.api.operation.GroupQuery;
+import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.Page;
+import org.milena.broker.cluster.Peers;
+import org.milena.broker.group.Group;
+import org.milena.broker.group.GroupLag;
+import org.milena.broker.group.UnreadRecords;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.operation.statistics.StatisticsMessages;
+import org.milena.broker.operation.statistics.StatisticsSources;
+import org.milena.broker.testing.ManualTime;
+import org.milena.protocol.PrivateApiKey;
+
+/** Tests operations in a cluster whose brokers 2 and 3 are simulated. They hang unless a test supplies a response. The test advances the time. */
+class RemoteBrokersTest extends OperationsFixture {
+
+    private final ManualTime time = new ManualTime();
+    /** The topics that the image shows in addition to, or instead of, those of the real broker. */
+    private final Map<String, TopicImage> simulatedTopics = new ConcurrentHashMap<>();
+    /** The responses of broker 2 to private requests. */
+    private final Map<PrivateApiKey, CompletableFuture<Struct>> responses = new ConcurrentHashMap<>();
+    private Operations clustered;
+
+    @BeforeEach
+    void createOperations() {
+        Peers peers = new Peers() {
+            @Override
+            public CompletableFuture<ApiMessage> send(int id, ApiKeys api, short version, ApiMessage request) {
+                return new CompletableFuture<>();
+            }
+
+            @Override
+            public CompletableFuture<Struct> send(int id, PrivateApiKey api, Struct request) {
+                return id == 2 ? responses.getOrDefault(api, new CompletableFuture<>()) : new CompletableFuture<>();
+            }
+        };
+        Broker local = broker.broker();
+        clustered = new Operations(local.apis(), this::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run, Runnable::run, time,
+                time, new StatisticsSources(local.replicas(), local.groups(), null, null, null, null, null, List::of, null), peers,
+                local.access().authorizer());
+    }
+
+    @AfterEach
+    void closeOperations() {
+        clustered.close();
+    }
+
+    private MetadataImage image() {
+        MetadataImage real = broker.broker().metadata().image();
+        Map<String, TopicImage> topics = new HashMap<>(real.topicsByName());
+        topics.putAll(simulatedTopics);
+        return new MetadataImage(real.version(), real.clusterId(), real.controllerId(),
+                List.of(real.brokers().get(0), new BrokerImage(2, "two.invalid", 9092, null), new BrokerImage(3, "three.invalid", 9092, null)),
+                topics, topics.values().stream().collect(Collectors.toMap(TopicImage::id, topic -> topic)), real.underway(), real.resources());
+    }
+
+    private CompletableFuture<Page<GroupOverview>> groupOverview() {
+        return clustered.groups().overview(ANNA, new GroupQuery(new ListQuery("", 0, 10), "", GroupQuery.Order.NAME, false), NameLimits.NONE)
+                .toCompletableFuture();
+    }
+
+    /** Broker 2 waits a second for the topic statistics of the hung broker 3, and then up to a second for its own shards. */
+    @Test
+    void aHungBrokerDoesNotHideTheGroupsOfAnother() throws Exception {
+        CompletableFuture<Struct> response = new CompletableFuture<>();
+        responses.put(PrivateApiKey.GROUP_STATISTICS, response);
+        CompletableFuture<Page<GroupOverview>> overview = groupOverview();
+        time.advance(2_001);
+        response.complete(StatisticsMessages.groupsResponse(
+                List.of(new GroupLag("shop", Group.Type.CLASSIC, "Stable", 1, 0, new UnreadRecords(Map.of(), Map.of(), -1)))));
+        time.advance(1_000);
+        assertThat(get(overview).entries()).extracting(GroupOverview::name).containsExactly("shop");
+        assertThat(groupOverview()).as("the snapshot is reused although its load was slow").isCompleted();
+    }
+}

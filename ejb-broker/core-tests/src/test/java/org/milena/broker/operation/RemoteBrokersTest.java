@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
@@ -15,18 +17,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.Broker;
+import org.milena.broker.api.operation.BrokerOperations.Move;
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.group.UnreadRecords;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.Reassignment;
 import org.milena.broker.operation.statistics.StatisticsMessages;
 import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.testing.ManualTime;
@@ -92,5 +98,25 @@ class RemoteBrokersTest extends OperationsFixture {
         time.advance(1_000);
         assertThat(get(overview).entries()).extracting(GroupOverview::name).containsExactly("shop");
         assertThat(groupOverview()).as("the snapshot is reused although its load was slow").isCompleted();
+    }
+
+    private void simulateTopic(String name, Uuid id, PartitionImage... partitions) {
+        simulatedTopics.put(name, new TopicImage(id, name, false, List.of(partitions), Map.of(), false));
+    }
+
+    private Uuid createOrders(int partitions) throws Exception {
+        get(operations().topics().create(ANNA, new NewTopic("orders", partitions, 1, Map.of())));
+        return image().topic("orders").id();
+    }
+
+    @Test
+    void reassignmentsAreListedAndCancelledWhileABrokerHangs() throws Exception {
+        simulateTopic("orders", createOrders(1),
+                new PartitionImage(0, 1, 0, List.of(3, 1), List.of(1), List.of(), 0, new Reassignment(List.of(3), List.of(1))));
+        CompletionStage<List<Move>> listed = clustered.brokers().moves(ANNA);
+        CompletionStage<List<Move>> cancelled = clustered.brokers().cancelMoves(ANNA);
+        time.advance(2_000);
+        assertThat(get(cancelled)).containsExactly(new Move("orders", 0, List.of(1), List.of(3), 0, 0)).isEqualTo(get(listed));
+        assertThat(auditLinesByAnna()).last().asString().startsWith("AlterPartitionReassignments");
     }
 }

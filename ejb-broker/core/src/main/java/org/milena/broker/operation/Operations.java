@@ -112,7 +112,7 @@ public final class Operations implements AutoCloseable {
         Overviews overviews = new Overviews(metadata, sources, lagCache);
         this.topics = new TopicRequests(router, overviews, config);
         this.brokers = new BrokerRequests(router, new MembershipRequests(router, nodeId, sources, peerStatistics),
-                new ReplicationReport(router, config, sources, peerStatistics));
+                new ReplicationReport(router, config, sources, peerStatistics), localBroker::delay);
         CoordinatorClient coordinators = new CoordinatorClient(router, localBroker::delay);
         this.transactions = new TransactionRequests(router, coordinators);
         this.lagSampler = new LagSampler(() -> FutureUtils.concat(sources.groups().activity(), coordinatedShares.activity()),

@@ -4,7 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -32,11 +34,13 @@ public final class BrokerRequests implements BrokerOperations {
     private final MembershipRequests members;
     private final ReplicationReport replication;
 
-    public BrokerRequests(RequestRouter router, MembershipRequests members, ReplicationReport replication) {
+    /** @param delay returns a future that completes after the given number of milliseconds */
+    public BrokerRequests(RequestRouter router, MembershipRequests members, ReplicationReport replication,
+                          LongFunction<CompletableFuture<Void>> delay) {
         this.replication = replication;
         this.members = members;
         this.router = router;
-        this.reassignments = new ReassignmentRequests(router);
+        this.reassignments = new ReassignmentRequests(router, delay);
     }
 
     @Override

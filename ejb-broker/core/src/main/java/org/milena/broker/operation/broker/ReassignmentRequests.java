@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
@@ -38,11 +39,15 @@ import org.milena.broker.operation.topic.TopicRequests;
 final class ReassignmentRequests {
 
     private static final Load NO_LOAD = new Load(0, 0, 0);
+    /** Limits the wait for the sizes that show the progress, so that reassignments can be listed and cancelled while a broker hangs. */
+    private static final long SIZES_TIMEOUT_MS = 2_000;
 
     private final RequestRouter router;
+    private final LongFunction<CompletableFuture<Void>> delay;
 
-    ReassignmentRequests(RequestRouter router) {
+    ReassignmentRequests(RequestRouter router, LongFunction<CompletableFuture<Void>> delay) {
         this.router = router;
+        this.delay = delay;
     }
 
     /** @param leaving the brokers from which all replicas are to be moved */
@@ -55,7 +60,7 @@ final class ReassignmentRequests {
     }
 
     CompletableFuture<List<Move>> listOngoing(Caller caller) {
-        return ReplicaSizes.fetch(router, caller).thenApply(sizes -> {
+        return ReplicaSizes.fetchAvailable(router, caller, delay.apply(SIZES_TIMEOUT_MS)).thenApply(sizes -> {
             List<Move> moves = new ArrayList<>();
             for (TopicImage topic : visibleTopics(router.image(), caller)) {
                 topic.partitions().stream().filter(partition -> partition.reassignment().isUnderway())

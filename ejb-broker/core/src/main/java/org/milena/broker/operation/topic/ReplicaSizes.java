@@ -4,12 +4,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -26,14 +28,41 @@ public final class ReplicaSizes {
 
     /** Requests the sizes from all live brokers. Fails if any of them fails. */
     public static CompletableFuture<ReplicaSizes> fetch(RequestRouter router, Caller caller) {
-        Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> responses = new HashMap<>();
-        router.image().brokers().forEach(broker -> responses.put(broker.id(), router.broker(broker.id())
-                .send(caller, new DescribeLogDirsRequestData().setTopics(null), DescribeLogDirsResponseData.class)));
+        Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> responses = describeLogDirs(router, caller);
         return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new)).thenApply(done -> {
             ReplicaSizes all = new ReplicaSizes();
             responses.forEach((broker, response) -> all.add(broker, response.join()));
             return all;
         });
+    }
+
+    /**
+     * Like {@link #fetch}, but omits a broker that fails, or has not responded when {@code deadline} completes. At least one response is required,
+     * even after the deadline, because it shows whether the caller is authorized.
+     */
+    public static CompletableFuture<ReplicaSizes> fetchAvailable(RequestRouter router, Caller caller, CompletableFuture<Void> deadline) {
+        Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> responses = describeLogDirs(router, caller);
+        Map<Integer, DescribeLogDirsResponseData> received = new ConcurrentHashMap<>();
+        CompletableFuture<Void> first = new CompletableFuture<>();
+        CompletableFuture<Void> all = CompletableFuture.allOf(responses.entrySet().stream().map(each -> each.getValue().thenAccept(response -> {
+            received.put(each.getKey(), response);
+            first.complete(null);
+        })).toArray(CompletableFuture[]::new));
+        return CompletableFuture.anyOf(all, CompletableFuture.allOf(first, deadline)).handle((done, error) -> {
+            if (error != null && received.isEmpty()) {
+                throw new CompletionException(Errors.maybeUnwrapException(error));
+            }
+            ReplicaSizes available = new ReplicaSizes();
+            received.forEach(available::add);
+            return available;
+        });
+    }
+
+    private static Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> describeLogDirs(RequestRouter router, Caller caller) {
+        Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> responses = new HashMap<>();
+        router.image().brokers().forEach(broker -> responses.put(broker.id(), router.broker(broker.id())
+                .send(caller, new DescribeLogDirsRequestData().setTopics(null), DescribeLogDirsResponseData.class)));
+        return responses;
     }
 
     /** Requests the sizes of one topic's partitions from their leaders. The partitions of a leader that fails to respond are omitted. */

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -29,6 +31,8 @@ class LoadingCoordinatorsTest extends OperationsFixture {
 
     /** The number of further list requests that fail with {@code COORDINATOR_LOAD_IN_PROGRESS}. */
     private final AtomicInteger remainingFailures = new AtomicInteger();
+    /** The number of further FindCoordinator requests that fail with {@code COORDINATOR_NOT_AVAILABLE}. */
+    private final AtomicInteger remainingLookupFailures = new AtomicInteger();
 
     private RequestRouter router() {
         int id = broker.broker().config().get().nodeId();
@@ -36,6 +40,10 @@ class LoadingCoordinatorsTest extends OperationsFixture {
         return new RequestRouter(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id, new RequestTarget() {
             @Override
             public <R extends ApiMessage> CompletableFuture<R> send(Caller caller, ApiMessage request, Class<R> response) {
+                if (response == FindCoordinatorResponseData.class && remainingLookupFailures.getAndDecrement() > 0) {
+                    return CompletableFuture.completedFuture(response.cast(new FindCoordinatorResponseData().setCoordinators(
+                            List.of(new FindCoordinatorResponseData.Coordinator().setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())))));
+                }
                 short loading = Errors.COORDINATOR_LOAD_IN_PROGRESS.code();
                 ApiMessage loadingResponse = response == ListGroupsResponseData.class ? new ListGroupsResponseData().setErrorCode(loading)
                         : new ListTransactionsResponseData().setErrorCode(loading);
@@ -68,5 +76,16 @@ class LoadingCoordinatorsTest extends OperationsFixture {
         remainingFailures.set(Integer.MAX_VALUE);
         assertFails(groups.list(ANNA, ALL), "COORDINATOR_LOAD_IN_PROGRESS",
                 "Groups can't be listed: " + Errors.COORDINATOR_LOAD_IN_PROGRESS.message());
+    }
+
+    @Test
+    void theCoordinatorIsLookedUpAgainWhileItsPartitionHasNoLeader() throws Exception {
+        RequestRouter router = router();
+        remainingLookupFailures.set(3);
+        int coordinator = get(coordinators(router).call(any -> router.coordinatorId(ANNA, CoordinatorType.GROUP, "shop")));
+        assertThat(coordinator).isEqualTo(broker.broker().config().get().nodeId());
+        remainingLookupFailures.set(Integer.MAX_VALUE);
+        assertFails(new TransactionRequests(router, coordinators(router)).describe(ANNA, "shop"), "COORDINATOR_NOT_AVAILABLE",
+                "Transactional id shop can't be described: " + Errors.COORDINATOR_NOT_AVAILABLE.message());
     }
 }

@@ -12,7 +12,9 @@ import org.milena.common.retry.Backoff;
 
 /**
  * Sends requests to group and transaction coordinators. Like a Kafka client, it retries with backoff on NOT_COORDINATOR and
- * COORDINATOR_LOAD_IN_PROGRESS, which occur while a coordinator moves to another broker. Other errors are not retried. Thread-safe.
+ * COORDINATOR_LOAD_IN_PROGRESS, and if FindCoordinator returns COORDINATOR_NOT_AVAILABLE. These occur while a coordinator moves to another broker.
+ * Other errors are not retried. That includes COORDINATOR_NOT_AVAILABLE from the coordinator itself, after which a change may still take effect.
+ * Thread-safe.
  */
 public final class CoordinatorClient {
 
@@ -53,6 +55,7 @@ public final class CoordinatorClient {
 
     private static boolean isRetriable(Throwable error) {
         Throwable cause = error == null ? null : Errors.maybeUnwrapException(error);
-        return cause instanceof CoordinatorLoadInProgressException || cause instanceof NotCoordinatorException;
+        return cause instanceof CoordinatorLoadInProgressException || cause instanceof NotCoordinatorException
+                || cause instanceof CoordinatorNotFoundException;
     }
 }

@@ -115,6 +115,9 @@ public final class RequestRouter implements RequestTarget {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of(key));
         return send(caller, request, FindCoordinatorResponseData.class).thenApply(response -> {
             FindCoordinatorResponseData.Coordinator coordinator = response.coordinators().get(0);
+            if (coordinator.errorCode() == Errors.COORDINATOR_NOT_AVAILABLE.code()) {
+                throw new CoordinatorNotFoundException();
+            }
             Failures.check(coordinator.errorCode(), coordinator.errorMessage());
             return coordinator.nodeId();
         });

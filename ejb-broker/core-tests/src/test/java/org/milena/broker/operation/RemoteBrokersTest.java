@@ -2,13 +2,16 @@ package org.milena.broker.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -19,11 +22,18 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.BrokerOperations.Move;
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
+import org.milena.broker.api.operation.GroupOperations.Members;
+import org.milena.broker.api.operation.GroupOperations.NewOffset;
+import org.milena.broker.api.operation.GroupOperations.PartitionName;
+import org.milena.broker.api.operation.GroupOperations.PlannedOffset;
+import org.milena.broker.api.operation.GroupOperations.Remark;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
+import org.milena.broker.api.operation.UnfinishedTransaction.HeldPartition;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupLag;
@@ -36,12 +46,16 @@ import org.milena.broker.metadata.Reassignment;
 import org.milena.broker.operation.statistics.StatisticsMessages;
 import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.testing.ManualTime;
+import org.milena.broker.testing.PreparedBranches;
+import org.milena.broker.transaction.BranchId;
 import org.milena.protocol.PrivateApiKey;
 
 /** Tests operations in a cluster whose brokers 2 and 3 are simulated. They hang unless a test supplies a response. The test advances the time. */
 class RemoteBrokersTest extends OperationsFixture {
 
     private final ManualTime time = new ManualTime();
+    private final List<BrokerImage> simulatedBrokers =
+            new CopyOnWriteArrayList<>(List.of(new BrokerImage(2, "two.invalid", 9092, null), new BrokerImage(3, "three.invalid", 9092, null)));
     /** The topics that the image shows in addition to, or instead of, those of the real broker. */
     private final Map<String, TopicImage> simulatedTopics = new ConcurrentHashMap<>();
     /** The responses of broker 2 to private requests. */
@@ -77,7 +91,7 @@ class RemoteBrokersTest extends OperationsFixture {
         Map<String, TopicImage> topics = new HashMap<>(real.topicsByName());
         topics.putAll(simulatedTopics);
         return new MetadataImage(real.version(), real.clusterId(), real.controllerId(),
-                List.of(real.brokers().get(0), new BrokerImage(2, "two.invalid", 9092, null), new BrokerImage(3, "three.invalid", 9092, null)),
+                Stream.concat(real.brokers().stream(), simulatedBrokers.stream()).toList(),
                 topics, topics.values().stream().collect(Collectors.toMap(TopicImage::id, topic -> topic)), real.underway(), real.resources());
     }
 
@@ -118,5 +132,24 @@ class RemoteBrokersTest extends OperationsFixture {
         time.advance(2_000);
         assertThat(get(cancelled)).containsExactly(new Move("orders", 0, List.of(1), List.of(3), 0, 0)).isEqualTo(get(listed));
         assertThat(auditLinesByAnna()).last().asString().startsWith("AlterPartitionReassignments");
+    }
+
+    @Test
+    void aResetPreviewMarksAPartitionWhoseLeaderIsNotLive() throws Exception {
+        simulateTopic("orders", createOrders(2), new PartitionImage(0, 1, 0, List.of(1), List.of(1)),
+                new PartitionImage(1, 9, 0, List.of(9), List.of(9)));
+        get(operations().groups().setOffsets(ANNA, "shop", List.of(new NewOffset("orders", 0, 0)), Members.NEW_GROUP));
+        assertThat(get(clustered.groups().planOffsets(ANNA, "shop", List.of(new PartitionName("orders", 0), new PartitionName("orders", 1)),
+                new OffsetTarget.AtTime(Instant.EPOCH)))).extracting(PlannedOffset::remark)
+                .containsExactly(Remark.MOVED_TO_END, Remark.NOT_AVAILABLE);
+    }
+
+    @Test
+    void aTransactionIsListedIfTheLeaderOfItsPartitionIsNotLive() throws Exception {
+        PreparedBranches.prepare(broker, "orders", 1, "crm-1", new BranchId(7, new byte[] {1}, new byte[] {2}), "crm");
+        simulateTopic("orders", image().topic("orders").id(), new PartitionImage(0, 9, 0, List.of(9), List.of(9)));
+        simulatedBrokers.clear();
+        assertThat(get(clustered.transactions().unfinished(ANNA, new ListQuery("", 0, 10))).entries()).singleElement()
+                .satisfies(transaction -> assertThat(transaction.held()).containsExactly(new HeldPartition("orders", 0, -1)));
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -39,7 +40,7 @@ public final class OffsetsByTime {
             RequestTarget leader;
             try {
                 leader = router.leader(partition.topic(), partition.partition());
-            } catch (InvalidMetadataException e) {
+            } catch (InvalidMetadataException | BrokerNotAvailableException e) {
                 continue;
             }
             byLeader.computeIfAbsent(leader, target -> new HashMap<>())

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
@@ -186,7 +187,7 @@ final class UnfinishedTransactions {
                     request.topics().add(topic);
                 }
                 topic.partitionIndexes().add(partition.partition());
-            } catch (InvalidMetadataException e) {
+            } catch (InvalidMetadataException | BrokerNotAvailableException e) {
                 // the partition is deleted or has no leader
             }
         }

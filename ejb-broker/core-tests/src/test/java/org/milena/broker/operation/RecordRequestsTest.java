@@ -181,6 +181,19 @@ class RecordRequestsTest extends OperationsFixture {
     }
 
     @Test
+    void aDeletionThatAnOpenTransactionPreventsNamesThatReason() throws Exception {
+        get(records().send(ANNA, "orders", new NewRecord(0, null, null, bytes("plain"), List.of())));
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties("transactional.id", "t"), new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "open")).get(30, TimeUnit.SECONDS);
+            assertFails(records().deleteBefore(ANNA, "orders", 0, 2), "OFFSET_OUT_OF_RANGE",
+                    "Records of partition orders-0 can't be deleted: An open transaction holds back the records from offset 1 on");
+        }
+    }
+
+    @Test
     void unknownPartitionsAndOversizedPagesAreRefused() {
         assertFails(records().offsets(ANNA, "bills", 0), "UNKNOWN_TOPIC_OR_PARTITION",
                 "The offsets of partition bills-0 can't be read: There is no topic bills");

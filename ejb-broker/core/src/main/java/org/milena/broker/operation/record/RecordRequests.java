@@ -155,12 +155,24 @@ public final class RecordRequests implements RecordOperations {
             DeleteRecordsRequestData request = new DeleteRecordsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS)
                     .setTopics(List.of(new DeleteRecordsTopic().setName(topic).setPartitions(List.of(
                             new DeleteRecordsPartition().setPartitionIndex(partition).setOffset(before)))));
-            return router.send(caller, request, DeleteRecordsResponseData.class).thenApply(response -> {
+            return router.send(caller, request, DeleteRecordsResponseData.class).thenCompose(response -> {
                 DeleteRecordsPartitionResult result = response.topics().iterator().next().partitions().iterator().next();
-                Failures.check(result.errorCode(), result.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
-                        ? "Offset " + before + " is beyond the end of the partition" : null);
-                return result.lowWatermark();
+                if (result.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+                    return offsets(caller, topic, partition).handle((offsets, error) -> {
+                        throw Errors.OFFSET_OUT_OF_RANGE.exception(error == null ? outOfRangeReason(before, offsets) : null);
+                    });
+                }
+                Failures.check(result.errorCode(), null);
+                return CompletableFuture.completedFuture(result.lowWatermark());
             });
         });
+    }
+
+    /** The DeleteRecords response has no error message, so the reason is derived from the offsets. Returns null if they do not explain the error. */
+    private static String outOfRangeReason(long before, Offsets offsets) {
+        if (before > offsets.end()) {
+            return "Offset " + before + " is beyond the end of the partition";
+        }
+        return before > offsets.stableEnd() ? "An open transaction holds back the records from offset " + offsets.stableEnd() + " on" : null;
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -33,10 +34,14 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
+import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.api.operation.UnfinishedTransaction.HeldPartition;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupLag;
+import org.milena.broker.group.GroupSummary.Readable;
+import org.milena.broker.group.OffsetReset;
+import org.milena.broker.group.OffsetReset.TargetOffset;
 import org.milena.broker.group.UnreadRecords;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -45,6 +50,8 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Reassignment;
 import org.milena.broker.operation.statistics.StatisticsMessages;
 import org.milena.broker.operation.statistics.StatisticsSources;
+import org.milena.broker.operation.statistics.TopicRates;
+import org.milena.broker.operation.statistics.TopicStatistics;
 import org.milena.broker.testing.ManualTime;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
@@ -151,5 +158,22 @@ class RemoteBrokersTest extends OperationsFixture {
         simulatedBrokers.clear();
         assertThat(get(clustered.transactions().unfinished(ANNA, new ListQuery("", 0, 10))).entries()).singleElement()
                 .satisfies(transaction -> assertThat(transaction.held()).containsExactly(new HeldPartition("orders", 0, -1)));
+    }
+
+    /** A coordinator that was not loaded when a topic was deleted keeps the offsets of that topic. */
+    @Test
+    void anOffsetInADeletedTopicDoesNotCountAsLagInARemoteTopicOfTheSameName() throws Exception {
+        createOrders(1);
+        get(operations().groups().setOffsets(ANNA, "shop", List.of(new NewOffset("orders", 0, 0)), Members.NEW_GROUP));
+        Uuid id = Uuid.randomUuid();
+        simulateTopic("bills", id, new PartitionImage(0, 2, 0, List.of(2), List.of(2)), new PartitionImage(1, 2, 0, List.of(2), List.of(2)));
+        get(broker.broker().groups().resetOffsets(new OffsetReset("shop", OffsetReset.MemberHandling.NONE, Map.of(
+                new TopicPartition("bills", 0), new TargetOffset(id, 7), new TopicPartition("bills", 1), new TargetOffset(Uuid.randomUuid(), 1)))));
+        simulatedBrokers.removeIf(each -> each.id() == 3);
+        responses.put(PrivateApiKey.GROUP_STATISTICS, CompletableFuture.completedFuture(StatisticsMessages.groupsResponse(List.of())));
+        responses.put(PrivateApiKey.TOPIC_STATISTICS, CompletableFuture.completedFuture(StatisticsMessages.topicsResponse(Map.of("bills",
+                new TopicStatistics(0, TopicRates.Rate.ZERO, new Retention(true, false, -1, -1, false),
+                        Map.of(0, new Readable(0, 10), 1, new Readable(0, 10)), List.of())))));
+        assertThat(get(groupOverview()).entries()).extracting(GroupOverview::lag).containsExactly(3L);
     }
 }

@@ -107,8 +107,8 @@ public final class Operations implements AutoCloseable {
         this.responseExecutor = responseExecutor;
         PeerStatistics peerStatistics = new PeerStatistics(metadata, nodeId, peers, responseExecutor, localBroker::delay);
         CoordinatedShareGroups coordinatedShares = new CoordinatedShareGroups(sources.groups(), responseExecutor, localBroker::delay);
-        this.lagCache = new GroupLagCache(sources.groups(), coordinatedShares, sources.replicas(), responseExecutor, localBroker::delay, clock,
-                peerStatistics);
+        this.lagCache = new GroupLagCache(metadata, sources.groups(), coordinatedShares, sources.replicas(), responseExecutor, localBroker::delay,
+                clock, peerStatistics);
         Overviews overviews = new Overviews(metadata, sources, lagCache);
         this.topics = new TopicRequests(router, overviews, config);
         this.brokers = new BrokerRequests(router, new MembershipRequests(router, nodeId, sources, peerStatistics),

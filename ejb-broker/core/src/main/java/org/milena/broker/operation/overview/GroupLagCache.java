@@ -17,6 +17,7 @@ import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.group.GroupSummary.Readable;
+import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.statistics.TopicStatistics;
@@ -70,6 +71,7 @@ public final class GroupLagCache {
         }
     }
 
+    private final Supplier<MetadataImage> metadata;
     private final GroupCoordinator groups;
     private final CoordinatedShareGroups shareGroups;
     private final ReplicaManager replicas;
@@ -84,8 +86,9 @@ public final class GroupLagCache {
      * @param executor assembles the snapshots; must not be a coordinator's thread
      * @param delay    returns a future that completes after the given number of milliseconds
      */
-    public GroupLagCache(GroupCoordinator groups, CoordinatedShareGroups shareGroups, ReplicaManager replicas, Executor executor,
-                 LongFunction<CompletableFuture<Void>> delay, BrokerClock clock, PeerStatistics peerStatistics) {
+    public GroupLagCache(Supplier<MetadataImage> metadata, GroupCoordinator groups, CoordinatedShareGroups shareGroups, ReplicaManager replicas,
+                         Executor executor, LongFunction<CompletableFuture<Void>> delay, BrokerClock clock, PeerStatistics peerStatistics) {
+        this.metadata = metadata;
         this.groups = groups;
         this.shareGroups = shareGroups;
         this.replicas = replicas;
@@ -137,7 +140,7 @@ public final class GroupLagCache {
 
     /**
      * Returns the log start offset and the high watermark, or null if they are unknown. Also returns null if the topic id differs, because an offset
-     * in a deleted topic is meaningless in a new one of the same name. The id can be compared only for partitions that this broker leads.
+     * in a deleted topic is meaningless in a new one of the same name.
      */
     private Readable offsetRange(TopicPartition tp, Uuid topicId, Map<String, TopicStatistics> remoteTopics) {
         Partition partition = replicas.led(tp.topic(), tp.partition());
@@ -146,7 +149,8 @@ public final class GroupLagCache {
             return isRecreated ? null : new Readable(partition.log().logStartOffset(), partition.highWatermark());
         }
         TopicStatistics remote = remoteTopics.get(tp.topic());
-        return remote == null ? null : remote.partitions().get(tp.partition());
+        boolean isDeleted = !Uuid.ZERO_UUID.equals(topicId) && metadata.get().topic(topicId) == null;
+        return remote == null || isDeleted ? null : remote.partitions().get(tp.partition());
     }
 
     private static Map<String, List<Reader>> readersByTopic(List<GroupLag> groups) {

@@ -32,17 +32,18 @@ public class AuditPage {
     private List<Entry> found;
     private String problem;
 
-    /** Runs before rendering, so that a user without the role sees only the refusal. */
+    /** Called before rendering starts, so that a user who is not an administrator gets an error message instead of a partly rendered page. */
     public void load() {
         try {
             search = AuditSearch.of(Faces::getRequestParameter);
         } catch (InputException e) {
             problem = e.getMessage();
         }
+        // One extra entry shows whether there is a next page.
         found = audit.search(me.caller(), search.query(search.before(), PAGE_SIZE + 1));
     }
 
-    /** Why the search cannot be read, or null. The page then shows the form without results. */
+    /** The error message if the search parameters are invalid, otherwise null. With an error, the page shows the form without results. */
     public String getProblem() {
         return problem;
     }
@@ -56,6 +57,7 @@ public class AuditPage {
         return found.size() > PAGE_SIZE ? found.get(PAGE_SIZE - 1).id() : null;
     }
 
+    /** Whether this is the first page of the results. */
     public boolean isFirst() {
         return search.before() == Long.MAX_VALUE;
     }
@@ -70,7 +72,7 @@ public class AuditPage {
         return entry.result().equals(DONE);
     }
 
-    /** The URL of the CSV download of all results, with the time range that this page has resolved. */
+    /** The URL of the CSV download of all results. It contains the absolute times that this page has parsed from the user's input. */
     public String getFile() {
         return CurrentUrl.of("audit.csv", "q", search.text(), "from", Objects.toString(getFrom(), ""), "until", Objects.toString(getUntil(), ""));
     }

@@ -45,7 +45,7 @@ public class HealthPage {
     public record CheckRow(String name, boolean up, boolean warning, List<String> details) {
     }
 
-    /** A startup phase, with its start and width in percent of the whole startup. */
+    /** A startup phase, drawn as a bar. {@code from} and {@code width} are the bar's start and length, in percent of the whole startup. */
     public record PhaseRow(String name, long millis, double from, double width) {
     }
 
@@ -91,6 +91,7 @@ public class HealthPage {
                 .flatMap(check -> details(check.getKey(), check.getValue()).stream()).toList();
     }
 
+    /** Returns the lines to display for a check: its warnings if it has any, otherwise advice about full disks, otherwise its data entries. */
     private List<String> details(String name, Check check) {
         if (!check.warnings().isEmpty()) {
             return check.warnings().stream().map(HealthPage::describe).toList();
@@ -99,10 +100,11 @@ public class HealthPage {
                 : monitoring.totals().disks().stream().filter(Disk::full)
                 .map(disk -> DiskAdvice.fullWarning(disk, me.isLoggedIn() ? reserve.bytes(me.caller()) : 0)).toList();
         return diskAdvice.isEmpty() ? check.data().entrySet().stream().map(each -> each.getKey().equals(Check.WARNING)
-                ? warning(name, each.getValue()) : detail(each.getKey(), each.getValue())).sorted().toList() : diskAdvice;
+                ? warningText(name, each.getValue()) : detail(each.getKey(), each.getValue())).sorted().toList() : diskAdvice;
     }
 
-    private static String warning(String check, String value) {
+    /** Returns the text to display for a check's {@link Check#WARNING} entry. */
+    private static String warningText(String check, String value) {
         return check.equals(CheckNames.METADATA) ? Texts.of("Health", "database.unavailable", value) : value;
     }
 
@@ -115,6 +117,7 @@ public class HealthPage {
         };
     }
 
+    /** Returns the line to display for one entry of a check's data. */
     static String detail(String key, String value) {
         return key.equals(Check.REASON) || key.equals(Check.DATABASE) ? value : key + ": " + value;
     }
@@ -143,7 +146,7 @@ public class HealthPage {
         return requests;
     }
 
-    /** The startup phases, some of which overlap. */
+    /** The startup phases, some of which overlap. Each bar is at least 0.5 percent wide, so that short phases remain visible. */
     public List<PhaseRow> getPhases() {
         List<Phase> phases = BrokerStatus.current().phases();
         long begin = phases.stream().mapToLong(Phase::beginMs).min().orElse(0);
@@ -156,7 +159,7 @@ public class HealthPage {
         return TRANSLATED_PHASES.contains(phase.name()) ? Texts.of("Health", "phase." + phase.name()) : phase.name();
     }
 
-    /** The time from the start of the first phase to the end of the last. */
+    /** The duration of the startup, from the start of the first phase to the end of the last. */
     public long getStartMs() {
         List<Phase> phases = BrokerStatus.current().phases();
         return phases.stream().mapToLong(Phase::endMs).max().orElse(0) - phases.stream().mapToLong(Phase::beginMs).min().orElse(0);

@@ -15,7 +15,7 @@ import org.milena.web.page.Format;
 import org.milena.web.page.LineChart;
 import org.milena.web.page.Texts;
 
-/** This broker's traffic and load during the last half hour, as charts for {@code m:line}. */
+/** This broker's traffic and load during the last half hour, as charts for the Facelets tag {@code <m:line>}. */
 @Named("charts")
 @RequestScoped
 public class TrafficCharts {

@@ -21,8 +21,9 @@ import org.omnifaces.cdi.push.SocketEvent.Opened;
 
 /**
  * Notifies open console pages over a WebSocket that they should refresh. While at least one page is open, a thread of this bean polls the broker's
- * change counter every 3 seconds. Pages are notified when the counter has changed, and otherwise about once a minute, because ages and memory usage
- * change all the time. All mutable state is guarded by this object's monitor.
+ * change counter ({@link Monitoring#changes}) every 3 seconds. Pages are notified when the counter has changed. They are also notified about once
+ * a minute without a change, because the counter ignores the ages and the memory usage that pages show. All mutable state is guarded by this
+ * object's monitor.
  */
 @ApplicationScoped
 public class Changes {
@@ -30,6 +31,7 @@ public class Changes {
     private static final String CHANNEL = "changes";
     private static final Logger LOG = System.getLogger(Changes.class.getName());
     private static final long PERIOD_SECONDS = 3;
+    /** The number of polls without a notification after which the next poll notifies the pages in any case. */
     private static final int MAX_QUIET_PERIODS = 20;
 
     @Inject
@@ -39,7 +41,7 @@ public class Changes {
     @EJB
     private Monitoring monitoring;
 
-    /** For an executor of our own: a task in one of the application server's pools would outlive the application. */
+    /** Creates the thread of {@link #poller}. A pool of the application server is not used, because a task there would outlive the application. */
     @Resource
     private ManagedThreadFactory threadFactory;
 

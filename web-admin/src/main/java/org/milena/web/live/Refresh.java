@@ -5,7 +5,11 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Detects the request with which an open page refreshes its live parts. Such a request needs no view state and does not consume pending notices. */
+/**
+ * Detects background requests, which the console's scripts mark with the header {@code X-Milena-Refresh}. An open page sends them to update its
+ * content, or to preview a form's input. For such a request, the page template saves no Faces view state, and leaves the session's pending
+ * success messages for the next page that the user opens.
+ */
 @Named
 @RequestScoped
 public class Refresh {
@@ -13,7 +17,7 @@ public class Refresh {
     @Inject
     private HttpServletRequest request;
 
-    /** Whether the current request is an automatic refresh. */
+    /** Whether the current request is a background request, as opposed to a page load or form submission by the user. */
     public boolean isAsked() {
         return request.getHeader("X-Milena-Refresh") != null;
     }

@@ -25,7 +25,11 @@ record Credentials(String scheme, String value) {
         return new Credentials(parts[0].toLowerCase(Locale.ROOT), parts.length == 2 ? parts[1] : "");
     }
 
-    /** Authenticates the credentials. Returns empty if the request has none. */
+    /**
+     * Authenticates the credentials. Returns empty if the request has none. Only a login with a token can have an expiry time.
+     *
+     * @param address the client's IP address
+     */
     Optional<Login> login(Users users, String address) throws LoginRefusedException {
         return switch (scheme) {
             case "" -> Optional.empty();
@@ -35,7 +39,7 @@ record Credentials(String scheme, String value) {
         };
     }
 
-    /** Like {@link #login}, for a client of the schema registry, which also admits users without a role. */
+    /** Like {@link #login}, but for the schema registry. Unlike the REST API, the registry also admits users without a role. */
     Optional<User> loginClient(Users users, String address) throws LoginRefusedException {
         return switch (scheme) {
             case "" -> Optional.empty();
@@ -64,7 +68,7 @@ record Credentials(String scheme, String value) {
         return pair.split(":", 2);
     }
 
-    /** The challenge asks for UTF-8, but some clients send ISO-8859-1. */
+    /** Decodes as UTF-8, which our {@code WWW-Authenticate} header requests. Falls back to ISO-8859-1, which some clients send anyway. */
     private static String decodeText(byte[] bytes) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();

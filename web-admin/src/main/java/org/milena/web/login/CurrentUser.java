@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.security.AclOperations;
 
-/** The user of the current request. Pages reach it as {@code #{me}}, and {@link #caller} identifies it to the broker's operations. */
+/** The user of the current request. Pages refer to this bean as {@code #{me}}. Java code passes {@link #caller} to the broker's operations. */
 @Named("me")
 @RequestScoped
 public class CurrentUser {
@@ -25,6 +25,7 @@ public class CurrentUser {
     @EJB
     private AclOperations acls;
 
+    /** Returns null if nobody is logged in. {@link #getName} and the role checks require a logged-in user. */
     public User getUser() {
         return (User) request.getAttribute(UserRequest.ATTRIBUTE);
     }
@@ -52,17 +53,17 @@ public class CurrentUser {
         return getUser().role().includes(Role.ADMINISTRATOR);
     }
 
-    /** The topic and group names that the user may see, by which lists are filtered. */
+    /** The filter that restricts lists to the topics and groups that the user may see. */
     public NameLimits limits() {
         return acls.visibleNames(caller());
     }
 
-    /** Whether prefixes or ACLs can hide topics and groups from the user. */
+    /** Whether topics and groups may be hidden from the user, either by ACLs or by the name prefixes to which the account is restricted. */
     public boolean isLimited() {
         return limits() != NameLimits.NONE;
     }
 
-    /** Restarts the login session under a new session id. Call this after the user's password has changed, which ends all earlier sessions. */
+    /** Starts a new login session with a new id. Call this after changing the user's own password, because that ends all earlier sessions. */
     public void stayLoggedIn() {
         request.changeSessionId();
         request.getSession().setAttribute(LoginSession.ATTRIBUTE, new LoginSession(getName()));

@@ -22,11 +22,11 @@ import org.milena.web.oidc.OidcClient;
 import org.omnifaces.util.Servlets;
 
 /**
- * Requires an authenticated user for every request except the login and logout pages, health, the OpenAPI document and static resources. Metrics
- * require one only if {@code milena.metrics.login} is set. Cross-site requests are refused, and requests for the schema registry are passed to
- * {@link RegistryLogin}.
+ * Requires an authenticated user for every request except the login and logout pages, health, the OpenAPI document and static resources. The
+ * metrics endpoint requires a login only if {@code milena.metrics.login} is true. Cross-site requests are refused, and requests for the schema
+ * registry are passed to {@link RegistryLogin}.
  *
- * <p>The application servers' own security is not used, because no one configuration works on both a stock WildFly and a stock Payara.
+ * <p>Container-managed security is not used, because no single configuration works on both a stock WildFly and a stock Payara.
  */
 public class LoginFilter extends HttpFilter {
 
@@ -35,7 +35,7 @@ public class LoginFilter extends HttpFilter {
     private static final String API = "/api/";
     private static final String LOGIN = "/login";
 
-    /** Marks the automatic refresh of an open page, which does not count as user activity. */
+    /** The header that marks the automatic refresh of an open page. Such a request does not count as user activity. */
     private static final String REFRESH = "X-Milena-Refresh";
 
     private static final String METRICS = "/metrics";
@@ -102,7 +102,7 @@ public class LoginFilter extends HttpFilter {
 
     /** The path as the server has normalized it. The raw URI can be misleading, as in {@code /health/../topics}. */
     private static String path(HttpServletRequest request) {
-        String page = request.getServletPath().replaceFirst("\\.xhtml$", ""); // OmniFaces has added it to a page's name
+        String page = request.getServletPath().replaceFirst("\\.xhtml$", ""); // OmniFaces appends this extension to the path of a page
         return page + (request.getPathInfo() == null ? "" : request.getPathInfo());
     }
 

@@ -18,7 +18,7 @@ import org.milena.broker.api.access.Users;
 import org.omnifaces.util.Faces;
 import org.omnifaces.util.Messages;
 
-/** The login page, which also shows whether the broker is ready and its bootstrap servers. */
+/** The login page. It also shows the bootstrap servers, and whether the broker is ready. */
 @Named
 @RequestScoped
 public class LoginPage {
@@ -51,16 +51,19 @@ public class LoginPage {
         try {
             User user = users.login(name == null ? "" : name.strip(), password == null ? "" : password, request.getRemoteAddr());
             new LoginSession(user.name()).start(request);
-            Faces.redirect(request.getContextPath() + target());
+            Faces.redirect(request.getContextPath() + returnPath());
         } catch (LoginRefusedException e) {
             Messages.addGlobalError("{0}", e.getMessage());
         }
     }
 
-    /** Where single sign-on starts; null if it is not configured. The external URL is used, so that the callback receives the login's cookie. */
+    /**
+     * The URL that starts single sign-on; null if single sign-on is not configured. It uses the console's configured external URL, if there is one,
+     * so that the cookie set at the start is sent to the host that receives the identity provider's callback.
+     */
     public String getOidcUrl() {
         return security.oidc().map(oidc -> Objects.requireNonNullElse(oidc.consoleUrl(), request.getContextPath()) + OidcServlet.START + "?from="
-                + URLEncoder.encode(target(), StandardCharsets.UTF_8)).orElse(null);
+                + URLEncoder.encode(returnPath(), StandardCharsets.UTF_8)).orElse(null);
     }
 
     /** Why single sign-on has just failed; otherwise null. */
@@ -68,7 +71,7 @@ public class LoginPage {
         return (String) request.getAttribute(OidcServlet.PROBLEM);
     }
 
-    private String target() {
+    private String returnPath() {
         return ReturnPath.of(Faces.getRequestParameter("from"));
     }
 
@@ -80,6 +83,7 @@ public class LoginPage {
         this.name = name;
     }
 
+    /** Always returns null, so that the password is never rendered back into the page. */
     public String getPassword() {
         return null;
     }

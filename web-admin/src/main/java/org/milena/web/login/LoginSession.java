@@ -25,6 +25,7 @@ final class LoginSession implements Serializable {
     private final boolean oidc;
     private final URI logoutUrl;
     private final Instant began = Instant.now();
+    /** The time of the last user activity. */
     private volatile Instant used = began;
 
     /** Creates the session of a user who logged in with a password. */
@@ -51,7 +52,10 @@ final class LoginSession implements Serializable {
         request.getSession(true).setAttribute(ATTRIBUTE, this);
     }
 
-    /** A local user and a provider's user of the same name never share a session. */
+    /**
+     * Whether the stored user is of the same kind as this login: a password login needs a local user, and an OIDC login needs a single sign-on user
+     * ({@link User#company}). A session therefore never passes to a user of the other kind who has the same name.
+     */
     boolean isValidFor(User stored) {
         return stored.company() == oidc;
     }
@@ -71,7 +75,8 @@ final class LoginSession implements Serializable {
      */
     boolean checkExpired(Users users, boolean isRefresh) {
         Instant now = Instant.now();
-        if (now.isAfter(used.plus(IDLE_TIMEOUT)) || now.isAfter(began.plus(MAX_LIFETIME)) || began.isBefore(users.passwordChangedAt(user))) {
+        if (now.isAfter(used.plus(IDLE_TIMEOUT)) || now.isAfter(began.plus(MAX_LIFETIME))
+                || began.isBefore(users.passwordChangedAt(user))) {
             return true;
         }
         if (!isRefresh) {

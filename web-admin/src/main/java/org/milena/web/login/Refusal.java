@@ -7,7 +7,11 @@ import java.time.Duration;
 import org.milena.broker.api.access.LoginRefusedException;
 import org.milena.registry.rest.Response;
 
-/** The response to a request that is not admitted: an error page for browsers, and an RFC 9457 problem for scripts. */
+/**
+ * The response to a request that is not admitted: an error page for browsers, and a JSON body in the format of RFC 9457 for API clients.
+ *
+ * @param delay how long the client must wait before its next login attempt; zero if it need not wait
+ */
 record Refusal(int status, String title, String reason, Duration delay) {
 
     static final Refusal UNAUTHENTICATED = new Refusal(HttpServletResponse.SC_UNAUTHORIZED, "Unauthorized",
@@ -34,6 +38,7 @@ record Refusal(int status, String title, String reason, Duration delay) {
         response.getWriter().write(Json.createObjectBuilder().add("title", title).add("status", status).add("detail", reason).build().toString());
     }
 
+    /** Responds in the schema registry's error format, with its default content type and with the HTTP status as the {@code error_code}. */
     void sendToRegistryClient(HttpServletResponse response) throws IOException {
         setRetryAfter(response);
         setStatus(response);
@@ -43,6 +48,7 @@ record Refusal(int status, String title, String reason, Duration delay) {
 
     private void setRetryAfter(HttpServletResponse response) {
         if (!delay.isZero()) {
+            // The header has whole seconds, so the delay is rounded up.
             response.setHeader("Retry-After", String.valueOf(delay.plusMillis(999).toSeconds()));
         }
     }

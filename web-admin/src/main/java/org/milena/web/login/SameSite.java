@@ -4,7 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.Set;
 
-/** Detects cross-site requests by the headers that browsers add, and that a page of another site cannot set. */
+/** Detects cross-site requests by the headers {@code Sec-Fetch-Site} and {@code Origin}. Browsers set these headers, and a page cannot forge them. */
 final class SameSite {
 
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
@@ -12,7 +12,10 @@ final class SameSite {
     private SameSite() {
     }
 
-    /** Browsers send {@code Sec-Fetch-Site} or {@code Origin} with every unsafe request. Scripts send neither, and have no user's cookies. */
+    /**
+     * Returns false for a cross-site request that can modify something or that opens a WebSocket. Browsers send at least one of the two headers with
+     * such requests. A request with neither is accepted: it comes from a client such as curl, which does not have a browser's session cookie.
+     */
     static boolean accepts(HttpServletRequest request) {
         if (SAFE_METHODS.contains(request.getMethod()) && request.getHeader("Upgrade") == null) {
             return true;

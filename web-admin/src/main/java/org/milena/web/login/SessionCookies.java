@@ -5,8 +5,8 @@ import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 
 /**
- * Sets {@code SameSite=Strict} on the session cookie, so that browsers omit it from cross-site requests. WildFly 39 takes the attribute from here,
- * WildFly 38 from {@code undertow-handlers.conf}, and Payara from {@code glassfish-web.xml}.
+ * Sets {@code SameSite=Strict} on the session cookie, so that browsers omit the cookie from cross-site requests. This listener takes effect on
+ * WildFly 39. WildFly 38 gets the attribute from {@code undertow-handlers.conf}, and Payara gets it from {@code glassfish-web.xml}.
  */
 @WebListener
 public class SessionCookies implements ServletContextListener {

@@ -38,7 +38,7 @@ public class ApiReference {
         return tokenCommand(user, getAddress());
     }
 
-    /** A shell command that creates a token. The user's name may contain any character. */
+    /** Returns a shell command that creates a token. The user name is escaped for the shell and for the URL, because it may contain any character. */
     static String tokenCommand(String user, String address) {
         return "TOKEN=$(curl -s -u '" + user.replace("'", "'\\''") + "' -H 'Content-Type: application/json' -d '{\"name\":\"ci\"}' \\\n  '"
                 + address + "/users/" + URLEncoder.encode(user, StandardCharsets.UTF_8).replace("+", "%20") + "/tokens' | jq -r .token)";

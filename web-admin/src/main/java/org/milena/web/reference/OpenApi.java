@@ -24,6 +24,7 @@ final class OpenApi {
         this.document = document;
     }
 
+    /** Returns the operations grouped by their first tag, in the order in which the document declares the tags. */
     List<Subject> subjects() {
         List<Operation> all = new ArrayList<>();
         List<String> tags = new ArrayList<>();
@@ -48,7 +49,8 @@ final class OpenApi {
                 operation.getString("description", ""), Role.valueOf(operation.getString("x-role").toUpperCase(Locale.ROOT)),
                 queryParameters.stream().map(parameter -> field(parameter.getString("name"), parameter.getJsonObject("schema"),
                         parameter.getString("description", ""), parameter.getBoolean("required", false))).toList(),
-                fields(body), fields(response), example(path, pathParameters, queryParameters), body == null ? "" : body.get("example").toString());
+                fields(body), fields(response), examplePath(path, pathParameters, queryParameters),
+                body == null ? "" : body.get("example").toString());
     }
 
     private List<JsonObject> parametersOf(JsonObject holder) {
@@ -56,6 +58,7 @@ final class OpenApi {
                 .map(this::resolve).toList();
     }
 
+    /** Follows a {@code $ref} within the document. Returns any other object unchanged. */
     private JsonObject resolve(JsonObject object) {
         if (!object.containsKey(REFERENCE)) {
             return object;
@@ -97,6 +100,7 @@ final class OpenApi {
         return new Field(name, type(schema), description, required);
     }
 
+    /** Returns a schema's type as display text, e.g. {@code [string]} for an array, or {@code earliest | latest} for an enum. */
     private String type(JsonObject schema) {
         JsonObject resolvedSchema = resolve(schema);
         if (resolvedSchema.containsKey("enum")) {
@@ -110,17 +114,17 @@ final class OpenApi {
         return resolvedSchema.getString("format", "").equals("date-time") ? name.replace("string", "time") : name;
     }
 
-    private static String example(String path, List<JsonObject> pathParameters, List<JsonObject> queryParameters) {
+    private static String examplePath(String path, List<JsonObject> pathParameters, List<JsonObject> queryParameters) {
         String filled = path;
         for (JsonObject parameter : pathParameters) {
-            filled = filled.replace("{" + parameter.getString("name") + "}", example(parameter));
+            filled = filled.replace("{" + parameter.getString("name") + "}", exampleValue(parameter));
         }
         return filled + queryParameters.stream().filter(parameter -> parameter.containsKey("example"))
-                .map(parameter -> parameter.getString("name") + "=" + example(parameter))
+                .map(parameter -> parameter.getString("name") + "=" + exampleValue(parameter))
                 .collect(Collectors.collectingAndThen(Collectors.joining("&"), query -> query.isEmpty() ? "" : "?" + query));
     }
 
-    private static String example(JsonObject parameter) {
+    private static String exampleValue(JsonObject parameter) {
         JsonValue value = parameter.get("example");
         return URLEncoder.encode(value instanceof JsonString text ? text.getString() : value.toString(), StandardCharsets.UTF_8).replace("%3A", ":");
     }

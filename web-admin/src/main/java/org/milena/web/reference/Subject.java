@@ -2,6 +2,6 @@ package org.milena.web.reference;
 
 import java.util.List;
 
-/** The operations that share an OpenAPI tag. */
+/** A section of the REST API reference: the operations that share the OpenAPI tag {@code name}. */
 public record Subject(String name, List<Operation> operations) {
 }

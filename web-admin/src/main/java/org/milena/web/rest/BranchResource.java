@@ -79,6 +79,7 @@ public class BranchResource {
         return state;
     }
 
+    /** Deletes the record of an operator's earlier commit or rollback, like {@code XAResource.forget}. Fails if the branch is still in doubt. */
     @DELETE
     @Path("{xid}")
     public CompletionStage<Void> forget(@PathParam("xid") String xid, @QueryParam("resourceManager") String resourceManager) {

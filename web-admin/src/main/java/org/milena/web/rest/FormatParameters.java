@@ -29,7 +29,10 @@ public class FormatParameters {
         return Parameters.enumValue("format", format, ContentFormat.class, ContentFormat.TEXT);
     }
 
-    /** Returns a function that builds the response. It reads the parameters now, so the function may run after the request thread has returned. */
+    /**
+     * Returns a function that builds the response. This method parses the query parameters immediately, so the function is safe to call after the
+     * request thread has returned.
+     */
     Function<Records, RecordPageView> toPageView(SchemaDecoder decoder) {
         ContentFormat keys = keys();
         ContentFormat values = values();

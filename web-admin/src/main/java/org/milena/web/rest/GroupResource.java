@@ -38,7 +38,7 @@ import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.NewOffsetsInput;
 import org.milena.web.rest.view.OffsetsView;
 
-/** Consumer groups and share groups: their members, listeners, committed offsets and lag. */
+/** Lists, describes and deletes consumer groups and share groups, resets their committed offsets, and removes members. */
 @Path("groups")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -87,6 +87,7 @@ public class GroupResource {
                 Function.identity());
     }
 
+    /** Lists the listener methods of deployed applications that consume in this group, with the status that each last reported. */
     @GET
     @Path("{group}/listeners")
     public CompletionStage<Listed<GroupListenerView>> listeners(@PathParam("group") String group) {

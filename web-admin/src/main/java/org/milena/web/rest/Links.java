@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the URLs in responses. They start at the path, because only a proxy may know the host and port that the client uses. */
+/** Builds the URLs in responses. The URLs have no scheme, host or port, because behind a proxy the server may not know which ones the client uses. */
 final class Links {
 
     private Links() {

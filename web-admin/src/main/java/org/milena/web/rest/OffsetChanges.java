@@ -50,6 +50,7 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
                 .thenApply(plans -> plans.stream().flatMap(List::stream).toList());
     }
 
+    /** Returns the response that reports a plan without committing it, as for a dry run. */
     static CompletionStage<OffsetsView> unapplied(List<PlannedOffset> plan) {
         return CompletableFuture.completedStage(new OffsetsView(false, 0, plan.stream().map(OffsetChange::of).toList()));
     }

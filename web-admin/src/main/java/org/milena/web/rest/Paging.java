@@ -48,8 +48,8 @@ public class Paging {
     }
 
     /**
-     * Returns a function that converts a page to a response with the URL of the next page. It reads the request now, so the function may run after
-     * the request thread has returned.
+     * Returns a function that converts a page to a response, which includes the URL of the next page. This method reads the request immediately, so
+     * the function is safe to call after the request thread has returned.
      */
     <T, V> Function<Page<T>, Listed<V>> toResponse(Function<T, V> view) {
         int pageEnd = firstIndex() + size();

@@ -8,8 +8,8 @@ import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.rest.json.JsonInput;
 
 /**
- * Parses query and path parameters. Resources declare them all as strings, because JAX-RS would respond to a malformed number with 404. A null text
- * means that the parameter is absent, and an invalid one throws {@link InvalidFieldException}.
+ * Parses query and path parameters. Resources declare them all as strings, because JAX-RS would respond to a malformed number with 404. In each
+ * method, {@code text} is the parameter's raw value, or null if the parameter is absent. An invalid value causes an {@link InvalidFieldException}.
  */
 final class Parameters {
 
@@ -46,7 +46,7 @@ final class Parameters {
                 : EnumNames.find(type, text).orElseThrow(() -> new InvalidFieldException(name, "must be one of: " + EnumNames.all(type)));
     }
 
-    /** Returns null if the parameter is absent. A space is read as "+", because URL decoding turns an unescaped "+" in a zone offset into one. */
+    /** Returns null if the parameter is absent. Spaces are read as "+", because URL decoding turns an unescaped "+" of a zone offset into a space. */
     static Instant time(String name, String text) {
         return text == null ? null : JsonInput.time(name, text.replace(' ', '+'));
     }

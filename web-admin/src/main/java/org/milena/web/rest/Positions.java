@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.milena.records.Position;
 import org.milena.web.rest.json.InvalidFieldException;
 
-/** The query parameter that holds the next offset of each partition: {@code 0:15,1:20}. */
+/** Parses and formats a query parameter that lists partition:offset pairs, e.g. {@code 0:15,1:20}. Each offset is the next one to read. */
 final class Positions {
 
     static final String PARAMETER = "positions";
@@ -27,6 +27,7 @@ final class Positions {
         if (!pair.matches("\\d{1,9}:\\d{1,18}")) {
             throw new InvalidFieldException(name, "must be partition:offset pairs separated by commas");
         }
+        // The last argument is false because no read has reached the end of the partition yet.
         return new Position(Integer.parseInt(pair.replaceFirst(":.*", "")), Long.parseLong(pair.replaceFirst(".*:", "")), false);
     }
 

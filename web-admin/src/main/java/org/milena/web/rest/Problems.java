@@ -9,12 +9,12 @@ import org.milena.web.rest.json.InvalidBodyException;
 import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.security.FieldException;
 
-/** Maps exceptions to {@link Problem}s. */
+/** Maps exceptions to {@link Problem}s, the bodies of error responses. */
 final class Problems {
 
     /**
-     * An error with this status is never reported as retriable. Kafka clients retry an unknown topic because it may just have been created, but this
-     * API responds to a create request only after the topic exists.
+     * An error with this status is never reported as retriable, even if Kafka marks it so. Kafka clients retry on an unknown topic because the topic
+     * may just have been created. REST clients need not, because this API responds to a create request only after the topic exists.
      */
     private static final int NOT_FOUND = 404;
 
@@ -38,6 +38,7 @@ final class Problems {
         return isAboutName ? fromException(refused).withField("name") : fromException(refused);
     }
 
+    /** Returns null if the exception is not of an expected type. */
     private static Problem fromException(Throwable cause) {
         if (cause instanceof ProblemException problemException) {
             return problemException.problem();

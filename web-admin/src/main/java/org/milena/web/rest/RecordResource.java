@@ -57,7 +57,11 @@ public class RecordResource {
     @Inject
     private MessageSchemas schemas;
 
-    /** Fetches from an offset, a time or given positions, or fetches the newest records. The default is the log start offset. */
+    /**
+     * Fetches the records that {@link RecordSelection} describes. By default, the fetch begins at the log start offset.
+     *
+     * @param committed whether to read like a {@code read_committed} consumer; true by default
+     */
     @GET
     public CompletionStage<RecordPageView> fetch(@PathParam("topic") String topic, @BeanParam RecordSelection selection,
                                                  @BeanParam FormatParameters formats,
@@ -100,10 +104,11 @@ public class RecordResource {
         } else if (time != null && beforeOffset == null && all == null) {
             cutoffOffset = index -> records.offsetAt(caller, topic, index, time);
         } else if (beforeOffset == null && time == null && Parameters.bool("all", all, false)) {
-            cutoffOffset = index -> CompletableFuture.completedStage(-1L);
+            cutoffOffset = index -> CompletableFuture.completedStage(-1L); // -1 makes deleteBefore delete all records
         } else {
             throw new InvalidFieldException("beforeOffset", "or beforeTime or all=true is required: specify exactly one of them");
         }
+        // The reader only lists the partitions, so its isolation level (the last argument) has no effect.
         TopicReader reader = new TopicReader(topics, records, caller, topic, false);
         return replies.respond(RecordSelection.partitions(reader, selected)
                 .thenCompose(partitions -> Stages.all(partitions, index -> cutoffOffset.apply(index)

@@ -19,14 +19,18 @@ import org.milena.records.Position;
 import org.milena.records.TopicReader;
 import org.milena.web.rest.json.InvalidFieldException;
 
-/** The query parameters that select which records of a topic to fetch: from an offset, a time or given positions, or the newest records. */
+/**
+ * The query parameters that select which records of a topic to fetch. {@code offset}, {@code time} and {@code positions} (an offset for each
+ * partition; see {@link Positions}) start a forward read of at most {@code limit} records. {@code last} instead fetches that many of the newest
+ * records, and {@code before}, in the format of {@code positions}, continues such a fetch with older records.
+ */
 public class RecordSelection {
 
     private static final String BEFORE = "before";
     private static final int DEFAULT_LIMIT = 100;
     /**
-     * A request for a whole topic covers at most this many partitions. After a fetch, the URL of the next page holds an offset for each, and a
-     * deletion sends a request for each at the same time.
+     * A request for a whole topic covers at most this many partitions. The limit exists because the URL of a fetch's next page holds an offset for
+     * every partition, and because a deletion sends one request per partition, all at the same time.
      */
     private static final int MAX_PARTITIONS = 100;
 
@@ -89,17 +93,18 @@ public class RecordSelection {
         if (last != null) {
             return readNewest(reader, new NewestRecords(reader, executor, Parameters.number("last", last, 0, 1, RecordQuery.MAX_RECORDS)));
         }
-        String path = Links.withParameter(uriInfo, Positions.PARAMETER, "", "partition", "offset", "time");
+        // The URL of the next page up to "positions=". The offsets are appended once the read has finished.
+        String urlPrefix = Links.withParameter(uriInfo, Positions.PARAMETER, "", "partition", "offset", "time");
         return startPositions(reader).thenCompose(from -> new ForwardScan(reader, executor, from, maxRecords).read())
-                .thenApply(walk -> new Records(walk.found(), walk.isAtEnd(), Optional.of(path + Positions.format(walk.positions())),
+                .thenApply(scan -> new Records(scan.found(), scan.isAtEnd(), Optional.of(urlPrefix + Positions.format(scan.positions())),
                         Optional.empty(), false));
     }
 
     private CompletionStage<Records> readNewest(TopicReader reader, NewestRecords newest) {
-        String path = Links.withParameter(uriInfo, BEFORE, "", "partition");
+        String urlPrefix = Links.withParameter(uriInfo, BEFORE, "", "partition");
         return (before == null ? partitions(reader, partition(partition)).thenCompose(newest::of) : newest.before(Positions.parse(BEFORE, before)))
                 .thenApply(page -> new Records(page.records(), true, Optional.empty(),
-                        Links.onlyIf(!page.older().isEmpty(), path + Positions.format(page.older())), page.truncated()));
+                        Links.onlyIf(!page.older().isEmpty(), urlPrefix + Positions.format(page.older())), page.truncated()));
     }
 
     private CompletionStage<List<Position>> startPositions(TopicReader reader) {

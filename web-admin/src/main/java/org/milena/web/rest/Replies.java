@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Completes asynchronous REST responses on a dedicated executor. Writing a response may block on a slow client: the broker's threads must not
- * block, and the application server has only a few threads of its own.
+ * Completes asynchronous REST responses on a dedicated executor, because writing a response may block on a slow client. The broker's threads must
+ * not block, and the application server has only a few threads of its own.
  */
 @ApplicationScoped
 @ManagedExecutorDefinition(name = Replies.EXECUTOR_NAME, maxAsync = 32)
@@ -22,7 +22,7 @@ public class Replies {
     @Resource(lookup = EXECUTOR_NAME)
     private ManagedExecutorService executor;
 
-    /** Converts the result of a broker operation with {@code view}. The outcome, whether success or failure, is handed over to the executor. */
+    /** Converts the result of a broker operation with {@code view}. The executor completes the returned stage, also if the operation fails. */
     <T, R> CompletionStage<R> respond(CompletionStage<T> operation, Function<T, R> view) {
         return operation.handleAsync((result, failure) -> failure == null ? CompletableFuture.completedStage(view.apply(result))
                 : CompletableFuture.<R>failedStage(failure), executor).thenCompose(Function.identity());

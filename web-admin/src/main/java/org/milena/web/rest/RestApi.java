@@ -9,8 +9,8 @@ import java.util.Map;
 public class RestApi extends Application {
 
     /**
-     * Disables Jersey's WADL description, and its resolution of relative {@code Location} headers against a host that a proxy may hide. Other JAX-RS
-     * implementations ignore these properties.
+     * Disables two features of Jersey: the WADL description, and the conversion of relative {@code Location} headers to absolute URLs, whose host
+     * could be wrong behind a proxy. Other JAX-RS implementations ignore these properties.
      */
     @Override
     public Map<String, Object> getProperties() {

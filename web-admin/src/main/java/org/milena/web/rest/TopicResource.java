@@ -113,7 +113,7 @@ public class TopicResource {
         return replies.respond(topics.alterSettings(me.caller(), topic, changes.settings()), Function.identity());
     }
 
-    /** Offsets are requested only for the partitions on the page. */
+    /** Lists a page of the topic's partitions. Offsets are looked up only for the partitions on that page. */
     @GET
     @Path("{topic}/partitions")
     public CompletionStage<Listed<PartitionView>> partitions(@PathParam("topic") String topic, @BeanParam Paging paging) {
@@ -130,7 +130,7 @@ public class TopicResource {
                 .thenApply(views -> new Page<>(views, page.total()));
     }
 
-    /** Succeeds if the preferred replica is already the leader. */
+    /** Elects the preferred leader, or runs an unclean election. Also succeeds if no election is needed. */
     @POST
     @Path("{topic}/partitions/{partition}/election")
     public CompletionStage<Void> electLeader(@PathParam("topic") String topic, @PathParam("partition") String partition,

@@ -37,7 +37,7 @@ import org.milena.web.rest.view.UserUpdateInput;
 import org.milena.web.rest.view.UserView;
 import org.milena.web.users.Prefixes;
 
-/** Users of the console, the REST API and the Kafka port, and their tokens. */
+/** Manages the users of the console, the REST API and the Kafka listeners, and their tokens. */
 @Path("users")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -60,7 +60,7 @@ public class UserResource {
                 users.oidcIdentity(me.caller(), user.name()).map(IdentityView::of));
     }
 
-    /** Creates a user without a role, and returns its generated password. */
+    /** Creates a user for a client application, and returns its generated password. The user has no role. */
     @POST
     public Response createApplicationUser(NewApplicationUserInput input, @Context UriInfo uriInfo) {
         String password;
@@ -93,7 +93,10 @@ public class UserResource {
         return Response.status(stored.isPresent() ? Response.Status.OK : Response.Status.CREATED).entity(get(name)).build();
     }
 
-    /** Parses prefixes. If the caller is not an administrator they are passed on unparsed, so that the broker rejects and audits the request. */
+    /**
+     * Parses the name prefixes of the topics or groups that a user may access. If the caller is not an administrator, the entries are returned
+     * unparsed, so that the request reaches the broker, which rejects it and records the attempt in the audit log.
+     */
     private List<String> prefixes(String field, Prefixes kind, List<String> entries, Optional<List<String>> stored) {
         try {
             return entries == null || !me.isAdministrator() ? entries : kind.read(entries, stored.orElse(List.of()));
@@ -121,6 +124,7 @@ public class UserResource {
         return new GeneratedPasswordView(name, users.generatePassword(me.caller(), name, me.loginExpiry()));
     }
 
+    /** Grants the user's role and prefixes to clients that log in under the same name with a certificate, a JWT, Kerberos or JAAS. */
     @PUT
     @Path("{name}/link")
     @Consumes(MediaType.WILDCARD)
@@ -134,6 +138,7 @@ public class UserResource {
         users.setLinked(me.caller(), name, false);
     }
 
+    /** Binds the user to a single sign-on (OIDC) identity. */
     @PUT
     @Path("{name}/identity")
     public void bind(@PathParam("name") String name, NewIdentityInput input) {

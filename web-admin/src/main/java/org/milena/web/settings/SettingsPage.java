@@ -16,12 +16,13 @@ import org.milena.web.settings.ConfigValues.Unit;
 import org.omnifaces.util.Faces;
 
 /**
- * The configs of a topic or broker, and the form that changes the one named by the parameter {@code setting}. A change is saved only after a
- * preview of the same input, which the broker has validated. The templates in {@code WEB-INF/settings} render the page.
+ * Lists the configs of a topic or broker, and backs the form that changes one config. The request parameter {@code setting} names that config. The
+ * user must preview a change before saving it, and the broker validates the change during the preview. The templates in {@code WEB-INF/settings}
+ * render the page.
  */
 public abstract class SettingsPage {
 
-    /** @param title empty if there is only one group */
+    /** A section of the list of configs. The title is empty if the list shows none of the {@link #common} configs. */
     public record Group(String title, List<Setting> entries) {
     }
 
@@ -44,16 +45,16 @@ public abstract class SettingsPage {
 
     protected abstract List<Setting> read();
 
-    /** Fails as {@link #alter} would, and changes nothing. */
+    /** Throws the error that {@link #alter} would throw for this change, but changes nothing. */
     protected abstract void validate(Setting before, String after);
 
     /** @param after null to remove the override */
     protected abstract void alter(Setting before, String after);
 
-    /** The consequences of a change, in sentences. */
+    /** Returns sentences for the preview that explain the consequences of a change. */
     protected abstract List<String> consequences(Setting before, String after);
 
-    /** The value that a reset leads to and its consequences, in sentences. */
+    /** Returns sentences for the preview of a reset. They state the value that the config will have, and the consequences. */
     protected abstract List<String> resetConsequences(Setting before);
 
     /** The URL of the page without the form. */
@@ -65,7 +66,9 @@ public abstract class SettingsPage {
     /** Whether the config has an override that can be removed. */
     public abstract boolean isResettable(Setting config);
 
-    /** Identifies the form's input: if it differs from that of the preview, saving shows a new preview instead. */
+    /**
+     * Returns a string that represents the form's input. If it has changed since the preview, {@link #save} shows a new preview and saves nothing.
+     */
     protected String input() {
         return value;
     }
@@ -143,7 +146,7 @@ public abstract class SettingsPage {
 
     // ---- the form
 
-    /** Read from the request, because Faces decides which buttons exist before it updates the model. */
+    /** The name of the config to change. It is read from the request, because Faces decides which buttons exist before it sets bean properties. */
     public String getSetting() {
         return Faces.getRequestParameter("setting");
     }
@@ -197,7 +200,7 @@ public abstract class SettingsPage {
         return setting.secret() ? "••••••" : ConfigValues.describe(setting.name(), value);
     }
 
-    /** A reset has a preview too, because a default can delete messages like any other value. */
+    /** A reset has a preview too, because returning to a default, such as a shorter retention, can delete messages. */
     public void previewReset() {
         Setting before = current();
         validate(before, null);
@@ -230,7 +233,10 @@ public abstract class SettingsPage {
         return isOffered("change:reset-confirm", resetEffect);
     }
 
-    /** Faces acts only on a button that is rendered while the request is decoded. */
+    /**
+     * Returns whether a button that follows a preview is part of the page. During rendering, it is if this request has produced a preview. In the
+     * earlier phases, it is if the user has pressed it, because Faces ignores a pressed button that is not part of the page at that point.
+     */
     private static boolean isOffered(String button, List<String> preview) {
         return Faces.getCurrentPhaseId() == PhaseId.RENDER_RESPONSE ? !preview.isEmpty() : Faces.getRequestParameter(button) != null;
     }
@@ -243,7 +249,7 @@ public abstract class SettingsPage {
         this.value = value == null ? "" : value.strip();
     }
 
-    /** The {@link #input} of the last preview. */
+    /** The {@link #input} of the last preview. A hidden form field carries it to the request that saves the change. */
     public String getShown() {
         return shown;
     }

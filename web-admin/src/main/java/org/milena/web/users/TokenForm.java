@@ -37,7 +37,7 @@ public class TokenForm {
     private int days = 90;
     private String secret;
 
-    /** Returns the tokens of a user. The owner is null while a submitted form is being decoded. */
+    /** Returns the tokens of a user. Faces also calls this with null while it decodes a submitted form; the list is then empty. */
     public List<Token> of(String owner) {
         return owner == null ? List.of() : users.tokens(me.caller(), owner);
     }

@@ -17,7 +17,7 @@ import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 
-/** Creates, updates and deletes a user. */
+/** Creates, updates and deletes a user. A user can be restricted to the topics and groups whose names start with given prefixes. */
 @Named
 @RequestScoped
 public class UserForm {
@@ -56,19 +56,22 @@ public class UserForm {
                         Texts.of(TEXTS, "unknown", name == null ? "" : name)));
     }
 
-    /** Whether an identity provider or proxy decides the role. False while a submitted form is decoded, because the name is not set yet. */
+    /**
+     * Whether this is a single sign-on user, whose role an identity provider or proxy decides. Returns false while Faces decodes a submitted form,
+     * because the name is not set yet.
+     */
     public boolean isCompany() {
         return name != null && users.find(name).filter(User::company).isPresent();
     }
 
-    /** Stored prefixes that are compared literally, although they look like patterns. */
+    /** The user's stored prefixes that look like patterns. The broker still compares them literally. */
     public List<String> getLiteralPatterns() {
         return Stream.ofNullable(name).flatMap(user -> users.find(user).stream()).flatMap(user -> Stream.concat(
                 user.topics().stream().filter(Prefixes.TOPICS::looksLikePattern), user.groups().stream().filter(Prefixes.GROUPS::looksLikePattern)))
                 .distinct().toList();
     }
 
-    /** Refuses users who are not administrators. */
+    /** Throws unless the current user is an administrator. The users are listed only to trigger the broker's permission check. */
     public void permitted() {
         users.list(me.caller());
     }
@@ -94,7 +97,9 @@ public class UserForm {
         notifySaved("saved", user);
     }
 
-    /** Builds a user from the form. The form hides the prefixes for roles on which they have no effect, so such a user keeps the stored prefixes. */
+    /**
+     * Builds a user from the form. For a local user with no role or the administrator role, the form hides the prefixes, and the stored ones stay.
+     */
     private User userFromForm(User stored) {
         if (!stored.company() && (role == Role.NONE || role == Role.ADMINISTRATOR)) {
             return new User(name, role, stored.topics(), stored.groups(), false);

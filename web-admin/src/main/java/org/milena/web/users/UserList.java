@@ -28,7 +28,7 @@ public class UserList {
 
     private Page<User> page;
 
-    /** Runs before rendering, so that a user who is not an administrator sees only the refusal. */
+    /** Called before rendering starts, so that a user who is not an administrator gets an error message instead of a partly rendered page. */
     public void load() {
         String search = parameters.getSearch().toLowerCase(Locale.ROOT);
         List<User> found = users.list(me.caller()).stream().filter(user -> user.name().toLowerCase(Locale.ROOT).contains(search)).toList();

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 
 /**
  * Strictly deserializes a JSON object into a Java record. Unknown fields and values of the wrong type are rejected, because ignoring a misspelled
- * name would silently change what the request does. A missing field and a JSON null both become null, except in a component of type
- * {@link JsonValue}, which receives {@link JsonValue#NULL} for the latter.
+ * name would silently change what the request does. A missing field and a JSON null both become null. The exception is a component of type
+ * {@link JsonValue}, which receives {@link JsonValue#NULL} for a JSON null.
  */
 public final class JsonInput {
 
@@ -62,7 +62,7 @@ public final class JsonInput {
         return type.cast(record("", object, type));
     }
 
-    /** Windows editors begin a UTF-8 file with the mark, and RFC 8259 allows a parser to ignore it. */
+    /** Windows editors begin a UTF-8 file with a byte order mark, and RFC 8259 allows a parser to ignore it. */
     private static byte[] withoutByteOrderMark(byte[] json) {
         int length = BYTE_ORDER_MARK.length;
         return json.length >= length && Arrays.equals(json, 0, length, BYTE_ORDER_MARK, 0, length) ? Arrays.copyOfRange(json, length, json.length)
@@ -75,8 +75,8 @@ public final class JsonInput {
      * @throws InvalidBodyException if the text is malformed, continues after the value, or has an object with duplicate field names
      */
     public static JsonValue parse(byte[] json) {
-        try (JsonParser parser = PARSERS.createParser(new StringReader(text(json)))) {
-            JsonValue value = value(parser, parser.next());
+        try (JsonParser parser = PARSERS.createParser(new StringReader(decodeUtf8(json)))) {
+            JsonValue value = parseValue(parser, parser.next());
             if (parser.hasNext()) {
                 throw new InvalidBodyException("The body has unexpected content after the JSON value");
             }
@@ -91,7 +91,7 @@ public final class JsonInput {
         }
     }
 
-    private static String text(byte[] json) {
+    private static String decodeUtf8(byte[] json) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(json)).toString();
         } catch (CharacterCodingException e) {
@@ -99,8 +99,8 @@ public final class JsonInput {
         }
     }
 
-    /** Like {@link JsonParser#getValue}, but rejects duplicate field names, of which the parser would silently keep one. */
-    private static JsonValue value(JsonParser parser, Event event) {
+    /** Like {@link JsonParser#getValue}, but rejects duplicate field names. The parser would silently keep only one of the values. */
+    private static JsonValue parseValue(JsonParser parser, Event event) {
         if (event == Event.START_OBJECT) {
             JsonObjectBuilder object = BUILDERS.createObjectBuilder();
             Set<String> names = new HashSet<>();
@@ -109,13 +109,13 @@ public final class JsonInput {
                 if (!names.add(name)) {
                     throw new InvalidBodyException("The body contains the field " + name + " twice in one object");
                 }
-                object.add(name, value(parser, parser.next()));
+                object.add(name, parseValue(parser, parser.next()));
             }
             return object.build();
         } else if (event == Event.START_ARRAY) {
             JsonArrayBuilder array = BUILDERS.createArrayBuilder();
             for (Event next = parser.next(); next != Event.END_ARRAY; next = parser.next()) {
-                array.add(value(parser, next));
+                array.add(parseValue(parser, next));
             }
             return array.build();
         }
@@ -129,7 +129,8 @@ public final class JsonInput {
                     + components.all().stream().map(RecordComponent::getName).collect(Collectors.joining(", ")));
         });
         Object[] values = components.all().stream()
-                .map(component -> value(childPath(path, component.getName()), object.get(component.getName()), component.getGenericType())).toArray();
+                .map(component -> convert(childPath(path, component.getName()), object.get(component.getName()), component.getGenericType()))
+                .toArray();
         try {
             return components.create(values);
         } catch (InvalidFieldException e) {
@@ -141,7 +142,8 @@ public final class JsonInput {
         return path.isEmpty() ? name : path + "." + name;
     }
 
-    private static Object value(String path, JsonValue json, Type type) {
+    /** Converts a JSON value to the Java type of a record component. {@code path} locates the value in the body, for error messages. */
+    private static Object convert(String path, JsonValue json, Type type) {
         if (json == null || type == JsonValue.class) {
             return json;
         } else if (json.getValueType() == ValueType.NULL) {
@@ -158,13 +160,13 @@ public final class JsonInput {
         } else if (type == Long.class) {
             return number(path, json, Long.MIN_VALUE, Long.MAX_VALUE);
         }
-        return text(path, json, (Class<?>) type);
+        return fromString(path, json, (Class<?>) type);
     }
 
     private static List<Object> list(String path, JsonArray array, Type elementType) {
         List<Object> values = new ArrayList<>(array.size());
         for (int i = 0; i < array.size(); i++) {
-            Object value = value(path + "[" + i + "]", array.get(i), elementType);
+            Object value = convert(path + "[" + i + "]", array.get(i), elementType);
             if (value == null) {
                 throw new InvalidFieldException(path + "[" + i + "]", "must not be null");
             }
@@ -218,7 +220,7 @@ public final class JsonInput {
         throw new InvalidFieldException(path, "must be a " + (max == Long.MAX_VALUE ? 64 : 32) + "-bit integer");
     }
 
-    private static Object text(String path, JsonValue json, Class<?> type) {
+    private static Object fromString(String path, JsonValue json, Class<?> type) {
         if (!(json instanceof JsonString string)) {
             throw new InvalidFieldException(path, "must be a string");
         } else if (type == Instant.class) {

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A request to balance partitions across the brokers.
  *
- * @param leaving the brokers to move all replicas off; null for none
+ * @param leaving the ids of the brokers that should end up without any replicas; null for none
  */
 public record BalanceInput(List<Integer> leaving) {
 

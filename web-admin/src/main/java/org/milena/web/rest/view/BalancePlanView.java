@@ -8,7 +8,7 @@ import org.milena.broker.api.operation.BrokerOperations.Load;
  * The reassignments that balance partitions across the brokers.
  *
  * @param started false for a dry run
- * @param bytes   the total that the reassignments copy
+ * @param bytes   the total number of bytes that the reassignments copy
  */
 public record BalancePlanView(boolean started, long bytes, List<BrokerLoadView> brokers, List<MoveView> moves) {
 

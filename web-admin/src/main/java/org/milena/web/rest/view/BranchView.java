@@ -9,7 +9,7 @@ import org.milena.broker.api.WaitingBranch.State;
  * A prepared XA branch that is waiting for its transaction manager.
  *
  * @param xid        the format id, global id and branch qualifier, as logs and tools print them
- * @param state      {@code in-doubt}, or an operator's decision
+ * @param state      {@code in-doubt} until an operator commits the branch or rolls it back; then that outcome
  * @param partitions the partitions in which the branch blocks {@code read_committed} consumers, as topic-partition
  */
 public record BranchView(String xid, String resourceManager, String transactionalId, State state, Instant preparedAt, List<String> partitions) {

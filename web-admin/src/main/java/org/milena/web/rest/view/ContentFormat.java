@@ -43,7 +43,7 @@ public enum ContentFormat {
             try {
                 JsonValue value = JsonInput.parse(content);
                 encode(value.toString()); // only to reject unpaired surrogates
-                // The text "null" could not be told apart from a null key or value.
+                // A JSON null is rejected, because in the response it would look like a record with a null key or value.
                 return value.getValueType() == ValueType.NULL ? Optional.empty() : Optional.of(value);
             } catch (InvalidBodyException | CharacterCodingException e) {
                 return Optional.empty();

@@ -12,7 +12,9 @@ import org.milena.web.groups.LagTrend.Direction;
  * @param state  Kafka's name, e.g. {@code Stable}
  * @param topics the number of topics with committed offsets
  * @param lagMs  the age of the oldest unread record; null if it is unknown
- * @param inFlight the locked records of a share group; null for a consumer group, like {@code redeliveries}
+ * @param trend  the direction in which the lag is changing
+ * @param inFlight     the number of records that a share group's members or transactions have locked; null for a consumer group
+ * @param redeliveries the number of times that a share group has delivered a record again; null for a consumer group
  */
 public record GroupSummary(String name, String type, String state, int members, int topics, long lag, Long lagMs, Direction trend,
                            Long inFlight, Long redeliveries) {

@@ -9,7 +9,7 @@ import org.milena.broker.api.operation.BrokerOperations.MemberState;
 /** A registered broker, whether online or not. The fields are described in {@link Member}. */
 public record MemberView(int id, MemberState state, int leaders, int replicas, int outOfSync, Optional<SegmentCacheView> cache) {
 
-    /** The statistics of the broker's segment cache. The fields are described in {@link CacheUse}. */
+    /** The statistics of the broker's cache of log segment data. The fields are described in {@link CacheUse}. */
     public record SegmentCacheView(long bytes, long limitBytes, long hitBytes, long missedBytes, long adoptedBytes) {
 
         static SegmentCacheView of(CacheUse use) {

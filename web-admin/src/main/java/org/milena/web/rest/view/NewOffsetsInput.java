@@ -21,7 +21,7 @@ import org.milena.web.rest.json.InvalidFieldException;
  * @param toOffset   resets to the same offset in each partition
  * @param shiftBy    shifts the committed offsets by this many records; a negative number shifts backward
  * @param likeGroup  copies the committed offsets of another group
- * @param members    how to treat the group's active members; null for {@code none}
+ * @param members    how to treat the group's active members; null means {@link Members#NONE}, which requires the group to be empty
  */
 public record NewOffsetsInput(List<String> topics, List<PartitionTargetInput> partitions, End to, Instant toTime, Long toOffset, Long shiftBy,
                               String likeGroup, Members members) {

@@ -20,7 +20,7 @@ import org.milena.web.rest.json.InvalidFieldException;
  * @param keyBase64   the raw key, as an alternative to {@code key}
  * @param value       in the format given by the query parameter {@code format}
  * @param valueBase64 the raw value, as an alternative to {@code value}
- * @param keySchema   the key's schema for the format {@code schema}; null for the latest version of the topic's subject
+ * @param keySchema   the key's schema if {@code keyFormat=schema}; null for the latest version of the topic's subject in the schema registry
  * @param valueSchema the value's schema, with the same rules
  */
 public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key, String keyBase64, JsonValue value, String valueBase64,
@@ -83,7 +83,7 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
         return new NewRecord(partition == null ? -1 : partition, timestamp, keyBytes, valueBytes, sentHeaders);
     }
 
-    /** A header that was copied from a fetched record would override the id in the new content. */
+    /** Removes the header that identifies a schema. If the client copied it from a fetched record, it would override the newly encoded schema id. */
     private static void removeSchemaHeader(List<Header> headers, RecordPart part) {
         headers.removeIf(header -> header.name().equals(part.headerName()));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A page of records: by partition and offset, or by timestamp if the newest were requested.
+ * A page of records. They are sorted by partition and offset, or by timestamp if the request asked for the newest records.
  *
  * @param end       whether the end of every partition was reached
  * @param next      the URL of the following records; absent if the newest were requested

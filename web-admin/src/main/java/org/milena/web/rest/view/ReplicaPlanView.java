@@ -9,7 +9,7 @@ import org.milena.broker.api.operation.TopicOperations.ReplicaPlan;
  * @param started           false for a dry run
  * @param replicationFactor the new replication factor of these topics
  * @param partitions        the number of partitions that gain replicas
- * @param bytes             the total to copy to the new replicas
+ * @param bytes             the total number of bytes to copy to the new replicas
  */
 public record ReplicaPlanView(boolean started, int replicationFactor, int partitions, long bytes, List<GrowingTopicView> topics) {
 

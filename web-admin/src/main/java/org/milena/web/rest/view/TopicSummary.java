@@ -9,7 +9,7 @@ import org.milena.broker.api.operation.TopicOperations.TopicOverview;
  * A topic in a list.
  *
  * @param offlinePartitions the number of partitions without a leader
- * @param messages          end offset minus start offset, summed over the partitions; null while those of a partition are unavailable
+ * @param messages          end offset minus start offset, summed over the partitions; null if the offsets of any partition are unavailable
  * @param bytes             the size of the leaders' logs
  * @param lag               the largest lag of a consumer group
  * @param groups            at most ten consumer groups, the largest lag first
@@ -29,8 +29,9 @@ public record TopicSummary(String name, String id, boolean internal, int partiti
     /**
      * The cleanup policy and the retention limits.
      *
-     * @param ms    null if unlimited
-     * @param bytes per partition; null if unlimited
+     * @param delete whether old records are deleted; false while the broker suspends deletion because the topic's configs are unknown
+     * @param ms     the retention time; null if unlimited
+     * @param bytes  the retention size per partition; null if unlimited
      */
     public record Keeping(boolean delete, boolean compact, Long ms, Long bytes) {
 

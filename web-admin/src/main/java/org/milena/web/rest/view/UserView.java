@@ -11,9 +11,9 @@ import org.milena.broker.api.access.Users.LoginMethods;
  *
  * @param topics     the prefixes of the topics that the user may access; empty for all topics
  * @param groups     consumer group prefixes, with the same rules
- * @param company    whether a trusted proxy or an OIDC provider authenticates the user, who then has no local password
+ * @param company    whether this is a single sign-on user, whom a trusted proxy or an OIDC provider authenticates; such a user has no local password
  * @param mechanisms the SASL mechanisms for which the user has a credential
- * @param linked     whether external logins of the same name have the user's role
+ * @param linked     whether a certificate, JWT, Kerberos or JAAS login with the same name receives this user's role and prefixes
  * @param identity   empty unless the user is bound to a single sign-on identity
  */
 public record UserView(String name, Role role, List<String> topics, List<String> groups, boolean company, List<String> mechanisms,

@@ -6,6 +6,7 @@ import java.util.Map;
  * A snapshot of a group's lag, for the console. Immutable. It may reflect coordinator writes that are not committed yet.
  *
  * @param state    Kafka's name of the group state, such as {@code Stable}
+ * @param members  the number of members
  * @param absentMs how long the group has had no members; 0 while it has members, {@link #NEVER} if it never had any
  */
 public record GroupLag(String groupId, Group.Type type, String state, int members, long absentMs, UnreadRecords unread) {

@@ -11,7 +11,7 @@ import org.apache.kafka.common.Uuid;
  */
 public record OffsetReset(String groupId, MemberHandling memberHandling, Map<TopicPartition, TargetOffset> offsets) {
 
-    /** How the reset treats the group's members. The ordinal is sent in the ResetGroupOffsets request. */
+    /** How the reset treats the group's members. The ordinal is sent in Milena's own ResetGroupOffsets request, so the order must not change. */
     public enum MemberHandling {
         /** The group must not exist. It is created without members. */
         NEW_GROUP,

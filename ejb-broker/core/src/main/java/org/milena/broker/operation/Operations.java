@@ -58,11 +58,12 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * The entry point of the operations layer: creates this broker's implementation of each operations interface, and serves the statistics that other
- * brokers request for their own operations.
+ * The entry point of the operations layer. An operation is an administrative action, such as creating a topic, that the web console or other code in
+ * the application server calls in-process. This class creates this broker's implementation of each operations interface, and serves the statistics
+ * that other brokers request for their own operations.
  *
- * <p>An operation is sent as the Kafka request for it, so it is validated, authorized and audited by the same code as a client's request. Overviews
- * are read from memory instead, and filtered by the caller's {@link NameLimits}.
+ * <p>An operation is sent as the corresponding Kafka request, so it is validated, authorized and audited by the same code as a client's request. The
+ * overviews of topics and groups are read from memory instead, and filtered by the caller's {@link NameLimits}.
  *
  * <p>Any thread may call an operation. Responses are processed on the response executor, so a slow callback delays other operations but no Kafka
  * client. A failed operation completes with an {@link org.milena.broker.api.operation.OperationException}.

@@ -15,9 +15,9 @@ import org.milena.broker.transaction.HangingTransactions.Owner;
 /**
  * Writes a transaction marker that a client has requested with WriteTxnMarkers, for example to abort a hanging transaction.
  *
- * <p>The marker is written directly only to partitions where no coordinator knows the transaction, because ending a known transaction in some
- * partitions would break its atomicity. The coordinator aborts a known transaction in all its partitions instead, and fences the producer. A request
- * to commit a known transaction, or to abort a prepared XA branch, is refused.
+ * <p>The marker is written directly to a partition only if the coordinator does not list that partition in the producer's transaction. Ending a
+ * listed transaction in only some of its partitions would break its atomicity. The coordinator aborts it in all its partitions instead, and fences
+ * the producer. A request to commit a listed transaction, or to abort a prepared XA branch, is refused.
  */
 final class ClientMarkers {
 
@@ -33,8 +33,8 @@ final class ClientMarkers {
 
     /** @param owner the transactional id that has the marker's producer id, or had it last; null if no coordinator knows the producer id */
     CompletableFuture<Map<TopicPartition, Errors>> write(Owner owner, Collection<TopicPartition> partitions) {
-        boolean current = owner != null && owner.transaction().producerId() == marker.producerId();
-        Set<TopicPartition> open = current ? owner.transaction().partitions() : Set.of();
+        boolean hasSameProducerId = owner != null && owner.transaction().producerId() == marker.producerId();
+        Set<TopicPartition> open = hasSameProducerId ? owner.transaction().partitions() : Set.of();
         List<TopicPartition> inTransaction = partitions.stream().filter(open::contains).toList();
         CompletableFuture<Errors> aborted = inTransaction.isEmpty() ? null : abort(owner, inTransaction).handle((done, error) -> toError(error));
         Map<TopicPartition, CompletableFuture<Errors>> results = new HashMap<>();
@@ -48,7 +48,7 @@ final class ClientMarkers {
 
     private CompletableFuture<Errors> write(TopicPartition partition) {
         return markers.write(partition, marker.producerId(), marker.producerEpoch(), marker.coordinatorEpoch(), marker.commit(),
-                marker.transactionVersion(), false).handle((done, error) -> toError(error));
+                marker.transactionVersion(), /* flushed= */ false).handle((done, error) -> toError(error));
     }
 
     private CompletableFuture<Void> abort(Owner owner, List<TopicPartition> inTransaction) {

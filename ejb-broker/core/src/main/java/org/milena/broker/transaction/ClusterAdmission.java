@@ -7,7 +7,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Verifies or adds a transaction's partitions at the coordinator of its transactional id, on this broker or on another one. */
+/**
+ * Before a transactional write, asks the transaction coordinator to add the partitions to the transaction, or to verify that they are in it
+ * (KIP-890). The coordinator may be on this broker or on another one.
+ */
 final class ClusterAdmission implements TransactionAdmission {
 
     private final TransactionCoordinator local;

@@ -20,7 +20,10 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 
-/** Reads and writes the messages of CoordinateTransactions. */
+/**
+ * Reads and writes the messages of CoordinateTransactions, one of Milena's own inter-broker APIs. A broker sends it to query the transaction
+ * coordinator of another broker, or to have that coordinator end a transaction. An XA branch is a transaction that takes part in a two-phase commit.
+ */
 public final class CoordinatorMessages {
 
     /** The operation that a request asks for. Its ordinal is sent on the wire, so the order must not change. */
@@ -38,6 +41,11 @@ public final class CoordinatorMessages {
     private CoordinatorMessages() {
     }
 
+    /**
+     * @param partitions   the partitions of {@code __transaction_state} to query
+     * @param producerIds  the producer ids that {@link Action#OWNERS} looks up
+     * @param transactions the one transaction that the action applies to; empty for a query
+     */
     static Struct request(Action action, Collection<Integer> partitions, Set<Long> producerIds, List<TransactionRecord> transactions) {
         Struct request = new Struct(REQUEST).set(ACTION.name, (byte) action.ordinal()).set(PARTITIONS.name, partitions.toArray())
                 .set(PRODUCER_IDS.name, producerIds.toArray());

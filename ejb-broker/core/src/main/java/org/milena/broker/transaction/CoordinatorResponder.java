@@ -9,7 +9,7 @@ import org.milena.broker.transaction.CoordinatorMessages.Action;
 
 /**
  * Handles the CoordinateTransactions requests of other brokers; see {@link CoordinatorMessages}. The sender has looked up the coordinator, so a
- * request is never forwarded.
+ * request is never forwarded: the methods named {@code here} or {@code ...Here} act only on this broker's coordinator.
  */
 final class CoordinatorResponder {
 

@@ -10,25 +10,25 @@ import org.milena.broker.transaction.CoordinatorMessages.Action;
 /** The transaction coordinators of other brokers: the leaders of the other partitions of {@code __transaction_state}. No method blocks. */
 public abstract sealed class OtherCoordinators permits RemoteCoordinators, OtherCoordinators.None {
 
-    /** A standalone broker coordinates every transaction itself. */
+    /** The instance for a standalone broker, which coordinates every transaction itself. Its {@code list} and {@code execute} always fail. */
     public static final OtherCoordinators NONE = new None();
 
-    /** Admits transactional writes to this broker's partitions, wherever their coordinator is. */
+    /** Returns the check that a transactional write must pass. It consults the transaction's coordinator, on this broker or on another one. */
     public abstract TransactionAdmission admission(TransactionCoordinator local);
 
-    /** Whether another broker can be elected for a partition that this one coordinates. */
+    /** Whether another broker can become the coordinator of this broker's partitions of {@code __transaction_state}. */
     abstract boolean canTakeOver();
 
-    /** Completes when this broker's metadata shows {@code __transaction_state}, if another broker has created it. */
+    /** In a cluster, creates {@code __transaction_state} if it does not exist, and completes when this broker's metadata contains the topic. */
     abstract CompletableFuture<?> ensureStateTopic();
 
     /**
-     * The coordinator of a state partition if that is another broker. Returns -1 if it is this broker or there is none; a local call then gives the
-     * right error.
+     * Returns the id of the broker that leads a partition of {@code __transaction_state}, or -1 if the leader is this broker or there is none. After
+     * -1, the caller uses the local coordinator, which returns the appropriate error if it does not own the partition.
      */
     abstract int remoteCoordinator(int partition);
 
-    /** Queries state partitions that another broker coordinates; fails unless that broker can respond for all of them. */
+    /** Queries partitions of {@code __transaction_state} that another broker coordinates. Fails unless that broker can respond for all of them. */
     abstract CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds);
 
     /** Requests an action from the coordinator of a transaction. */

@@ -26,20 +26,20 @@ import org.milena.protocol.PrivateApiKey;
 /** Reaches the transaction coordinators of a cluster's other brokers through {@link Peers}. */
 public final class RemoteCoordinators extends OtherCoordinators {
 
-    /** Version 4 is the first that supports batched transactions and {@code verifyOnly}, so the version must be at least 4. */
+    /** Must be at least 4, the first version of AddPartitionsToTxn that supports batched transactions and {@code verifyOnly}. */
     private static final short ADD_PARTITIONS_VERSION = 5;
 
     private final int brokerId;
     private final Supplier<MetadataImage> metadata;
     private final Peers peers;
-    private final Supplier<CompletableFuture<?>> stateTopic;
+    private final Supplier<CompletableFuture<?>> stateTopicCreator;
 
-    /** @param stateTopic creates {@code __transaction_state} unless the metadata store has it, and completes when the metadata image contains it */
-    public RemoteCoordinators(int brokerId, Supplier<MetadataImage> metadata, Peers peers, Supplier<CompletableFuture<?>> stateTopic) {
+    /** @param stateTopicCreator creates {@code __transaction_state} if it does not exist, and completes when the metadata image contains it */
+    public RemoteCoordinators(int brokerId, Supplier<MetadataImage> metadata, Peers peers, Supplier<CompletableFuture<?>> stateTopicCreator) {
         this.brokerId = brokerId;
         this.metadata = metadata;
         this.peers = peers;
-        this.stateTopic = stateTopic;
+        this.stateTopicCreator = stateTopicCreator;
     }
 
     @Override
@@ -54,7 +54,7 @@ public final class RemoteCoordinators extends OtherCoordinators {
 
     @Override
     CompletableFuture<?> ensureStateTopic() {
-        return stateTopic.get();
+        return stateTopicCreator.get();
     }
 
     @Override

@@ -5,9 +5,11 @@ import java.util.Map;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Tracks how long each transaction of a shard has been open, and how long each transactional id has been unused. It uses the monotonic clock, so a
- * change of the wall clock neither aborts a transaction early nor keeps that of a dead producer open. It lives as long as the shard's state, and is
- * used only on the shard's thread.
+ * Tracks how long each transaction has been open, and how long each transactional id has been unused. It uses the monotonic clock, so a change of the
+ * wall clock neither aborts a transaction early nor delays the abort of a dead producer's transaction.
+ *
+ * <p>An instance belongs to one {@link TransactionCoordinatorShard}, the coordinator's state for one partition of {@code __transaction_state}. It
+ * lives as long as that state, and is used only on the shard's thread.
  */
 final class TransactionAges {
 
@@ -24,9 +26,12 @@ final class TransactionAges {
     /**
      * Registers a transactional id that was loaded from the log, which has only wall-clock timestamps.
      *
-     * <p>An open transaction gets its full timeout again, because its producer could not end it while there was no coordinator, and the wall clock
-     * may have been changed meanwhile. The expiration of the id does use the stored timestamp, or an unused id would never expire on a broker that
-     * is restarted often. A producer that still uses the id has until the first expiration check to update it.
+     * <p>The timeout of an open transaction starts again from now. Its producer could not end it while there was no coordinator, and the wall clock
+     * may have been changed meanwhile.
+     *
+     * <p>The idle time of the id, in contrast, counts from the stored timestamp. Otherwise an unused id would never expire on a broker that is
+     * restarted often. A loaded id can therefore be overdue already. The first expiration check, which runs one check interval after loading, then
+     * deletes the id unless its producer has used it again.
      */
     void onLoaded(String transactionalId, TransactionMetadata value) {
         onChanged(transactionalId, value);

@@ -48,7 +48,8 @@ public final class ConfigRequests {
 
     /**
      * Returns the value that would apply if the dynamic config were deleted, or null if the config is sensitive, is not set dynamically or has no
-     * such value. Synonyms are ordered by precedence, so the first is the current value and the second is the fallback.
+     * such value. Synonyms are ordered by precedence, so the first is the current value and the second is the fallback. The result is display text:
+     * if the fallback has another name, the result includes that name, as in {@code log.retention.hours=168}.
      */
     private static String fallbackValue(DescribeConfigsResourceResult config) {
         List<DescribeConfigsSynonym> synonyms = config.synonyms();

@@ -28,7 +28,10 @@ final class CommittedOffsetRequests {
         this.coordinators = coordinators;
     }
 
-    /** Requests unlimited retention, which Kafka's current clients do not. By default, the offsets of a group without members expire after a week. */
+    /**
+     * Commits the offsets with unlimited retention, which Kafka's current clients do not request. Otherwise, the offsets of a group without members
+     * would expire, by default after a week.
+     */
     CompletionStage<Void> commit(Caller caller, String group, List<CommittedOffset> offsets) {
         OffsetCommitRequestData request = new OffsetCommitRequestData().setGroupId(group).setRetentionTimeMs(Long.MAX_VALUE);
         offsets.stream().collect(Collectors.groupingBy(CommittedOffset::topic)).forEach((topic, partitions) -> request.topics().add(

@@ -43,12 +43,12 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * Reads the offsets and the lag of consumer groups and share groups, previews an offset reset, and carries it out. A consumer group is reset with the
- * private ResetGroupOffsets request, and a share group with AlterShareGroupOffsets.
+ * Reads the offsets and the lag of consumer groups and share groups, previews an offset reset, and carries it out. A consumer group is reset with
+ * Milena's own ResetGroupOffsets request, and a share group with AlterShareGroupOffsets.
  */
 final class GroupOffsets {
 
-    private static final long NONE = -1;
+    private static final long NO_OFFSET = -1;
     private static final long UNKNOWN = -1;
 
     private final RequestRouter router;
@@ -84,6 +84,7 @@ final class GroupOffsets {
         if (backlog.isConsumed(offset)) {
             return new Progress(partition.topic(), partition.partition(), offset, backlog.logStartOffset(), backlog.highWatermark(), Duration.ZERO);
         }
+        // A share group may have finished records above its start offset. They are the part of the remaining log that its lag does not include.
         long finished = position.lag() < 0 ? 0 : Math.max(0, backlog.highWatermark() - Math.max(backlog.logStartOffset(), offset) - position.lag());
         return new Progress(partition.topic(), partition.partition(), offset, backlog.logStartOffset(), backlog.highWatermark(),
                 backlog.ageMs() == BacklogMessages.UNKNOWN_AGE ? null : Duration.ofMillis(Math.max(1, backlog.ageMs())),
@@ -99,7 +100,10 @@ final class GroupOffsets {
         return positions.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, position -> position.getValue().offset()));
     }
 
-    /** Returns the committed offsets of a consumer group, or the start offsets of a share group. Committed offsets take only one request. */
+    /**
+     * Returns the committed offsets of a consumer group, with an unknown lag, or the start offsets of a share group. Committed offsets are tried
+     * first, so that a consumer group that has any needs only one request.
+     */
     CompletableFuture<Map<TopicPartition, StartOffset>> positions(Caller caller, String group) {
         return FutureUtils.recover(consumerOffsets(caller, group), GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Map.of()))
                 .thenCompose(offsets -> !offsets.isEmpty() ? CompletableFuture.completedFuture(offsets) : isShareGroup(group).thenCompose(isShare ->
@@ -130,7 +134,8 @@ final class GroupOffsets {
             return currentOffsets(caller, group)
                     .thenCompose(current -> referenceOffsets(caller, lookups.keySet(), current, target).thenCompose(references ->
                     backlogs.describe(caller, lookups).thenApply(bounds -> lookups.keySet().stream().map(partition ->
-                            planPartition(partition, current.getOrDefault(partition, NONE), references.get(partition), bounds.get(partition), target))
+                            planPartition(partition, current.getOrDefault(partition, NO_OFFSET), references.get(partition), bounds.get(partition),
+                                    target))
                                     .toList())));
         });
     }
@@ -149,8 +154,7 @@ final class GroupOffsets {
      * partition without such an offset is omitted.
      */
     private CompletableFuture<Map<TopicPartition, Long>> referenceOffsets(Caller caller, Set<TopicPartition> partitions,
-                                                                          Map<TopicPartition, Long> current,
-                                                                    OffsetTarget target) {
+                                                                          Map<TopicPartition, Long> current, OffsetTarget target) {
         if (target instanceof OffsetTarget.AtTime at) {
             return offsetsByTime.lookUp(caller, partitions, at.time());
         }
@@ -163,7 +167,7 @@ final class GroupOffsets {
      */
     private static PlannedOffset planPartition(TopicPartition partition, long current, Long reference, Backlog backlog, OffsetTarget target) {
         if (backlog == null) {
-            return plannedOffset(partition, current, NONE, Remark.NOT_AVAILABLE);
+            return plannedOffset(partition, current, NO_OFFSET, Remark.NOT_AVAILABLE);
         } else if (target instanceof OffsetTarget.Earliest) {
             return plannedOffset(partition, current, backlog.logStartOffset(), Remark.NONE);
         } else if (target instanceof OffsetTarget.Latest) {
@@ -171,7 +175,7 @@ final class GroupOffsets {
         } else if (target instanceof OffsetTarget.AtOffset at) {
             return clampToLog(partition, current, at.offset(), backlog);
         } else if (reference == null) {
-            return plannedOffset(partition, current, NONE, target instanceof OffsetTarget.AtTime ? Remark.NOT_AVAILABLE : Remark.NO_OFFSET);
+            return plannedOffset(partition, current, NO_OFFSET, target instanceof OffsetTarget.AtTime ? Remark.NOT_AVAILABLE : Remark.NO_OFFSET);
         }
         return clampToLog(partition, current, target instanceof OffsetTarget.ShiftedBy shift ? shiftOffset(reference, shift.records()) : reference,
                 backlog);
@@ -213,7 +217,7 @@ final class GroupOffsets {
                 offsets.forEach(offset -> ensureInRange(offset, bounds.get(new TopicPartition(offset.topic(), offset.partition())))));
     }
 
-    /** AlterShareGroupOffsets applies the valid partitions of a request, so all are checked first: a reset covers all of them or none. */
+    /** AlterShareGroupOffsets would apply the valid partitions and skip the others. All are checked first, so that a reset covers all or none. */
     CompletableFuture<Void> resetShareGroup(Caller caller, String group, List<NewOffset> offsets) {
         if (offsets.isEmpty()) {
             throw Errors.INVALID_REQUEST.exception("No partition was given");

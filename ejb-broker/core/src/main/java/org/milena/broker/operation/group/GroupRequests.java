@@ -52,7 +52,8 @@ import org.milena.broker.operation.routing.ShareGroupMessages;
 
 /**
  * Implements {@link GroupOperations}. Sends ListGroups, ConsumerGroupDescribe, DescribeGroups, LeaveGroup, OffsetDelete and DeleteGroups itself, and
- * delegates offsets, lag and listeners.
+ * delegates offsets and lag to other classes. It also delegates listeners: the listener methods of applications, which report their status to the
+ * group's coordinator ({@link GroupListener}).
  */
 public final class GroupRequests implements GroupOperations {
 
@@ -173,7 +174,10 @@ public final class GroupRequests implements GroupOperations {
         return Failures.wrap("The listeners of group " + group + " can't be read", () -> listeners.of(caller, group, () -> topics(group)));
     }
 
-    /** The topics that are assigned to a member or have a committed offset. The lookup runs as the server, so that none is omitted. */
+    /**
+     * Returns the topics that are assigned to a member or have a committed offset. The lookup uses the application server's own identity, so that it
+     * also finds topics that the caller may not see.
+     */
     private CompletableFuture<Set<String>> topics(String group) {
         CompletableFuture<Set<String>> topics = describeAnyType(SERVER, group)
                 .thenCombine(offsets.positions(SERVER, group), (description, positions) -> {

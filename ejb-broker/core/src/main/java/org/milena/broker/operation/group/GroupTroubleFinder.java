@@ -15,7 +15,10 @@ import org.milena.broker.group.GroupLag;
 import org.milena.broker.operation.lag.LagHistories;
 import org.milena.broker.operation.routing.FutureUtils;
 
-/** Finds the groups whose committed offset has stalled, and those whose unread records were deleted. */
+/**
+ * Finds the groups whose committed offset has stalled, according to the periodic lag samples in {@link LagHistories}, and the groups whose unread
+ * records were deleted.
+ */
 final class GroupTroubleFinder {
 
     private final GroupOffsets offsets;

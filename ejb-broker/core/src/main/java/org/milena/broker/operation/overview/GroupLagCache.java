@@ -29,7 +29,8 @@ import org.milena.broker.time.BrokerClock;
  * Caches the lag of all groups in the cluster, and the topic statistics of the other brokers. A snapshot is read from the coordinators' memory in one
  * pass and reused for two seconds, so the load on the broker does not depend on how many console pages are open or how often they refresh.
  *
- * <p>A broker or coordinator shard that does not respond in time is omitted from the snapshot. Thread-safe.
+ * <p>A broker or coordinator shard that does not respond in time is omitted from the snapshot. A shard is the group coordinator's state for one
+ * partition of {@code __consumer_offsets}. Thread-safe.
  */
 public final class GroupLagCache {
 
@@ -54,7 +55,7 @@ public final class GroupLagCache {
     private final class Cached<T> {
         private final Supplier<CompletableFuture<T>> loader;
         private CompletableFuture<T> latest;
-        /** When the latest load ended. A load that waits for a hung broker takes longer than the maximum age. */
+        /** When the latest load ended. The age counts from the end, because a load that waits for a hung broker takes longer than the maximum age. */
         private volatile long loadedAtNanos;
 
         private Cached(Supplier<CompletableFuture<T>> loader) {
@@ -139,8 +140,8 @@ public final class GroupLagCache {
     }
 
     /**
-     * Returns the log start offset and the high watermark, or null if they are unknown. Also returns null if the topic id differs, because an offset
-     * in a deleted topic is meaningless in a new one of the same name.
+     * Returns the log start offset and the high watermark, or null if they are unknown. Also returns null if the topic with {@code topicId} has been
+     * deleted, because its offsets are meaningless in a new topic of the same name. {@link Uuid#ZERO_UUID} skips that check.
      */
     private Readable offsetRange(TopicPartition tp, Uuid topicId, Map<String, TopicStatistics> remoteTopics) {
         Partition partition = replicas.led(tp.topic(), tp.partition());

@@ -48,7 +48,10 @@ public final class Overviews {
                 new TopicFigures(snapshot, sources.replicas(), sources.rates()).overview(topic, limits, Integer.MAX_VALUE));
     }
 
-    /** Returns the topic's lagging followers, sorted by partition. Uses other brokers' statistics only if they lead a replicated partition. */
+    /**
+     * Returns the topic's lagging followers, sorted by partition. The cached statistics of other brokers are needed only if the topic has a
+     * replicated partition that this broker does not lead.
+     */
     public CompletableFuture<List<Follower>> laggingFollowers(TopicImage topic) {
         List<Follower> local = topic.partitions().stream().map(partition -> sources.replicas().led(topic.name(), partition.index()))
                 .filter(Objects::nonNull).flatMap(partition -> TopicStatistics.laggingFollowers(partition).stream()).toList();

@@ -17,8 +17,9 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * Sorts, searches and pages all topics of one metadata image. Each sort order is computed on first use and cached for the life of the table, unless
- * it depends on the caller's limits. The full overview is computed only for the topics on the requested page. Thread-safe.
+ * Sorts, searches and pages all topics of one metadata image. Each sort order is computed on first use and cached for the life of the table. The
+ * exception is the order by lag for a caller with {@link NameLimits}, because hidden groups do not count toward the lag. The full overview is
+ * computed only for the topics on the requested page. Thread-safe.
  */
 final class TopicTable {
 
@@ -52,7 +53,7 @@ final class TopicTable {
                 .sorted(Comparator.comparing(TopicImage::name)).map(Row::new).toList();
     }
 
-    /** Whether this table can be reused. Local sizes and rates may have changed since its sort orders were computed. */
+    /** Whether this table can be reused. Changes of this broker's log sizes and rates are ignored, so a reused sort order may be slightly stale. */
     boolean isBuiltFrom(MetadataImage current, GroupLagCache.Snapshot latest) {
         return image == current && figures.snapshot() == latest;
     }
@@ -103,7 +104,7 @@ final class TopicTable {
                 .map(KeyedRow::row).toList();
     }
 
-    /** Unlimited and unknown retention sort last. */
+    /** Unlimited, unknown and suspended ({@code held}) retention count as infinite. */
     private double retentionMs(TopicImage topic) {
         Retention retention = figures.retention(topic);
         return retention == null || retention.held() || !retention.delete() || retention.ms() < 0 ? Double.POSITIVE_INFINITY : retention.ms();

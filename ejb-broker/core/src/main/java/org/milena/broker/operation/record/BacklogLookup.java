@@ -22,8 +22,9 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * Looks up the backlog at many positions: the partition's log start offset, high watermark and last stable offset, and the age of the first unread
- * record. Sends one DescribeBacklogs request to each leader.
+ * Looks up the backlog for many positions, each of which is a partition and a consumer's offset in it. A {@link Backlog} holds the partition's log
+ * start offset, high watermark and last stable offset, and the age of the first unread record. Sends one DescribeBacklogs request, which is one of
+ * Milena's own APIs, to each leader.
  */
 public final class BacklogLookup {
 
@@ -49,7 +50,10 @@ public final class BacklogLookup {
         });
     }
 
-    /** Like {@link #describe}, but runs as the server instead of a caller, and also omits the positions of a leader that does not respond. */
+    /**
+     * Like {@link #describe}, but the requests are sent with the application server's own identity. Also omits the positions of a leader that does
+     * not respond.
+     */
     public CompletableFuture<Map<Position, Backlog>> describeAvailable(Collection<Position> positions) {
         return FutureUtils.mapAll(groupByLeader(positions), leader -> request(SERVER, leader.getKey(), leader.getValue())
                 .exceptionally(failed -> Map.of()))
@@ -61,7 +65,7 @@ public final class BacklogLookup {
     }
 
     private List<Map.Entry<RequestTarget, List<Position>>> groupByLeader(Collection<Position> positions) {
-        Map<RequestTarget, List<Position>> byLeader = new LinkedHashMap<>(); // the simulation needs the same order in every run
+        Map<RequestTarget, List<Position>> byLeader = new LinkedHashMap<>(); // simulation tests need the same order in every run
         for (Position position : positions) {
             try {
                 byLeader.computeIfAbsent(router.leader(position.partition().topic(), position.partition().partition()), target -> new ArrayList<>())

@@ -13,7 +13,7 @@ import org.milena.protocol.CommittedBatchFilter;
 
 /**
  * Builds a page of records from the batches of a fetch response. Like a consumer, it skips control records and, with {@code read_committed}, the
- * records of aborted transactions. The size of a page is bounded however far a batch expands when it is decompressed; see {@link BatchReader}.
+ * records of aborted transactions. The size of a page stays bounded even if a batch is huge when decompressed; see {@link BatchReader}.
  */
 final class RecordPageReader {
 
@@ -37,7 +37,7 @@ final class RecordPageReader {
         long end = query.committed() ? fetched.lastStableOffset() : fetched.highWatermark();
         MemoryRecords batches = (MemoryRecords) fetched.records();
         boolean empty = batches == null || batches.sizeInBytes() == 0;
-        if (empty && nextOffset < end) {
+        if (empty && nextOffset < end) { // there are records to read, but the fetch returned none
             throw Errors.REQUEST_TIMED_OUT.exception("The read timed out, because the disk is slow or the broker is busy. Try again");
         }
         if (!empty) {

@@ -85,7 +85,7 @@ public final class RecordRequests implements RecordOperations {
         });
     }
 
-    /** Fetches without a fetch session, and does not wait for records, because there may be none to read. */
+    /** Fetches without a fetch session. Returns at once at the end of the log, instead of waiting for new records. */
     @Override
     public CompletionStage<RecordPage> read(Caller caller, RecordQuery query) {
         return fetch(caller, query, RecordQuery.MAX_FIELD_BYTES);

@@ -13,7 +13,7 @@ import org.milena.common.retry.Backoff;
 /**
  * Sends requests to group and transaction coordinators. Like a Kafka client, it retries with backoff on NOT_COORDINATOR and
  * COORDINATOR_LOAD_IN_PROGRESS, and if FindCoordinator returns COORDINATOR_NOT_AVAILABLE. These occur while a coordinator moves to another broker.
- * Other errors are not retried. That includes COORDINATOR_NOT_AVAILABLE from the coordinator itself, after which a change may still take effect.
+ * Other errors are not retried. That includes COORDINATOR_NOT_AVAILABLE from the coordinator itself, because the failed write may still take effect.
  * Thread-safe.
  */
 public final class CoordinatorClient {
@@ -34,14 +34,14 @@ public final class CoordinatorClient {
     /**
      * Runs {@code request} with retries.
      *
-     * @param request receives a target that routes each request to its coordinator. It must turn an error code in a response into a failed future,
-     *                or the error is not retried
+     * @param request receives a target that routes each request to its coordinator. The function must turn an error code in a response into a failed
+     *                future, or the error is not retried
      */
     public <R> CompletableFuture<R> call(Function<RequestTarget, CompletableFuture<R>> request) {
         return withRetries(() -> request.apply(router), 1);
     }
 
-    /** Runs {@code request} against every live broker, each with its own retries. It must turn an error code in a response into a failed future. */
+    /** Runs {@code request} against every live broker, each with its own retries. The function must report errors as described for {@link #call}. */
     public <R> CompletableFuture<List<R>> callAllBrokers(Function<RequestTarget, CompletableFuture<R>> request) {
         return FutureUtils.mapAll(router.brokers(), broker -> withRetries(() -> request.apply(broker), 1));
     }

@@ -10,7 +10,10 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.OperationException;
 
-/** Translates errors. This package throws Kafka's exceptions, but its callers do not depend on Kafka and receive an {@link OperationException}. */
+/**
+ * Translates errors. The operations layer throws Kafka's exceptions internally, but its callers do not depend on Kafka and receive an
+ * {@link OperationException}.
+ */
 public final class Failures {
 
     private static final Logger LOG = System.getLogger(Failures.class.getName());

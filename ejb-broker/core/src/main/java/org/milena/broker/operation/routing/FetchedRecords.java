@@ -9,7 +9,10 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.LogRead;
 
-/** Releases the records of a local fetch response. Until they are released, they hold a segment file open or use part of a memory budget. */
+/**
+ * Copies and releases the records of a fetch response that this broker produced for an in-process caller. Until such records ({@link LogRead}) are
+ * released, they hold a segment file open or use part of a memory budget.
+ */
 final class FetchedRecords {
 
     private FetchedRecords() {

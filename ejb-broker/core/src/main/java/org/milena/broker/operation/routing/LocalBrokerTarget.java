@@ -18,15 +18,15 @@ import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.time.Timer;
 
 /**
- * Serves requests on this broker. A request passes through the same {@link RequestProcessor} as a client's, including authorization and the audit,
- * but is never serialized.
+ * Serves requests on this broker. A request passes through the same {@link RequestProcessor} as a client's, including authorization and the audit
+ * log, but is never serialized.
  *
  * <p>The handler runs on an event loop and the future completes on the response executor, so a slow caller cannot hold up Kafka clients. Every future
  * completes, at the latest after {@link #TIMEOUT_MS} or when this target is closed. Thread-safe.
  */
 public final class LocalBrokerTarget implements RequestTarget, AutoCloseable {
 
-    /** Longer than the timeout within any request, so that the handler's more specific timeout error comes first. */
+    /** Longer than the timeout field of any request sent here, so that the handler's more specific timeout error comes first. */
     static final long TIMEOUT_MS = 40_000;
 
     private final ApiRegistry registry;
@@ -56,7 +56,7 @@ public final class LocalBrokerTarget implements RequestTarget, AutoCloseable {
         return send(caller, message, responseType, null);
     }
 
-    /** Authorizes the caller first, and records the rejection in the audit. */
+    /** Authorizes the caller first, and records the rejection in the audit log. */
     @Override
     public <R extends ApiMessage> CompletableFuture<R> reject(Caller caller, ApiMessage request, Class<R> responseType, ApiException reason) {
         return send(caller, request, responseType, (context, refused) -> context.fail(reason));

@@ -40,13 +40,14 @@ final class LocalRequest implements RequestContext {
     private final CompletableFuture<ApiMessage> responseFuture = new CompletableFuture<>();
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    // The four fields below are confined to the event loop. Close actions run only if the request is abandoned, disconnect actions however it ends.
+    // The four fields below are confined to the event loop. Close actions run only if the request is abandoned, that is, failed without waiting for
+    // the handler. Disconnect actions run whenever the request ends.
     private final List<Runnable> closeActions = new ArrayList<>();
     private final List<Runnable> disconnectActions = new ArrayList<>();
     private boolean closed;
     private boolean abandoned;
 
-    /** @param key null for a private API */
+    /** @param key null for one of Milena's own APIs, which have no {@link ApiKeys} constant */
     LocalRequest(Caller caller, Authorizer authorizer, ApiKeys key, short version, int correlationId, Executor eventLoop,
                  Executor responseExecutor, Timer timer) {
         this.caller = caller;

@@ -51,8 +51,7 @@ public final class RequestRouter implements RequestTarget {
      * @param remoteBrokers returns the target for another broker's id
      */
     public RequestRouter(ApiRegistry apis, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits, int localId,
-                         RequestTarget localBroker,
-              IntFunction<RequestTarget> remoteBrokers, FeatureLevel features) {
+                         RequestTarget localBroker, IntFunction<RequestTarget> remoteBrokers, FeatureLevel features) {
         this.apis = apis;
         this.metadata = metadata;
         this.limits = limits;
@@ -71,12 +70,18 @@ public final class RequestRouter implements RequestTarget {
         return image().topicsByName().keySet().stream().filter(limits(caller).topics());
     }
 
-    /** If false, no share group exists, and a coordinator may run a release that does not support the share group requests. */
+    /**
+     * Returns false if {@code __consumer_offsets} does not exist yet, or if some broker runs an earlier release. No share group exists in either
+     * case. Callers must then not send share group requests, which a coordinator of an earlier release may not support.
+     */
     public boolean mayHaveShareGroups() {
         return image().topic(OffsetsTopic.NAME) != null && features.olderBrokers().isEmpty();
     }
 
-    /** Returns this router behind a {@link TopicLimitGuard}, for a request that affects all topics of a group but does not go to its coordinator. */
+    /**
+     * Returns a target for a request that affects all topics of a group but does not go to its coordinator. The target is this router behind a
+     * {@link TopicLimitGuard}, which refuses the request if the group uses a topic that the caller may not see.
+     */
     public RequestTarget guardedForGroup(Caller caller, String group) {
         return new TopicLimitGuard(this, localBroker, limits(caller), List.of(Resource.group(group)), mayHaveShareGroups());
     }
@@ -103,7 +108,7 @@ public final class RequestRouter implements RequestTarget {
                     .thenCompose(broker -> new TopicLimitGuard(broker, localBroker, limits(caller), affected, mayHaveShareGroups())
                             .send(caller, request, responseType));
         }
-        return localBroker.send(caller, request, responseType); // this broker forwards what only the controller can serve
+        return localBroker.send(caller, request, responseType); // if only the controller can serve the request, this broker forwards it
     }
 
     private CompletableFuture<RequestTarget> coordinator(Caller caller, CoordinatorType type, String key) {

@@ -11,7 +11,10 @@ import static org.milena.protocol.schema.CacheSchemas.STATISTICS_RESPONSE;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 
-/** Reads and writes the response to CacheStatistics, which reports the use of a broker's segment cache. */
+/**
+ * Reads and writes the response to CacheStatistics, one of Milena's own inter-broker APIs. It reports the use of a broker's segment cache, which
+ * keeps log data in memory. {@link CacheUse} explains the fields.
+ */
 public final class CacheMessages {
 
     private CacheMessages() {

@@ -19,15 +19,17 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.StatisticsSchemas;
 
 /**
- * Collects statistics from the other live brokers with private inter-broker requests, which are not authorized against the caller. A broker that
- * fails or does not respond in time is omitted, so a result can be incomplete. Thread-safe.
+ * Collects statistics from the other live brokers with Milena's own inter-broker requests ({@link PrivateApiKey}). These requests carry no user's
+ * identity, so the results are not filtered by what a user may see. A broker that fails or does not respond in time is omitted, so a result can be
+ * incomplete. Thread-safe.
  */
 public final class PeerStatistics {
 
     private static final long TIMEOUT_MS = 1_000;
     /**
-     * A broker may itself wait before it responds: a second for its coordinator shards, and for GroupStatistics another second for the
-     * TopicStatistics of the other brokers. These timeouts outlast that, so that one hung broker or shard does not hide the groups of the others.
+     * For these requests, the responding broker may itself wait: up to a second for the group coordinator of each of its {@code __consumer_offsets}
+     * partitions, all at once. For GroupStatistics, it first waits up to another second for the TopicStatistics of the other brokers. Each timeout
+     * is one second longer than those waits, so that one hung broker or coordinator thread does not hide the groups of the others.
      */
     private static final Map<PrivateApiKey, Long> LONGER_TIMEOUTS_MS =
             Map.of(PrivateApiKey.SHARE_GROUP_STATISTICS, 2 * TIMEOUT_MS, PrivateApiKey.GROUP_STATISTICS, 3 * TIMEOUT_MS);
@@ -38,6 +40,7 @@ public final class PeerStatistics {
     private final Executor executor;
     private final LongFunction<CompletableFuture<Void>> delay;
 
+    /** @param delay returns a future that completes after the given number of milliseconds */
     public PeerStatistics(Supplier<MetadataImage> metadata, int localId, Peers peers, Executor executor,
                           LongFunction<CompletableFuture<Void>> delay) {
         this.metadata = metadata;
@@ -69,7 +72,7 @@ public final class PeerStatistics {
                 .thenApply(responses -> responses.stream().collect(Collectors.toMap(CacheMessages::brokerId, CacheMessages::cacheUse)));
     }
 
-    /** A broker whose release does not support the request is omitted. */
+    /** Returns the stalled followers that the other brokers report. A broker whose release does not support the request is omitted. */
     public CompletableFuture<List<StalledFollower>> stalledFollowers() {
         return sendToAll(PrivateApiKey.LIST_STALLED_FOLLOWERS)
                 .thenApply(responses -> responses.stream().flatMap(response -> StalledMessages.followers(response).stream()).toList());

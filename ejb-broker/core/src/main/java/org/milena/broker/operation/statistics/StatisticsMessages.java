@@ -43,7 +43,11 @@ import org.milena.broker.group.GroupLag;
 import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.group.UnreadRecords;
 
-/** Reads and writes the responses to TopicStatistics and GroupStatistics. */
+/**
+ * Reads and writes the responses to TopicStatistics and GroupStatistics, two of Milena's own inter-broker APIs. They carry {@link TopicStatistics}
+ * and {@link GroupLag}. Among the fields, {@code BEHIND} lists the lagging followers, {@code HELD} says that retention is suspended, {@code ABSENT}
+ * is the time without members, and {@code STANDING} is the time since the last offset commit.
+ */
 public final class StatisticsMessages {
 
     private StatisticsMessages() {

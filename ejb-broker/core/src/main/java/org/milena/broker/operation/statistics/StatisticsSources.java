@@ -15,9 +15,10 @@ import org.milena.broker.share.SharePartitionStatistics;
  * The components of this broker that overviews and statistics read directly, without a request.
  *
  * @param members   the registered brokers, and whether their heartbeats are current
- * @param cache     the use of the segment cache
+ * @param cache     the use of the segment cache, which keeps log data in memory
  * @param throttled the clients that quotas throttle
- * @param listeners the group listeners that report to this broker
+ * @param features  tells which brokers still run an earlier release
+ * @param listeners the status that applications have reported for their listener methods, in the groups that this broker coordinates
  */
 public record StatisticsSources(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<MemberStatus>> members,
                            Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled,

@@ -8,8 +8,9 @@ import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Computes the messages-in and bytes-in rates of each topic over the last {@value #PERIOD_SECONDS} to {@value #LONGEST_SECONDS} seconds. The counters
- * are sampled in the background, so that even the first caller gets a rate. Thread-safe.
+ * Computes the messages-in and bytes-in rates of each topic on this broker. The counters are sampled every {@value #PERIOD_SECONDS} seconds in the
+ * background, so that even the first caller gets a rate. A rate is measured from the older of the last two samples, so it covers the last
+ * {@value #PERIOD_SECONDS} to {@value #LONGEST_SECONDS} seconds. Thread-safe.
  */
 public final class TopicRates {
 

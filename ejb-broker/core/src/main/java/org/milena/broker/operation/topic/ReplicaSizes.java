@@ -37,8 +37,8 @@ public final class ReplicaSizes {
     }
 
     /**
-     * Like {@link #fetch}, but omits a broker that fails, or has not responded when {@code deadline} completes. At least one response is required,
-     * even after the deadline, because it shows whether the caller is authorized.
+     * Like {@link #fetch}, but omits a broker that fails, or has not responded when {@code deadline} completes. If no broker has responded by then,
+     * this method waits for the first response, because only a response shows whether the caller is authorized.
      */
     public static CompletableFuture<ReplicaSizes> fetchAvailable(RequestRouter router, Caller caller, CompletableFuture<Void> deadline) {
         Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> responses = describeLogDirs(router, caller);
@@ -65,7 +65,7 @@ public final class ReplicaSizes {
         return responses;
     }
 
-    /** Requests the sizes of one topic's partitions from their leaders. The partitions of a leader that fails to respond are omitted. */
+    /** Returns the size of the leader's log in bytes, by partition index. The partitions of a leader that fails to respond are omitted. */
     static CompletableFuture<Map<Integer, Long>> fetchFromLeaders(RequestRouter router, Caller caller, TopicImage topic) {
         Map<Integer, List<Integer>> byLeader = topic.partitions().stream()
                 .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.mapping(PartitionImage::index, Collectors.toList())));

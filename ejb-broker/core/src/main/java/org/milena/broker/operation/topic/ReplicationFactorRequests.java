@@ -43,7 +43,11 @@ final class ReplicationFactorRequests {
         this.config = config;
     }
 
-    /** @param topics topics that the caller may see */
+    /**
+     * Previews {@code addReplicas}: returns the topics that would gain replicas, and the bytes to copy.
+     *
+     * @param topics topics that the caller may see
+     */
     CompletableFuture<ReplicaPlan> plan(Caller caller, Collection<String> topics) {
         return chooseReplicas(caller, topics).thenCompose(assignment -> plan(caller, assignment));
     }
@@ -105,6 +109,7 @@ final class ReplicationFactorRequests {
                                         * sizes.partitionSize(new TopicPartition(topic.getKey(), partition.getKey()))).sum())).toList()));
     }
 
+    /** Returns the partition, or a placeholder without leader and replicas if it no longer exists. */
     private static PartitionImage partition(MetadataImage image, String topic, int index) {
         TopicImage topicImage = image.topic(topic); // may have been deleted or re-created since the replicas were chosen
         return topicImage == null || index >= topicImage.partitions().size() ? new PartitionImage(index, -1, -1, List.of(), List.of())

@@ -60,13 +60,13 @@ public final class TopicRequests implements TopicOperations {
 
     private final RequestRouter router;
     private final Overviews overviews;
-    private final ReplicationFactorRequests replicas;
+    private final ReplicationFactorRequests replicationFactors;
     private final Supplier<BrokerConfig> config;
 
     public TopicRequests(RequestRouter router, Overviews overviews, Supplier<BrokerConfig> config) {
         this.router = router;
         this.overviews = overviews;
-        this.replicas = new ReplicationFactorRequests(router, config);
+        this.replicationFactors = new ReplicationFactorRequests(router, config);
         this.config = config;
     }
 
@@ -104,7 +104,7 @@ public final class TopicRequests implements TopicOperations {
 
     @Override
     public CompletionStage<TopicDefaults> defaults(Caller caller) {
-        return Failures.wrap("Cannot read the defaults for topics", () -> replicas.defaultFactor(caller).thenApply(factor -> {
+        return Failures.wrap("Cannot read the defaults for topics", () -> replicationFactors.defaultFactor(caller).thenApply(factor -> {
             BrokerConfig broker = config.get();
             Map<String, String> configs = ConfigDescriber.topic(broker, Map.of()).stream().filter(entry -> entry.value() != null)
                     .collect(Collectors.toMap(entry -> entry.key().name(), ConfigDescriber.Entry::value));
@@ -223,13 +223,13 @@ public final class TopicRequests implements TopicOperations {
     @Override
     public CompletionStage<ReplicaPlan> planReplicas(Caller caller, Collection<String> topics) {
         return Failures.wrap("The increase of the replication factor can't be previewed",
-                () -> checkVisible(caller, topics).thenCompose(names -> replicas.plan(caller, names)));
+                () -> checkVisible(caller, topics).thenCompose(names -> replicationFactors.plan(caller, names)));
     }
 
     @Override
     public CompletionStage<ReplicaPlan> addReplicas(Caller caller, Collection<String> topics) {
         return Failures.wrap("The replication factor can't be increased",
-                () -> checkVisible(caller, topics).thenCompose(names -> replicas.addReplicas(caller, names)));
+                () -> checkVisible(caller, topics).thenCompose(names -> replicationFactors.addReplicas(caller, names)));
     }
 
     /**

@@ -35,14 +35,16 @@ import org.milena.protocol.StructMessage;
 import org.milena.protocol.schema.XaAdminSchemas.Action;
 
 /**
- * Implements {@link TransactionOperations} with ListTransactions, DescribeTransactions and InitProducerId. XA branches use the private
- * OperateXaBranches request, which the {@code milena-transactions} command also sends.
+ * Implements {@link TransactionOperations} with ListTransactions, DescribeTransactions and InitProducerId.
+ *
+ * <p>An XA branch is a Kafka transaction that takes part in a two-phase commit. Branches are listed and completed with Milena's own OperateXaBranches
+ * request, which the {@code milena-transactions} command also sends.
  */
 public final class TransactionRequests implements TransactionOperations {
 
     private static final String ONGOING = "Ongoing";
     private static final List<String> ABORTED = List.of("PrepareAbort", "CompleteAbort");
-    /** The transaction timeout for an abort's InitProducerId, which only fences the current producer and never writes. */
+    /** The transaction timeout in the InitProducerId of an abort. Any valid value will do, because the new producer epoch never writes. */
     private static final int SHORTEST_TIMEOUT_MS = 1;
 
     private final RequestRouter router;

@@ -43,9 +43,10 @@ import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.RequestTarget;
 
 /**
- * Lists the transactions that are open or completing, and the waiting XA branches. The coordinators do not know whether, or from which offset, a
- * transaction blocks {@code read_committed} consumers of a partition. That is requested from the partition leaders with DescribeProducers, and only
- * for the transactions on the requested page.
+ * Lists the transactions that are open or completing, and the prepared XA branches that wait for their transaction manager ({@link WaitingBranch}).
+ *
+ * <p>The coordinators do not know whether, or from which offset, a transaction blocks {@code read_committed} consumers of a partition. That is
+ * requested from the partition leaders with DescribeProducers, and only for the transactions on the requested page.
  */
 final class UnfinishedTransactions {
 
@@ -66,7 +67,7 @@ final class UnfinishedTransactions {
     private record Entry(UnfinishedTransaction transaction, List<TopicPartition> partitions) {
     }
 
-    /** @param branches lists the waiting XA branches. It is called after the coordinators have responded, when they are known to be loaded */
+    /** @param branches lists the waiting XA branches. It is called after the coordinators have responded, which shows that they have loaded */
     CompletableFuture<Page<UnfinishedTransaction>> page(Caller caller, ListQuery query, Supplier<CompletableFuture<List<WaitingBranch>>> branches) {
         return coordinators.callAllBrokers(coordinator -> fetchUnfinished(caller, coordinator))
                 .thenCompose(states -> branches.get().thenApply(waiting ->
@@ -109,6 +110,7 @@ final class UnfinishedTransactions {
         for (WaitingBranch branch : branches) {
             boolean inDoubt = branch.state() == WaitingBranch.State.IN_DOUBT;
             TransactionState state = byId.get(branch.transactionalId());
+            // If an operator has already completed the branch, an Ongoing transaction with the same transactional id is a later one.
             boolean isSameTransaction = state != null && (inDoubt || !state.transactionState().equals(ONGOING));
             if (isSameTransaction) {
                 byId.remove(branch.transactionalId());
@@ -126,7 +128,10 @@ final class UnfinishedTransactions {
         return transactions;
     }
 
-    /** Reads the partitions from the branch, because a caller with topic limits may see a branch without being able to describe its transaction. */
+    /**
+     * Reads the partitions from the branch instead of its transaction. A caller who is restricted to certain topics may see a branch without being
+     * allowed to describe its transaction.
+     */
     private static List<TopicPartition> partitions(WaitingBranch branch) {
         return branch.partitions().stream().map(name -> new TopicPartition(name.substring(0, name.lastIndexOf('-')),
                 Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)))).toList();
@@ -158,7 +163,10 @@ final class UnfinishedTransactions {
                         blockedPartition(each.transaction(), partition, producers.get(partition), bounds.get(partition))).toList())).toList());
     }
 
-    /** The record count is -1 if {@code producers} or {@code backlog} is null, which means that the partition is unavailable. */
+    /**
+     * Returns the partition with the number of records that the transaction blocks there, or nothing if it is not open there. The number is -1 if
+     * {@code producers} or {@code backlog} is null, which means that the partition is unavailable.
+     */
     private static Stream<HeldPartition> blockedPartition(UnfinishedTransaction transaction, TopicPartition partition,
                                                           List<ProducerState> producers, Backlog backlog) {
         if (producers == null || backlog == null) {

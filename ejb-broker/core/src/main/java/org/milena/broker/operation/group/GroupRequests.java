@@ -39,7 +39,6 @@ import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.group.Group;
-import org.milena.broker.handler.member.BrokerAuthenticator;
 import org.milena.broker.operation.lag.LagHistories;
 import org.milena.broker.operation.overview.Overviews;
 import org.milena.broker.operation.routing.CoordinatorClient;

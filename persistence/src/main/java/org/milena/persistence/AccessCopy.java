@@ -3,8 +3,8 @@ package org.milena.persistence;
 import java.util.List;
 
 /**
- * Copies users, their credentials and tokens, shared secrets and the audit log into a new database. Topics and configs need no copy, because they are
- * recovered from the log directories.
+ * Copies console users, their credentials and tokens, shared secrets and the audit log into a new metadata database. Topics and configs need no copy,
+ * because they are recovered from the log directories.
  */
 public final class AccessCopy {
 
@@ -13,7 +13,7 @@ public final class AccessCopy {
     private AccessCopy() {
     }
 
-    /** Whether the database has no user, which means that no broker has completed a start with it: the first start creates one. */
+    /** Returns whether the target database has no user. No broker has then completed a start with it, because the first start creates a user. */
     public static boolean isNeeded(Database to) {
         return to.<Boolean>call(entities -> new AccessRepository(entities).users().isEmpty());
     }

@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Reads and writes users, their credentials and tokens, shared secrets and the audit log, within the transaction of the entity manager. */
+/**
+ * Reads and writes users, their credentials and tokens, shared secrets and the audit log, within the transaction of the entity manager. Counters and
+ * secrets are created on first use by {@link ClusterRepository#begun}, which finds a row or else inserts it under a cluster-wide lock.
+ */
 public record AccessRepository(EntityManager entities) {
 
     /** The name of the counter that numbers audit entries. */
@@ -19,11 +22,11 @@ public record AccessRepository(EntityManager entities) {
     /** The name of the counter of changes to users and tokens. */
     public static final String USER_CHANGES = "user-changes";
 
-    /** Counts a change to users or tokens. The lock on the counter serializes such changes, so call this before reading. */
+    /** Increments the counter of changes to users and tokens. Its lock serializes such changes, so call this before reading the rows to change. */
     public void countUserChange() {
         disableBatching();
         Supplier<Counter> find = () -> entities.find(Counter.class, USER_CHANGES, LockModeType.PESSIMISTIC_WRITE);
-        new ClusterRepository(entities).begun(find, () -> new Counter(USER_CHANGES, 1)).take(0, 1);
+        new ClusterRepository(entities).begun(find, () -> new Counter(USER_CHANGES, 1)).take(0, 1); // takes one number, with no lower bound
     }
 
     /** Returns the secret of this name. If there is none, {@code initial} is stored with the transaction and returned. */
@@ -145,7 +148,10 @@ public record AccessRepository(EntityManager entities) {
         }
     }
 
-    /** Appends entries with consecutive ids. The counter stays locked until the commit, so a reader that continues after an id misses no entry. */
+    /**
+     * Appends entries with consecutive ids. The counter stays locked until the commit, so entries become visible in the order of their ids, and a
+     * reader that polls for higher ids misses none.
+     */
     public void append(List<AuditEntry> entries) {
         Supplier<Counter> find = () -> entities.find(Counter.class, AUDIT, LockModeType.PESSIMISTIC_WRITE);
         long id = new ClusterRepository(entities).begun(find, () -> new Counter(AUDIT, 1)).take(0, entries.size());

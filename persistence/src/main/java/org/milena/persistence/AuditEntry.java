@@ -15,14 +15,16 @@ public class AuditEntry {
     private static final int LONG_NAME_LENGTH = 4000;
     private static final int VALUE_LENGTH = 1_000_000;
 
-    /** The principal and the request behind a change. All entries of one request have the same author. */
+    /** The principal and the request behind a change. All entries of one request have the same author. {@code address} is the client's address. */
     public record Author(String user, String address, String origin, String operation) {
     }
 
     /**
-     * The changed resource, its values and the result.
+     * The changed resource ({@code subject}), its values before and after the change, and the result.
      *
-     * @param before the previous value, or null if it is unknown; likewise {@code after}
+     * @param before the previous value, or null if it is unknown
+     * @param after  the requested value, or null if the operation has none
+     * @param result {@code done}, or Kafka's name of the error
      * @param topic  the affected topic, or null if there is none; likewise {@code group}
      */
     public record Change(String subject, String before, String after, String result, String topic, String group) {

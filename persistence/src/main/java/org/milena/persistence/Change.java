@@ -15,16 +15,18 @@ import java.util.stream.Collectors;
 @Table(name = "milena_change")
 public class Change {
 
-    /** The most topic ids that an entry lists. For a larger change it records only that any topic may have changed. */
+    /** The maximum number of topic ids in an entry. For a larger change, the entry records only that any topic may have changed. */
     public static final int MAX_TOPICS = 100;
 
     /** The change number: the count of all changes up to and including this one. */
     @Id
     private long id;
 
+    /** Comma-separated topic ids, or null if there are more than {@link #MAX_TOPICS}. */
     @Column(length = 4000)
     private String topics;
 
+    /** Whether configs of resources other than topics have changed. */
     @Column(nullable = false)
     private boolean settings;
 

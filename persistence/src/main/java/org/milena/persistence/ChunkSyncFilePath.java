@@ -9,9 +9,9 @@ import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
 /**
- * An H2 file system that keeps the database file recoverable after a power failure. H2 appends each change as one chunk, and considers the last chunk
- * complete if its first and last blocks are present. But a disk that loses power may have written only those two. So this class syncs the rest of a
- * chunk before its last block is written.
+ * An H2 file system that keeps the database file recoverable after a power failure. H2 appends each change to the file as one run of blocks, which it
+ * calls a chunk. It considers the last chunk complete if its first and last blocks are present. But a disk that loses power may have written only
+ * those two. So this class syncs the rest of a chunk before its last block is written.
  */
 public class ChunkSyncFilePath extends FilePathWrapper {
 
@@ -49,7 +49,7 @@ public class ChunkSyncFilePath extends FilePathWrapper {
         /** Writes and syncs all but the last block of a chunk. H2 then calls this method again for the remainder. */
         @Override
         public int write(ByteBuffer source, long position) throws IOException {
-            if (source.remaining() <= 2 * BLOCK) {
+            if (source.remaining() <= 2 * BLOCK) { // there is no block between the first and the last
                 return file.write(source, position);
             }
             int end = source.limit();

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param controller the broker id of the controller, or {@link Controller#NONE}
  * @param changes    the number of changes to topics, partitions and configs so far
- * @param level      the cluster's feature level; see {@link ClusterRepository#level}
+ * @param level      the cluster's feature level, which every broker that joins must support, like Kafka's {@code metadata.version}
  * @param members    the registered brokers, sorted by id
  */
 public record ClusterState(int controller, long controllerEpoch, long changes, int level, List<RegisteredMember> members) {

@@ -12,8 +12,8 @@ import java.util.List;
 /**
  * A minimal pool of JDBC connections to one open database. It limits only the number of idle connections.
  *
- * <p>A new connection is expensive with both databases. Hibernate queries its query timeout, for which H2 reads the state of the whole file; that
- * takes longer the more has been written. PostgreSQL starts a process for each connection.
+ * <p>A new connection is expensive with both supported databases. PostgreSQL starts a process for each. With H2, Hibernate asks each new connection
+ * for its query timeout. To answer, H2 reads the state of the whole database file, which takes longer the more has been written.
  *
  * <p>Thread-safe.
  */

@@ -27,10 +27,11 @@ public class ConsoleUser {
     @Column(name = "consumer_groups", nullable = false, length = 1_000_000)
     private String groups;
 
-    /** Whether a trusted proxy or an OIDC provider authenticates the user. */
+    /** Whether the user logs in through the company's single sign-on, that is, through a trusted proxy or an OIDC provider. */
     @Column(nullable = false)
     private boolean company;
 
+    /** The hash of the password, or null if the user has none. */
     @Column(length = 300)
     private String password;
 
@@ -59,12 +60,12 @@ public class ConsoleUser {
     /**
      * Sets how the user logs in.
      *
-     * @param newCompany  whether a trusted proxy or an OIDC provider authenticates the user
-     * @param newPassword the hash of the password; null if the user has none
+     * @param isExternal   whether a trusted proxy or an OIDC provider authenticates the user
+     * @param passwordHash null if the user has no password
      */
-    public void setLogin(boolean newCompany, String newPassword, long changedAt) {
-        company = newCompany;
-        password = newPassword;
+    public void setLogin(boolean isExternal, String passwordHash, long changedAt) {
+        company = isExternal;
+        password = passwordHash;
         passwordChangedAt = changedAt;
     }
 

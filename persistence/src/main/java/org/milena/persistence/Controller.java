@@ -16,6 +16,7 @@ public class Controller {
     /** The broker id that means that there is no controller. */
     public static final int NONE = -1;
 
+    /** The primary key of the table's only row. */
     static final int ONLY = 1;
 
     @Id
@@ -65,7 +66,10 @@ public class Controller {
         epoch++;
     }
 
-    /** Raises the change number and the epoch above values that brokers have seen before a rollback of the database. This ends the current epoch. */
+    /**
+     * Raises the count of changes and the epoch above the values that brokers saw before the database was rolled back, for example to a backup. This
+     * ends the current epoch.
+     */
     public void countAbove(long seenChanges, long seenEpoch) {
         changes = Math.max(changes, seenChanges) + 1;
         epoch = Math.max(epoch, seenEpoch) + 1;
@@ -75,6 +79,7 @@ public class Controller {
         broker = NONE;
     }
 
+    /** Increments the count of changes and returns it as the number of the new {@link Change}. */
     long countChange() {
         return ++changes;
     }

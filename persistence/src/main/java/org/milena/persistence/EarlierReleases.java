@@ -6,8 +6,9 @@ import jakarta.persistence.EntityManager;
  * Keeps releases without cluster support from starting on a cluster's database, where they would make themselves the leader of every partition.
  * These are release 0.1 and all others that keep their migration history in {@code milena_schema_history}.
  *
- * <p>Such a release reads that table before anything else, so this class adds two rows to it. An unknown migration makes the release run Flyway. A
- * failed migration then aborts its start, and the description of that migration is the message that the operator sees.
+ * <p>Such a release reads that table before anything else, so this class adds two rows to it. The first is a migration that the release does not
+ * know, which makes it run Flyway. The second is a failed migration, which makes Flyway abort the start. The operator sees the description of the
+ * failed migration, {@link #MESSAGE}.
  */
 final class EarlierReleases {
 

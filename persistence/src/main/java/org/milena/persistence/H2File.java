@@ -6,10 +6,10 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVStore;
 
 /**
- * Controls the compaction of an open H2 database's file. For each change, H2 appends new copies of all affected pages. By default it overwrites old
- * pages after 45 seconds, and a power failure at that time could lose changes that were already synced. It also rewrites the few old pages that are
- * still in use only if it delays writes, which Milena must not allow. So this class disables overwriting, and only {@link #compactIfNeeded} reclaims
- * space, with a sync after each step.
+ * Controls the compaction of an open H2 database's file. For each change, H2 appends new copies of all affected pages. Neither of H2's own ways to
+ * reclaim the space is safe here. By default it overwrites obsolete pages after 45 seconds, and a power failure at that time could lose changes that
+ * were already synced. Its background compaction requires delayed writes, which Milena must not allow. So this class disables overwriting, and only
+ * {@link #compactIfNeeded} reclaims space, with a sync after each step.
  */
 final class H2File {
 
@@ -22,7 +22,7 @@ final class H2File {
 
     private H2File(MVStore store) {
         this.store = store;
-        store.setRetentionTime(Integer.MAX_VALUE);
+        store.setRetentionTime(Integer.MAX_VALUE); // disables overwriting
     }
 
     /** Returns null unless the connection belongs to a database that has a file and runs in this process. */
@@ -39,7 +39,7 @@ final class H2File {
         try {
             store.compactFile(MAX_COMPACT_MS);
         } finally {
-            store.setRetentionTime(Integer.MAX_VALUE);
+            store.setRetentionTime(Integer.MAX_VALUE); // compactFile changes the retention time
         }
         compactAboveBytes = Math.max(MIN_COMPACT_BYTES, 2 * store.getFileStore().size());
     }

@@ -30,7 +30,12 @@ final class Heartbeat {
         this.source = source;
     }
 
-    /** Returns the state of the cluster; empty if this incarnation of the broker is no longer registered. */
+    /**
+     * Increments the broker's heartbeat counter and returns the state of the cluster.
+     *
+     * @param incarnation the number of this start of the broker, comparable to Kafka's broker epoch
+     * @return empty if the broker is no longer registered with this incarnation
+     */
     synchronized Optional<ClusterState> send(int broker, long incarnation) throws SQLException {
         try (Connection connection = source.getConnection()) {
             return send(connection, broker, incarnation);

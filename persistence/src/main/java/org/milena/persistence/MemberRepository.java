@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads and writes the registrations of the brokers that share the database, within the transaction of the entity manager. */
+/** Reads and writes the registrations of the brokers that share the database (its members), within the transaction of the entity manager. */
 public record MemberRepository(EntityManager entities) {
 
     /** Returns all registered brokers, sorted by id. */
@@ -19,7 +19,11 @@ public record MemberRepository(EntityManager entities) {
         return entities.find(RegisteredMember.class, id);
     }
 
-    /** Registers an incarnation of a broker in place of the previous one, or updates the details of the same incarnation. */
+    /**
+     * Creates or replaces a broker's registration.
+     *
+     * @param incarnation the number of this start of the broker, comparable to Kafka's broker epoch
+     */
     public void register(int id, long incarnation, RegisteredMember.Details details) {
         RegisteredMember member = member(id);
         if (member == null) {
@@ -47,7 +51,7 @@ public record MemberRepository(EntityManager entities) {
     }
 
     /**
-     * Reserves a broker id above all that were ever used or that have a replica. The caller must hold the
+     * Reserves and returns a broker id that is higher than every id that was ever used or that has a replica. The caller must hold the
      * {@linkplain ClusterRepository#takeTurn controller row's lock}.
      */
     public int newId() {
@@ -62,7 +66,7 @@ public record MemberRepository(EntityManager entities) {
     /** Keeps an id from being assigned to another broker. The caller must hold the {@linkplain ClusterRepository#takeTurn controller row's lock}. */
     public void reserve(int id) {
         if (entities.find(Broker.class, id) == null) {
-            entities.persist(new Broker(id, 0));
+            entities.persist(new Broker(id, 0)); // incarnation 0: the broker has not started yet
         }
     }
 }

@@ -6,7 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.List;
 
-/** The registration of the latest incarnation of a broker in a cluster. */
+/** The registration of a broker in a cluster. Each start of the broker replaces it with a higher incarnation, comparable to Kafka's broker epoch. */
 @Entity
 @Table(name = "milena_member")
 public class RegisteredMember {
@@ -14,9 +14,10 @@ public class RegisteredMember {
     /**
      * The details that a broker registers about itself.
      *
-     * @param addresses stored one per line, so an address must not contain a line break
+     * @param state     STARTING, ACTIVE or STOPPED
+     * @param addresses the advertised listeners; stored one per line, so an address must not contain a line break
      * @param rack      null if the broker has none
-     * @param level     the feature level of the broker's release
+     * @param level     the feature level that the broker's release supports, like Kafka's {@code metadata.version}
      */
     public record Details(String state, List<String> addresses, String rack, int level) {
     }

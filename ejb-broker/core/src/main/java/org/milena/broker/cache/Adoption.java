@@ -11,8 +11,9 @@ import org.milena.broker.log.BatchLocation;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * Locates chunks that were received from the caches of other replicas in this replica's segment files, and adds them to the segments' indexes.
- * Replicas have the same batches, but split them into segments and chunks differently.
+ * Adopts {@linkplain Chunk chunks} that were received from the segment caches of other replicas. To adopt a chunk is to find its position in this
+ * replica's segment files and add it to the {@linkplain SegmentChunks index of cached chunks}. The position must be looked up, because replicas have
+ * the same batches but split them into segments and chunks differently.
  *
  * <p>For a run of consecutive chunks, only the first and the last batch are looked up in the log, so that little is read from disk. Compacted topics
  * are therefore excluded: a batch in the middle of the run may have been rewritten with the same size.
@@ -66,6 +67,7 @@ final class Adoption {
      */
     private void locateAndAdopt(List<ForeignChunk> run, PartitionLog log) {
         ForeignChunk last = run.get(run.size() - 1);
+        // the bytes from the start of the run's first batch to the start of its last batch
         long span = run.stream().mapToLong(chunk -> chunk.key().length()).sum() - last.key().length() + last.lastBatchPosition();
         BatchLocation firstBatch = log.locate(run.get(0).firstHeader()).orElse(null);
         BatchLocation lastBatch = firstBatch == null ? null : log.locate(last.lastHeader()).orElse(null);

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.milena.broker.log.LogCache.Use;
 
-/** The segment cache's byte counters since the broker started. Thread-safe. */
+/** The {@link SegmentCache}'s byte counters since the broker started. Hits and misses are counted per {@link Use}, a read's purpose. Thread-safe. */
 public final class CacheCounters {
 
     private final Map<Use, LongAdder> hits = new EnumMap<>(Use.class);
@@ -51,12 +51,12 @@ public final class CacheCounters {
         return misses.get(use).sum();
     }
 
-    /** Returns the bytes that were appended to a log but not cached, because the cache was behind or a batch was too large. */
+    /** Returns the bytes that were appended to a log but not cached, because the cache could not keep up or a batch was too large. */
     public long skippedBytes() {
         return skipped.sum();
     }
 
-    /** Returns the bytes that were adopted from the caches of other replicas. */
+    /** Returns the bytes that were received from the caches of other replicas and added to this cache, see {@link Adoption}. */
     public long adoptedBytes() {
         return adopted.sum();
     }

@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 
 /**
- * A sequence of whole, consecutive batches of one segment file. A chunk grows on the heap, is sealed, and is then moved into a {@link ChunkStore}.
+ * The unit of the {@link SegmentCache}: whole, consecutive batches of one segment file. A chunk grows in an array on the heap, is sealed (closed to
+ * further batches and given its key), and is then moved into a {@link ChunkStore}.
  *
  * <p>Threading: a chunk grows and is sealed under the monitor of its segment. Readers take no lock: they read the length first, then the bytes.
  */
@@ -17,6 +18,7 @@ final class Chunk {
     private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final SegmentChunks segment;
+    /** The position of the first batch in the segment file. */
     private final int position;
     private final long firstOffset;
     private long fingerprint;
@@ -120,6 +122,7 @@ final class Chunk {
         return store;
     }
 
+    /** Returns the bytes that this chunk counts toward the cache's size limit. */
     int weight() {
         return Math.max(MIN_WEIGHT, storedBytes);
     }
@@ -128,7 +131,7 @@ final class Chunk {
         return evictionOrder;
     }
 
-    void setEvictionOrder(long age) {
-        this.evictionOrder = age;
+    void setEvictionOrder(long evictionOrder) {
+        this.evictionOrder = evictionOrder;
     }
 }

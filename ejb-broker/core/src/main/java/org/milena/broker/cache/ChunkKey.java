@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The key of a chunk in a store. It is derived from the chunk's content, so a replica that has different bytes at the same offsets uses a different
- * key.
+ * The key of a {@link Chunk}, a run of cached record batches, in a {@link ChunkStore}. The key is derived from the chunk's content, so a replica that
+ * has different bytes at the same offsets uses a different key.
  *
  * @param length      the total size of the chunk's batches in bytes; the value in a store may be longer because of padding
  * @param fingerprint a hash of the leader epochs and checksums of the chunk's batches

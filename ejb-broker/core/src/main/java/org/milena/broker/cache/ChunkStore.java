@@ -3,7 +3,8 @@ package org.milena.broker.cache;
 import java.util.List;
 
 /**
- * An in-memory store of chunks. A store may lose any chunk at any time, and a store that is shared with other brokers may receive their chunks.
+ * An in-memory store of {@linkplain Chunk chunks}, which are runs of cached record batches. A store may lose any chunk at any time. A store that is
+ * shared with other brokers may also receive the chunks of those brokers.
  *
  * <p>One thread modifies a store, and any thread may read it. No method waits for the network or a disk.
  */

@@ -11,14 +11,15 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * A chunk that another replica created, reduced to the information that is needed to locate it in this replica's log.
+ * A {@link Chunk} of record batches that was received from another replica's cache, reduced to the information that is needed to locate it in this
+ * replica's log.
  *
- * @param valueBytes  the size of the chunk's value in the store
- * @param firstHeader the header of the first batch
- * @param lastHeader  the header of the last batch
- * @param lastBatchPosition      the position of the last batch within the chunk
- * @param nextOffset  the offset after the last record
- * @param timestamp   the largest timestamp of the last batch
+ * @param valueBytes        the size of the chunk's value in the store, including padding
+ * @param firstHeader       the header of the first batch
+ * @param lastHeader        the header of the last batch
+ * @param lastBatchPosition the position of the last batch within the chunk
+ * @param nextOffset        the offset after the last record
+ * @param timestamp         the largest timestamp of the last batch
  */
 record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBuffer lastHeader, int lastBatchPosition, long nextOffset,
                     long timestamp) {

@@ -7,14 +7,14 @@ import java.util.function.LongSupplier;
  * Detects whether the operating system's page cache is cold, which means that log reads make this process wait for a storage device. The decision is
  * based on the operating system's I/O counters and not on read latency, which is unreliable when the CPU is busy.
  *
- * <p>Only records that are recent enough to be in the segment cache count. A consumer that lags further reads from the device in any case, and must
- * not move the other readers from the page cache to the more expensive segment cache.
+ * <p>Only reads of recent records count, which are those that a full {@link SegmentCache} would hold. A consumer of older records reads from the
+ * device in any case. Its reads must not cause the other readers to be served from the segment cache, which costs more than a warm page cache.
  */
 final class PageCacheWatch {
 
     /**
-     * The page cache is cold if at least this many bytes are read from segment files in one second, and at least half as many from a device. Smaller
-     * amounts may come from class loading or a single lookup.
+     * The page cache is cold if, within one second, at least this many bytes of recent records are read from segment files, and the device supplies
+     * at least half of the bytes read. Smaller amounts may come from class loading or a single lookup.
      */
     private static final long COLD_BYTES = 1 << 20;
     /**
@@ -26,12 +26,13 @@ final class PageCacheWatch {
     private static final int READ_AHEAD_FACTOR = 4;
 
     private final LongSupplier deviceBytes;
-    private final LongAdder fileBytes = new LongAdder();
+    private final LongAdder recentFileBytes = new LongAdder();
     private final LongAdder oldFileBytes = new LongAdder();
     private long lastOldBytes;
     private long lastDeviceBytes;
     private int secondsLeft;
     private long lastHitBytes;
+    /** The bytes that the segment cache has stored in this cold period since it last served a reader. */
     private long unreadBytes;
     private volatile boolean cold;
 
@@ -43,26 +44,30 @@ final class PageCacheWatch {
 
     /** @param isRecent whether a full segment cache would have had these bytes */
     void recordFileRead(long bytes, boolean isRecent) {
-        (isRecent ? fileBytes : oldFileBytes).add(bytes);
+        (isRecent ? recentFileBytes : oldFileBytes).add(bytes);
     }
 
     /** Must be called once a second, always by the same thread. */
     void tick() {
         long device = deviceBytes.getAsLong();
-        long files = fileBytes.sumThenReset();
-        long old = oldFileBytes.sumThenReset();
-        boolean waited = files >= COLD_BYTES && device - lastDeviceBytes - READ_AHEAD_FACTOR * Math.max(old, lastOldBytes) >= files / 2;
-        lastOldBytes = old;
+        long recentBytes = recentFileBytes.sumThenReset();
+        long oldBytes = oldFileBytes.sumThenReset();
+        // The device reads that old records may have caused, in this second or the previous one, are subtracted.
+        boolean isColdNow = recentBytes >= COLD_BYTES
+                && device - lastDeviceBytes - READ_AHEAD_FACTOR * Math.max(oldBytes, lastOldBytes) >= recentBytes / 2;
+        lastOldBytes = oldBytes;
         lastDeviceBytes = device;
-        secondsLeft = waited ? COLD_SECONDS : Math.max(0, secondsLeft - 1);
+        secondsLeft = isColdNow ? COLD_SECONDS : Math.max(0, secondsLeft - 1);
         cold = secondsLeft > 0;
     }
 
     /**
-     * Ends the cold period early when the whole cache has been replaced without serving a reader. The readers that waited have then left, or lag
-     * further than the cache reaches, and filling it only slows producers down. Called by the thread of {@link #tick}.
+     * Counts bytes that the segment cache has stored. Ends the cold period early if the cache's whole content has been replaced without serving a
+     * reader. In that case the readers have stopped or need older records, and filling the cache only slows producers down. Called by the thread of
+     * {@link #tick}.
      *
-     * @param hitBytes the bytes that the cache has served so far
+     * @param hitBytes the bytes that the segment cache has served so far
+     * @param limit    the segment cache's size limit
      */
     void recordStored(long bytes, long hitBytes, long limit) {
         unreadBytes = cold && hitBytes == lastHitBytes ? unreadBytes + bytes : 0;

@@ -26,12 +26,12 @@ import org.milena.broker.log.LogCache;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * Caches the tails of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it immediately. A single worker
- * thread moves sealed chunks into stores and evicts the oldest. An append never waits for the worker: if the worker is behind, batches are not cached
- * (rule 5 in docs/internals/rules-replication.md).
+ * Caches the tails of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it immediately. A chunk is
+ * sealed when it takes no more batches. A single worker thread moves sealed chunks into {@linkplain ChunkStore stores} and evicts the oldest. An
+ * append never waits for the worker: if the worker is behind, batches are not cached (rule 5 in docs/internals/rules-replication.md).
  *
  * <p>A store copies a whole chunk for each read, so a file in the page cache is cheaper. The cache is therefore filled and read only while the page
- * cache is cold, unless an operator has enabled it permanently.
+ * cache is {@linkplain PageCacheWatch cold}, unless an operator has enabled the segment cache permanently.
  */
 public final class SegmentCache implements LogCache {
 
@@ -39,11 +39,11 @@ public final class SegmentCache implements LogCache {
 
     /** The limit for chunks that are not in a store yet. The cache's size limit applies instead if it is lower. */
     private static final long MAX_HEAP_BYTES = 32 << 20;
-    /** Large enough that a store's overhead per entry is small compared with the copying, and small enough to copy a chunk for one header. */
+    /** Large enough that a store's overhead per entry is negligible, and small enough that copying a chunk to read one batch header is acceptable. */
     private static final int MAX_CHUNK_BYTES = 256 << 10;
     /** The worker is woken once per this many sealed bytes, not for every chunk. */
     private static final long WAKE_BYTES = 1 << 20;
-    /** A chunk's array is trimmed before it is stored if its unused part exceeds its length divided by this number. */
+    /** A chunk's array is trimmed before it is stored if more than an eighth of the array is unused. */
     private static final int MAX_PADDING_DIVISOR = 8;
     private static final int RECENT_CHUNKS = 16;
 
@@ -101,9 +101,9 @@ public final class SegmentCache implements LogCache {
         this.pageCache = new PageCacheWatch(deviceBytes);
     }
 
-    /** Switches to cluster mode, in which {@code placement} selects the store of each chunk. */
-    public void replicate(StoreSelector placement) {
-        stores = placement;
+    /** Switches to cluster mode, in which {@code selector} selects the store of each chunk. */
+    public void replicate(StoreSelector selector) {
+        stores = selector;
     }
 
     // ---- called by the log
@@ -166,8 +166,8 @@ public final class SegmentCache implements LogCache {
     }
 
     /**
-     * Returns the current maximum size of a chunk. It shrinks as more partitions are written to, so that all open chunks together use at most half of
-     * the heap limit.
+     * Returns the size up to which a chunk may grow now. It shrinks as more partitions are written to, aiming to keep half of the heap limit free.
+     * Chunks opened earlier and single large batches may exceed it; only {@link #allocateHeap} enforces the limit.
      */
     int maxChunkBytes() {
         return (int) Math.min(MAX_CHUNK_BYTES, Math.min(MAX_HEAP_BYTES, limit) / 2 / (1 + openChunks.get()));
@@ -182,7 +182,7 @@ public final class SegmentCache implements LogCache {
         openChunks.decrementAndGet();
         int bytes = chunk.heap().length; // read before the chunk is queued, because the worker clears the array reference
         sealed.add(chunk);
-        if (bytesSinceWake.addAndGet(bytes) >= Math.min(WAKE_BYTES, limit / 4)) {
+        if (bytesSinceWake.addAndGet(bytes) >= Math.min(WAKE_BYTES, limit / 4)) { // a small cache wakes the worker before its heap limit is reached
             bytesSinceWake.set(0);
             submit(this::drain);
         }
@@ -293,8 +293,8 @@ public final class SegmentCache implements LogCache {
     }
 
     /**
-     * Must be called after a store's content has changed outside of this cache. Drops the chunks that the store has lost from the index, adopts those
-     * that it received from other replicas, and removes those that cannot be adopted.
+     * Must be called after a store's content has changed outside of this cache. Chunks that the store has lost are dropped from the index. Chunks
+     * that the store received from other replicas are {@linkplain Adoption adopted}, or removed from the store if they do not match the log.
      */
     public CompletableFuture<Void> reconcile(ChunkStore store, LogLookup logs) {
         return submit(() -> {

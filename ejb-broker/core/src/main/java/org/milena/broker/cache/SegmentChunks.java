@@ -9,7 +9,8 @@ import org.milena.broker.log.CachedSegment;
 import org.milena.broker.log.LogCache.Use;
 
 /**
- * The index of the cached chunks of one segment file, by file position. Chunks never overlap. Appended batches are added to the last chunk.
+ * The index of the cached {@linkplain Chunk chunks} of one segment file, by file position. Chunks never overlap. Appended batches are added to the
+ * last chunk until that chunk is sealed, which closes it to further batches.
  *
  * <p>Threading: the monitor is held to change the index and to copy an append, never while a store is used. Readers take no lock.
  */
@@ -25,7 +26,7 @@ final class SegmentChunks implements CachedSegment {
     private final ConcurrentSkipListMap<Integer, Chunk> chunks = new ConcurrentSkipListMap<>();
     /** The chunk that takes appends and that most readers need, or null. */
     private volatile Chunk openChunk;
-    /** The length of the previous chunk, which determines the initial capacity of the next one. */
+    /** The length of the previous chunk. The next one starts with twice this capacity, within the size limits, so that it rarely has to grow. */
     private int lastLength;
     private volatile long truncations;
     private boolean closed;
@@ -40,7 +41,7 @@ final class SegmentChunks implements CachedSegment {
     public void appended(ByteBuffer batches, int position) {
         try {
             add(batches, position);
-        } catch (RuntimeException | OutOfMemoryError e) { // The log would treat it as a failed append and take its directory offline.
+        } catch (RuntimeException | OutOfMemoryError e) { // If rethrown, the log would count the append as failed and take its directory offline.
             cache.logFailure(e);
         }
     }

@@ -8,8 +8,8 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Tracks the chunks that are in stores, and evicts the oldest first, regardless of how often a chunk is read. One reader of old records therefore
- * cannot evict the log tails that all other readers need.
+ * Tracks the {@linkplain Chunk chunks} that the {@link SegmentCache} has put into stores, and evicts the oldest first, regardless of how often a
+ * chunk is read. One reader of old records therefore cannot evict the log tails that all other readers need.
  *
  * <p>Only the cache's worker thread uses this class, except for {@link #bytes}, which any thread may call.
  */
@@ -43,7 +43,7 @@ final class StoredChunks {
         return true;
     }
 
-    /** Registers a chunk that the store already holds, as the oldest. */
+    /** Tracks a chunk that the store has received from another replica. It counts as the oldest, so it is evicted first. */
     void adopt(Chunk chunk, ChunkStore store, int valueBytes) {
         chunk.setEvictionOrder(--oldestOrder);
         track(chunk, store, valueBytes);

@@ -1,7 +1,7 @@
 package org.milena.broker.log;
 
 /**
- * The location of a batch in a log, as the cache needs it.
+ * The location of a batch in a log, as the {@link LogCache} needs it to index bytes that it has received from another replica.
  *
  * @param segment     the cache's view of the segment file that contains the batch
  * @param truncations the segment's {@linkplain CachedSegment#truncations truncation count} from before the lookup

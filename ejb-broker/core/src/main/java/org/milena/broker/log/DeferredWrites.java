@@ -25,7 +25,12 @@ final class DeferredWrites {
         this.directory = directory;
     }
 
-    /** @throws NoSpaceException if the disk is full, in which case the write is retried later */
+    /**
+     * Runs the write now. An I/O error other than a full disk takes the directory offline.
+     *
+     * @param description identifies the write among the pending ones, and appears in error messages
+     * @throws NoSpaceException if the disk is full, in which case {@link #retryPending} repeats the write
+     */
     void write(String description, Write write) {
         synchronized (directory) {
             pending.remove(description);

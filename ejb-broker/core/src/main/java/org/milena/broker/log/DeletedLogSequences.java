@@ -9,8 +9,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Remembers the last sequence number of each producer in logs that have been deleted. A producer is not notified when its topic is deleted and
- * re-created, so it continues with its sequence numbers. Only its earlier sequence number distinguishes its first batch in the empty log from a batch
- * that arrived out of order.
+ * re-created, so it continues with its sequence numbers. Its first batch in the new, empty log therefore does not start at sequence 0. Without the
+ * remembered number, the broker could not distinguish that batch from one that arrived out of order.
  *
  * <p>The state is kept in memory until the broker stops. Thread-safe.
  */

@@ -6,9 +6,9 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 
 /**
  * The last batches that a producer wrote under earlier leaders, kept to detect duplicates. A producer's limit of five in-flight requests applies per
- * connection, so it keeps writing to the new leader while its requests to the old leader are unanswered. When it then retries those, they are no
- * longer among its last five batches. If they were rejected as out of order, the producer would retry them until {@code delivery.timeout.ms} and
- * report them as failed, although they are in the log.
+ * connection, so it keeps writing to the new leader while its requests to the old leader are unanswered. When it retries the unanswered requests,
+ * their batches are no longer among the last five, which the usual duplicate check covers. If they were rejected as out of order, the producer would
+ * retry them until {@code delivery.timeout.ms} and report them as failed, although they are in the log.
  *
  * <p>In memory only; guarded by {@link ProducerStates}.
  */

@@ -1,8 +1,8 @@
 package org.milena.broker.log;
 
 /**
- * Reports whether this broker's machine crashed, in which case acknowledged records may not have reached the disk. That state persists across any
- * number of restarts, until a controller has learned of it.
+ * Reports whether this broker's machine crashed, in which case acknowledged records may not have reached the disk. A crash is remembered across any
+ * number of restarts, until it has been reported to a controller.
  */
 public interface LastShutdown {
 
@@ -12,6 +12,6 @@ public interface LastShutdown {
     /** Records that a controller has handled the possible data loss. The logs then count as intact, so that later controllers trust them. */
     void markReported();
 
-    /** Returns the record of which incarnation last used each log directory. */
+    /** Returns the marker files that record which incarnation (one run of this broker, from start to stop) last used each log directory. */
     IncarnationMarks incarnations();
 }

@@ -34,7 +34,7 @@ public interface LogCache {
 
     /** The purpose of a read. */
     enum Use {
-        /** Records that are copied into memory: for beans in this server, the console, coordinators, and small responses to clients and followers. */
+        /** Records that are copied into memory: for Jakarta EE components in this server, the web console, coordinators, and small responses. */
         COPY,
         /** Records that are sent to a socket unchanged, and the batch headers that are read to locate the next such records. */
         SEND,
@@ -48,7 +48,10 @@ public interface LogCache {
     /** Returns whether the cache currently stores appends. If not, the log need not pass them to it. */
     boolean isCachingAppends();
 
-    /** Counts an append, whether it is cached or not. Returns the bytes that were appended to all logs before it. */
+    /**
+     * Counts an append, whether it is cached or not. Returns the bytes that were appended to all logs before it, which {@link #recordFileRead} uses
+     * to tell how old the bytes of a read are. A cache that does not count returns 0.
+     */
     default long countAppend(int bytes) {
         return 0;
     }

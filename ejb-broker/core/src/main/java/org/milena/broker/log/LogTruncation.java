@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Truncates a log's tail or the whole log, as a follower does with records that its leader does not have. Shares the log's two locks, see
- * {@link SegmentedLog}.
+ * Truncates a log's tail or the whole log, as a follower does with records that its leader does not have. Each operation holds both locks of the
+ * {@link SegmentedLog}, and takes the maintenance lock first.
  */
 final class LogTruncation {
 
@@ -20,10 +20,10 @@ final class LogTruncation {
     private final Object maintenanceLock;
     private final Object lock;
 
-    LogTruncation(SegmentedLog log, ConcurrentSkipListMap<Long, LogSegment> segments, Object maintenance, Object lock) {
+    LogTruncation(SegmentedLog log, ConcurrentSkipListMap<Long, LogSegment> segments, Object maintenanceLock, Object lock) {
         this.log = log;
         this.segments = segments;
-        this.maintenanceLock = maintenance;
+        this.maintenanceLock = maintenanceLock;
         this.lock = lock;
     }
 
@@ -58,6 +58,7 @@ final class LogTruncation {
         }
     }
 
+    /** Deletes all records and producer snapshots. The empty log then starts at {@code offset}. */
     void restartAt(long offset) {
         synchronized (maintenanceLock) {
             synchronized (lock) {
@@ -67,6 +68,7 @@ final class LogTruncation {
         }
     }
 
+    /** @param retainedEnd the offset below which records are kept, or 0 if none are. The recovery point and cleaner checkpoint are lowered to it */
     private void runTruncation(long retainedEnd, Step step) {
         FileLogDirectory directory = log.directory();
         log.flushes().truncating(retainedEnd);

@@ -13,10 +13,11 @@ import org.milena.broker.log.LogCache.Use;
 final class SegmentBytes {
 
     private final LogCache cache;
-    /** Opened on first use, because on a broker with very many segments most are never written to. */
+    /** {@link CachedSegment#NONE} until first use, because on a broker with very many segments most are never written to. */
     private volatile CachedSegment cached = CachedSegment.NONE;
     /** Whether the most recently read records were sent from the file to a socket. */
     private volatile boolean isSentFromFile;
+    /** Estimates how long ago a position was appended, so that the cache can tell reads of recent records from reads of old ones. */
     private final AppendHistory history = new AppendHistory();
     /** Guarded by this. */
     private boolean closed;
@@ -43,7 +44,8 @@ final class SegmentBytes {
 
     /**
      * Returns the {@link Use} for the header reads by which a fetch locates its batches. If the last records were sent from the file, the fetch most
-     * likely comes from the same reader, which needs this page of the file anyway. The cache would copy a whole chunk for one header.
+     * likely comes from the same reader, which needs this page of the file anyway. {@link Use#SEND} then reads the header from the file as well,
+     * unless the cache {@linkplain LogCache#servesSockets serves sockets}. That saves the cache from copying a large block for one header.
      */
     Use fetchHeaderUse() {
         return isSentFromFile ? Use.SEND : Use.LOOKUP;

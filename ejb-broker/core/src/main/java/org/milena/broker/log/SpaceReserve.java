@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 final class SpaceReserve {
 
     static final String NAME = "milena-reserve";
-    /** The checkpoints of ten thousand partitions need less than one MiB, and so does deleting those partitions in the metadata database. */
+    /** Writing the checkpoints of ten thousand partitions needs less than one MiB, and so does deleting them from the metadata database. */
     static final int BYTES = 4 << 20;
     /** Below this much free space, the reserve is released without waiting for a write to fail. */
     static final int LOW_SPACE_BYTES = 1 << 20;
@@ -109,8 +109,8 @@ final class SpaceReserve {
     }
 
     /**
-     * Writes twice the reserve's size and then truncates the file. Otherwise the space freed by the previous reserve would suffice, with no room left
-     * for anything else.
+     * Creates the reserve, or returns false if the disk is too full. Writes twice the reserve's size and then truncates the file, to prove that space
+     * remains besides the reserve. Otherwise the new reserve could use up exactly the space that releasing the previous one has freed.
      */
     private boolean create() throws IOException {
         byte[] bytes = new byte[LOW_SPACE_BYTES];
@@ -122,7 +122,7 @@ final class SpaceReserve {
             }
             handle.truncate(BYTES);
             return true;
-        } catch (Disk.FullException e) { // reported only when a write that needs the space fails
+        } catch (Disk.FullException e) { // not logged here: a full disk is reported when a real write fails
             disk.delete(file);
             return false;
         }

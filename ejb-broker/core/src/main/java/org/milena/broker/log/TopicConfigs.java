@@ -35,7 +35,7 @@ final class TopicConfigs {
         });
     }
 
-    /** Like {@link #remove}, for a log that is deleted. Deleting the last log of a topic also drops the topic's configs. */
+    /** Like {@link #remove}, which only stops tracking a log, but for a log that is deleted. Deleting a topic's last log also drops its configs. */
     void delete(SegmentedLog log) {
         remove(log);
         logs.compute(log.topicId(), (id, topicLogs) -> {
@@ -55,6 +55,7 @@ final class TopicConfigs {
         configs.put(topicId, topicConfigs);
     }
 
+    /** Reads the configs from the file in the log's directory; empty if none are stored there. */
     Optional<Map<String, String>> read(SegmentedLog log) {
         try {
             return TopicConfigsFile.read(log.directory().disk(), log.path());
@@ -84,7 +85,7 @@ final class TopicConfigs {
         }
     }
 
-    /** Returns the topics that these logs belong to, each with its stored configs. */
+    /** Returns the topics that these logs belong to, each with the configs that are stored with its logs. Also remembers those configs. */
     List<FoundTopic> topicsOf(Collection<SegmentedLog> logs) {
         Map<String, List<SegmentedLog>> byTopic = new TreeMap<>();
         logs.forEach(log -> byTopic.computeIfAbsent(log.topicPartition().topic(), t -> new ArrayList<>()).add(log));

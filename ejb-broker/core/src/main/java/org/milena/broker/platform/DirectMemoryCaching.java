@@ -18,15 +18,18 @@ import org.milena.broker.resource.DeviceReads;
 import org.milena.broker.resource.JavaProcess;
 import org.milena.broker.time.Scheduler;
 
-/** Runs the segment cache in direct memory. Infinispan is loaded only in a cluster, and only when a partition has several replicas. */
+/**
+ * Runs the {@link SegmentCache}, which holds the tails of the logs, in direct memory. In a cluster, the replicas of a partition share their cached
+ * records through Infinispan, see {@link ReplicaGroups}. Infinispan is loaded only when a partition has several replicas.
+ */
 final class DirectMemoryCaching implements Caching, AutoCloseable {
 
-    /** By default the JVM allows as much direct memory as heap. */
+    /** The capacity of the local store. By default the JVM allows as much direct memory as heap, and the network layer needs some of it. */
     private static final long QUARTER_OF_HEAP = Runtime.getRuntime().maxMemory() / 4;
     private static final long MAX_DEFAULT_BYTES = 1 << 30;
-    /** The replicated caches start after a delay, because catching up with the leaders has priority. */
-    private static final long FIRST_REVIEW_MS = 3_000;
-    private static final long REVIEW_MS = 500;
+    /** The Infinispan caches start after a delay, so that a starting broker's replicas first catch up with their leaders. */
+    private static final long FIRST_TICK_MS = 3_000;
+    private static final long TICK_MS = 500;
 
     private final Threads threads;
     private final ExecutorService worker;
@@ -41,6 +44,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
                 local, worker, DeviceReads::bytes);
     }
 
+    /** A negative config value selects the default size. */
     private static long limit(BrokerConfig config) {
         long bytes = config.longValue("milena.segment.cache.bytes");
         return bytes < 0 ? Math.min(MAX_DEFAULT_BYTES, QUARTER_OF_HEAP) : bytes;
@@ -75,7 +79,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
     private final class InfinispanReplication implements Replication {
 
         private final ReplicaGroups groups;
-        private final Scheduler reviewer = threads.scheduler("cache-groups");
+        private final Scheduler scheduler = threads.scheduler("cache-groups");
         private final CacheSizeCheck sizeCheck = new CacheSizeCheck(JavaProcess.totalMemory(), Runtime.getRuntime().maxMemory());
         private volatile boolean started;
 
@@ -86,14 +90,14 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
         @Override
         public void start() {
             started = true;
-            reviewer.schedule(FIRST_REVIEW_MS, this::review);
+            scheduler.schedule(FIRST_TICK_MS, this::tick);
         }
 
-        private void review() {
+        private void tick() {
             if (!disabled) {
                 sizeCheck.check(cache.limit());
                 groups.review();
-                reviewer.schedule(REVIEW_MS, this::review);
+                scheduler.schedule(TICK_MS, this::tick);
             }
         }
 
@@ -106,10 +110,10 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
         public void stop() {
             disable();
             if (started) {
-                reviewer.execute(groups::close);
+                scheduler.execute(groups::close);
             }
             try {
-                Resources.stop("cache-groups", List.of(reviewer));
+                Resources.stop("cache-groups", List.of(scheduler));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

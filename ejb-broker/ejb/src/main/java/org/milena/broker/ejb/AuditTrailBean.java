@@ -22,6 +22,7 @@ import org.milena.broker.api.operation.Caller;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class AuditTrailBean implements AuditTrail {
 
+    /** The objects that the beans share during startup, including the {@link Broker}. */
     @Inject
     Parts parts;
 

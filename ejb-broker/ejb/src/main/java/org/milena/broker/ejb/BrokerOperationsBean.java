@@ -27,6 +27,7 @@ import org.milena.broker.api.operation.Setting;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class BrokerOperationsBean implements BrokerOperations {
 
+    /** The objects that the beans share during startup, including the {@link Broker}. */
     @Inject
     Parts parts;
 

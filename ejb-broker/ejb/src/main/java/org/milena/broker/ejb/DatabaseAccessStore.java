@@ -43,7 +43,10 @@ public final class DatabaseAccessStore implements AccessStore {
         });
     }
 
-    /** The primary key of a user. A digest contains a colon, so it never equals a simple name. */
+    /**
+     * Returns the primary key of a user. A name that release 0.2 cannot store, because it is too long or contains a colon, is replaced by its digest.
+     * The digest's prefix contains a colon, so it never collides with a name that is stored as is.
+     */
     private static String key(String name) {
         return AccessStore.isSimpleName(name) ? name : "sha256:" + digest(name);
     }
@@ -71,7 +74,10 @@ public final class DatabaseAccessStore implements AccessStore {
         });
     }
 
-    /** @param credential null for a user that was written only by an earlier release */
+    /**
+     * @param credential holds the user's full name and SCRAM data; null for a user that was written only by an earlier release
+     * @param identity   the user's OIDC identity, or null if there is none
+     */
     private static StoredUser user(ConsoleUser stored, UserCredential credential, UserIdentity identity) {
         User user = new User(credential == null ? stored.getName() : credential.getFullName(), Role.valueOf(stored.getRole()), stored.getTopics(),
             stored.getGroups(), stored.isCompany());
@@ -96,7 +102,7 @@ public final class DatabaseAccessStore implements AccessStore {
         return database.callDurably(entities -> {
             AccessRepository repository = new AccessRepository(entities);
             repository.countUserChange();
-            new ClusterRepository(entities).takeTurn(true); // the lock that earlier releases take
+            new ClusterRepository(entities).takeTurn(true); // waits for the controller row's lock, which earlier releases take for this step
             boolean isFirst = repository.users().isEmpty();
             if (isFirst) {
                 save(repository, user);

@@ -25,16 +25,20 @@ import org.milena.persistence.MemberRepository;
 import org.milena.persistence.RegisteredMember;
 
 /**
- * Stores the broker registrations and heartbeats of a cluster in the metadata database. An H2 file is used by only one process, so with H2 the
- * heartbeats are counted in memory, because each write would grow the file.
+ * Stores the broker registrations ({@link Member}s) and heartbeats of a cluster in the metadata database. Each start of a broker registers a new
+ * incarnation, a number comparable to Kafka's broker epoch. A level is a {@linkplain ClusterView#level feature level}.
+ *
+ * <p>Every write except a heartbeat begins with {@code takeTurn(true)}, which waits for the lock on the {@link Controller} row, so the writes of all
+ * brokers run one at a time. An H2 database is used by only one process. With H2 the heartbeats are therefore counted in memory, because each write
+ * would grow the file.
  */
 public final class DatabaseMemberStore implements MemberStore {
 
     private static final int SECRET_BYTES = 32;
     private static final Pattern BASE64_SECRET = Pattern.compile("[A-Za-z0-9+/]{43}=");
     /**
-     * A broker's {@link BrokerSecurity} is stored as the host of one more address, after the real ones and under a name that no listener can have.
-     * Release 0.2 reads it as an address and never uses it (decision 30).
+     * The listener name of a pseudo-address, whose host holds the broker's encoded {@link BrokerSecurity}. It is stored after the real addresses, and
+     * no real listener can have this name. Release 0.2 reads it as an address and never uses it (docs/decisions/0030-pinned-keys-between-brokers.md).
      */
     private static final String SECURITY = "#security";
 
@@ -84,15 +88,16 @@ public final class DatabaseMemberStore implements MemberStore {
     }
 
     private Member member(RegisteredMember row) {
-        RegisteredMember.Details about = row.getDetails();
-        List<Address> stored = about.addresses().stream().map(DatabaseMemberStore::address).toList();
+        RegisteredMember.Details details = row.getDetails();
+        List<Address> stored = details.addresses().stream().map(DatabaseMemberStore::address).toList();
         BrokerSecurity security = stored.stream().filter(address -> address.listener().equals(SECURITY)).findAny()
                 .map(address -> BrokerSecurity.decode(address.host())).orElse(BrokerSecurity.NONE);
         return new Member(row.getId(), row.getIncarnation(), row.getBeats() + localHeartbeats.getOrDefault(row.getId(), 0L),
-                Member.State.valueOf(about.state()),
-                stored.stream().filter(address -> !address.listener().equals(SECURITY)).toList(), about.rack(), about.level(), security);
+                Member.State.valueOf(details.state()),
+                stored.stream().filter(address -> !address.listener().equals(SECURITY)).toList(), details.rack(), details.level(), security);
     }
 
+    /** Parses {@code listener://host:port}. */
     private static Address address(String text) {
         int host = text.indexOf("://");
         int port = text.lastIndexOf(':');
@@ -152,7 +157,7 @@ public final class DatabaseMemberStore implements MemberStore {
                 throw stale(broker, incarnation);
             }
             if (controller.getEpoch() != expectedEpoch) {
-                return 0L;
+                return 0L; // another broker has become the controller first
             }
             controller.appoint(broker);
             return controller.getEpoch();

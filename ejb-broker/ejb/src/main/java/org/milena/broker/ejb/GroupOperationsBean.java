@@ -30,6 +30,7 @@ import org.milena.broker.api.operation.Page;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class GroupOperationsBean implements GroupOperations {
 
+    /** The objects that the beans share during startup, including the {@link Broker}. */
     @Inject
     Parts parts;
 

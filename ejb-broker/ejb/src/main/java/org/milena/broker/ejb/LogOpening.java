@@ -15,8 +15,8 @@ import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Creates the broker and opens its logs. If the metadata database can be shared, this waits until the database is open, because the database
- * determines the broker id. Otherwise the logs are opened without waiting for the database.
+ * Creates the broker and opens its logs. If the metadata database may be shared with other brokers, it determines the broker id, so the logs are
+ * opened only after the database. Otherwise the logs are opened without waiting for the database.
  */
 final class LogOpening {
 
@@ -28,7 +28,10 @@ final class LogOpening {
     private FixedContextThreadFactory brokerThreads;
     private Broker broker;
 
-    /** @param transactions the application server's registry */
+    /**
+     * @param parts        the objects that the beans share during startup; the new {@link Broker} is added to them
+     * @param transactions the application server's registry, used to find this server's {@linkplain ServerName name in XA transactions}
+     */
     LogOpening(Parts parts, ThreadFactory threads, TransactionSynchronizationRegistry transactions) {
         this.parts = parts;
         this.threads = threads;

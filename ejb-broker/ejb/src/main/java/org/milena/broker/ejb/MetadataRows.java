@@ -26,9 +26,13 @@ import org.milena.persistence.PartitionTable.State;
 import org.milena.persistence.Topic;
 import org.milena.persistence.TopicRepository;
 
-/** Reads topics and configs from the metadata tables, within the transaction of the entity manager. */
+/**
+ * Reads topics and configs from the metadata tables, within the transaction of the entity manager. The nested maps of configs are keyed by resource
+ * type, resource name and config key.
+ */
 record MetadataRows(EntityManager entities) {
 
+    /** The resource type of topic configs. */
     static final String TOPIC = "topic";
 
     Snapshot all() {
@@ -37,6 +41,10 @@ record MetadataRows(EntityManager entities) {
         return new Snapshot(topics(repository.topics(), new PartitionTable(entities).all(), configs), configs, deletedTopicIds());
     }
 
+    /**
+     * Returns what has changed after the {@link Change} with this number. Returns all metadata instead if the number is 0, if the change log no
+     * longer reaches back that far, or if too many topics have changed.
+     */
     Changes changesSince(long lastSeenChange) {
         ClusterRepository cluster = new ClusterRepository(entities);
         Controller controller = cluster.controller();
@@ -57,8 +65,9 @@ record MetadataRows(EntityManager entities) {
     }
 
     /**
-     * The change log does not say whether an id is a topic's or an ACL's. Each id that names no topic is reported as both a deleted topic and a
-     * changed ACL, and a follower ignores the deletion of something that it does not have.
+     * Returns the current ACL entry for each id, or null where there is none. The change log lists the ids of changed ACLs among the topic ids. Each
+     * id that names no topic is therefore reported as both a deleted topic and a changed ACL. The reading broker ignores the deletion of something
+     * that it does not have.
      */
     private Map<String, String> acls(Set<Uuid> ids) {
         ConfigRepository configs = new ConfigRepository(entities);
@@ -67,10 +76,10 @@ record MetadataRows(EntityManager entities) {
         return entries;
     }
 
-    private Changes fullSnapshot(long changes) {
+    private Changes fullSnapshot(long lastChange) {
         Snapshot snapshot = all();
         snapshot.configs().remove(TOPIC);
-        return new Changes(changes, true, snapshot.topics(), Set.of(), snapshot.configs(), snapshot.deleted());
+        return new Changes(lastChange, true, snapshot.topics(), Set.of(), snapshot.configs(), snapshot.deleted());
     }
 
     private List<TopicRow> topics(Collection<UUID> ids) {

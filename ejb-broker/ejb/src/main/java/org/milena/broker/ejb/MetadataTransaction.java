@@ -9,8 +9,8 @@ import org.milena.persistence.ClusterRepository;
 import org.milena.persistence.Controller;
 
 /**
- * One update of topics, partitions or configs in the metadata database. It holds the lock on the controller row, so updates run one at a time. It
- * records what it has changed in the change log, which the other brokers read.
+ * One update of topics, partitions or configs in the metadata database. It holds the lock on the {@link Controller} row, so updates run one at a
+ * time. It records what it has changed in a numbered entry of the change log, from which the other brokers learn what to reload.
  */
 final class MetadataTransaction {
 
@@ -33,7 +33,7 @@ final class MetadataTransaction {
      * @throws NotControllerException if there is a newer controller, or the database has lost changes that this controller wrote
      */
     static MetadataTransaction begin(EntityManager entities, long controllerEpoch, long lastChange) {
-        Controller controller = new ClusterRepository(entities).takeTurn(true);
+        Controller controller = new ClusterRepository(entities).takeTurn(true); // true: wait for the lock
         if (controllerEpoch != 0 && controllerEpoch != controller.getEpoch()) {
             throw new NotControllerException("Controller epoch " + controllerEpoch + " has ended; the current epoch is " + controller.getEpoch());
         }
@@ -58,12 +58,12 @@ final class MetadataTransaction {
         changed = true;
     }
 
-    /** Records that the list of deleted topics has changed. */
+    /** Records a change to the list of deleted topics whose logs may still exist. Brokers reload that list after every change. */
     void markDeletedTopicsChanged() {
         changed = true;
     }
 
-    /** Writes the change log entry if anything has changed, and returns the total number of changes so far. */
+    /** Writes the change log entry if anything has changed, and returns the number of the latest change. */
     long end() {
         if (changed) {
             new ClusterRepository(entities).tell(controller, topics, configsChanged);
@@ -72,7 +72,7 @@ final class MetadataTransaction {
         return controller.getChanges();
     }
 
-    /** Advances the counters instead of making a change, see {@link org.milena.broker.metadata.MetadataStore#countAbove}. */
+    /** Raises the change number and the controller epoch above these values, which brokers saw before the database was rolled back. */
     void countAbove(long changes, long epoch) {
         controller.countAbove(changes, epoch);
     }

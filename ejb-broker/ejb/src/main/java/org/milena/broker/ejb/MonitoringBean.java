@@ -21,6 +21,7 @@ import org.milena.broker.api.Monitoring;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class MonitoringBean implements Monitoring {
 
+    /** The objects that the beans share during startup, including the {@link Broker}. */
     @Inject
     Parts parts;
 

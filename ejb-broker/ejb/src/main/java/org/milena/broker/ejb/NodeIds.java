@@ -39,7 +39,7 @@ final class NodeIds {
     /** Has the name and format of the file in which Kafka stores the cluster id and broker id in each log directory. */
     private static final String FILE = "meta.properties";
 
-    /** A live broker sends three heartbeats during this many pauses of {@link #PAUSE_MS}. */
+    /** How often {@link #rejectDuplicateId} checks for a heartbeat, {@link #PAUSE_MS} apart. A live broker sends three heartbeats in that time. */
     private static final int HEARTBEAT_CHECKS = 15;
     static final int PAUSE_MS = 100;
 
@@ -65,6 +65,8 @@ final class NodeIds {
     }
 
     /**
+     * Returns the configured id, or else the stored one, or else a newly allocated one ({@link #STANDALONE_ID} if the database is not shared).
+     *
      * @param configured {@code node.id}, if it is set
      * @throws ConfigException if this server cannot join the database's cluster; the message states the remedy
      * @throws org.apache.kafka.common.errors.UnsupportedVersionException if its release is too old for the cluster; the message states the remedy
@@ -104,7 +106,10 @@ final class NodeIds {
                 .collect(Collectors.joining(" and "));
     }
 
-    /** A broker of an earlier release cannot share its database, because it does not register and leads every partition that it finds. */
+    /**
+     * Rejects a database in which no broker is registered but other brokers have replicas. It belongs to a release without cluster support, which
+     * does not register and would lead every partition that it finds.
+     */
     private void rejectIfOwnedByOldRelease(OptionalInt id) {
         if (!members.view().members().isEmpty()) {
             return;
@@ -118,6 +123,7 @@ final class NodeIds {
         }
     }
 
+    /** Returns the ids of all brokers that have a replica. */
     private static TreeSet<Integer> replicas(Snapshot stored) {
         return stored.topics().stream().flatMap(topic -> topic.partitions().stream()).flatMap(partition -> partition.replicas().stream())
             .collect(Collectors.toCollection(TreeSet::new));
@@ -166,7 +172,7 @@ final class NodeIds {
         }
     }
 
-    /** Reads the log directories before the data directory, because the id that their logs were written under takes precedence. */
+    /** Reads each {@code meta.properties}. The log directories come first, because the id under which the logs were written takes precedence. */
     private List<Identity> identities() {
         List<Identity> found = new ArrayList<>();
         for (Path directory : Stream.concat(logDirectories.stream(), Stream.of(dataDirectory)).toList()) {

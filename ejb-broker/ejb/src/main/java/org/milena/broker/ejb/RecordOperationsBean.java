@@ -23,6 +23,7 @@ import org.milena.broker.api.operation.RecordOperations;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class RecordOperationsBean implements RecordOperations {
 
+    /** The objects that the beans share during startup, including the {@link Broker}. */
     @Inject
     Parts parts;
 

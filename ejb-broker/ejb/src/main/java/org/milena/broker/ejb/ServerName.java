@@ -5,7 +5,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.milena.broker.api.Configuration.Setting;
 
-/** Determines this server's name in XA transactions. It is the name that the connector uses for transactions with the broker in its own server. */
+/**
+ * Determines the name that identifies this application server in XA transactions. Milena's JCA connector uses the same name for its transactions
+ * with the broker in the same server.
+ */
 final class ServerName {
 
     private ServerName() {

@@ -31,6 +31,7 @@ import org.milena.broker.api.operation.TopicQuery;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class TopicOperationsBean implements TopicOperations {
 
+    /** The objects that the beans share during startup, including the {@link Broker}. */
     @Inject
     Parts parts;
 

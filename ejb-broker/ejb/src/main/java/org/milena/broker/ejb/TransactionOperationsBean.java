@@ -28,6 +28,7 @@ import org.milena.broker.api.operation.UnfinishedTransaction;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class TransactionOperationsBean implements TransactionOperations {
 
+    /** The objects that the beans share during startup, including the {@link Broker}. */
     @Inject
     Parts parts;
 

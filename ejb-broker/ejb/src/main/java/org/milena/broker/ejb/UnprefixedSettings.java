@@ -16,8 +16,9 @@ import org.milena.broker.log.ForeignFiles;
 import org.milena.broker.log.NioDisk;
 
 /**
- * The server-wide configs that Milena uses although they have Kafka's plain names, without Milena's prefix. They may be meant for another
- * application. If they name that application's log directory, its log cleanup would delete Milena's records.
+ * The broker configs that Milena has taken from the application server's environment under their plain Kafka names, such as {@code log.dirs}, without
+ * {@link Settings#PREFIX}. Such a config may be meant for another application in the same server. If it names a directory of that application, the
+ * application's cleanup of old log files would delete Milena's segment files.
  *
  * @param configs the configs by key, with credentials in URLs masked
  */

@@ -8,7 +8,7 @@ import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseException;
 import org.milena.persistence.DatabaseSettings;
 
-/** On the first start with another metadata database, copies the users, tokens and audit trail from the H2 file that was used until then. */
+/** Copies the console users, tokens and audit trail out of the H2 file when the broker first starts with a different metadata database. */
 final class UserMigration {
 
     private static final System.Logger LOG = System.getLogger(UserMigration.class.getName());

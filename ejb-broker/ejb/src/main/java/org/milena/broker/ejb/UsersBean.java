@@ -22,7 +22,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 
-/** Exposes the login and management of the users of the console and the REST API to components in the same application server. */
+/** Exposes login and user management for the web console and the REST API to components in the same application server. */
 @Startup
 @Singleton(name = "Users")
 @DependsOn("Housekeeping")
@@ -30,6 +30,7 @@ import org.milena.broker.api.operation.Caller;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class UsersBean implements Users {
 
+    /** The objects that the beans share during startup, including the {@link Broker}. */
     @Inject
     Parts parts;
 
@@ -38,6 +39,7 @@ public class UsersBean implements Users {
     @PostConstruct
     void start() {
         Broker broker = parts.get(Broker.class);
+        // admit() loads the users, and creates an administrator at the very first start.
         StartPhase.run(parts, "users", () -> broker.admit(parts.get(AccessStore.class), parts.get(Settings.class).consolePath()), broker::close);
         users = broker.access().users();
     }

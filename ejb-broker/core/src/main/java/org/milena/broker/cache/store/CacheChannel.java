@@ -26,8 +26,8 @@ import org.jgroups.util.Responses;
 import org.jgroups.util.SocketFactory;
 
 /**
- * Creates the JGroups channel of the segment cache. Its view determines only which brokers share a cache, and leader elections do not wait for it, so
- * its timeouts are long.
+ * Creates the JGroups channel over which Infinispan shares the segment cache between brokers. The channel's membership view determines only which
+ * brokers share a cache. Leader elections do not depend on that view, so the channel's timeouts can be long.
  */
 final class CacheChannel implements JGroupsChannelConfigurator {
 
@@ -66,7 +66,7 @@ final class CacheChannel implements JGroupsChannelConfigurator {
     public JChannel createChannel(String name) throws Exception {
         PeerTransport transport = new PeerTransport(link);
         transport.setBindAddress(InetAddress.getLoopbackAddress()); // nothing is bound; if unset, JGroups searches the interfaces and logs a warning
-        transport.setBindPort(1);
+        transport.setBindPort(1); // a placeholder, like the address
         transport.useVirtualThreads(false);
         transport.getThreadPool().setMaxThreads(MAX_THREADS);
         transport.setThreadFactory(new DefaultThreadFactory("jgroups", true) {

@@ -26,8 +26,8 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * Carries JGroups packets between brokers, as SegmentCachePacket requests on connections that are authenticated with the cluster secret
- * (decision 21). A packet may be lost, in which case JGroups retransmits it.
+ * Carries the JGroups packets of the shared segment cache between brokers, as SegmentCachePacket requests on connections that are authenticated with
+ * the cluster secret (docs/decisions/0021-jgroups-without-a-port.md). A packet may be lost, in which case JGroups retransmits it.
  */
 public final class CacheLink {
 
@@ -45,17 +45,17 @@ public final class CacheLink {
     private volatile ObjIntConsumer<byte[]> receiver;
 
     /**
-     * @param deliveries a single thread that passes received packets to JGroups. JGroups code must not run on the event loops, which carry
-     * replication (rule 5 in docs/internals/rules-replication.md)
+     * @param deliveries a single thread that passes received packets to JGroups. JGroups code must not run on the network event loops, where it
+     *                   would delay replication (rule 5 in docs/internals/rules-replication.md)
      */
-    public CacheLink(int self, Peers peers, Supplier<MetadataImage> metadata, Executor deliveries) {
+    public CacheLink(int brokerId, Peers peers, Supplier<MetadataImage> metadata, Executor deliveries) {
         this.deliveries = deliveries;
-        this.brokerId = self;
+        this.brokerId = brokerId;
         this.peers = peers;
         this.metadata = metadata;
     }
 
-    /** Returns the API that receives packets. Only brokers of this cluster may call it. */
+    /** Returns the request handler that receives packets. Only brokers of this cluster may call it. */
     public Api<StructMessage, StructMessage> api() {
         return Api.interBroker(PrivateApiKey.CACHE_PACKET, Routing.addressed(), (context, request) -> {
             ObjIntConsumer<byte[]> currentReceiver = receiver;

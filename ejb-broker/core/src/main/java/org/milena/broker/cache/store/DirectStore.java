@@ -9,8 +9,8 @@ import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.ChunkStore;
 
 /**
- * Stores chunks in direct buffers of this JVM, and frees each buffer when its chunk is removed. Used by a standalone broker, and for partitions that
- * have no replicated cache.
+ * Stores the segment cache's chunks of record batches in direct buffers of this JVM, and frees each buffer when its chunk is removed. Used by a
+ * standalone broker, and for partitions whose cache is not shared with other brokers.
  */
 public final class DirectStore implements ChunkStore {
 

@@ -23,8 +23,8 @@ import org.jgroups.View;
 import org.jgroups.stack.IpAddress;
 
 /**
- * This broker's Infinispan cache manager. Starting or stopping the manager or one of its caches waits for other brokers, so it is done on a dedicated
- * thread.
+ * This broker's Infinispan cache manager, which runs one cache for each {@linkplain ReplicaGroups replica group}. Starting or stopping the manager or
+ * one of its caches waits for other brokers, so callers must do that on a dedicated thread.
  */
 final class Grid implements AutoCloseable {
 
@@ -101,9 +101,9 @@ final class Grid implements AutoCloseable {
     }
 
     /**
-     * Starts the cache of a replica group on this broker. Infinispan then transfers the chunks that the group's other members hold.
+     * Starts the cache that these brokers share. Infinispan then transfers the chunks of record batches that the other brokers already hold.
      *
-     * @param maxBytes limits the size of that transfer; the segment cache enforces its own limit across all stores
+     * @param maxBytes the capacity of the Infinispan cache, which bounds that transfer; the segment cache enforces its own limit across all stores
      */
     GroupStore start(List<Integer> brokers, long maxBytes) {
         String name = brokers.stream().map(String::valueOf).collect(Collectors.joining("-", "replicas-", ""));
@@ -143,6 +143,7 @@ final class Grid implements AutoCloseable {
         }
     }
 
+    /** Returns whether the JGroups coordinator is another broker that the metadata image does not list as live. */
     private boolean isCoordinatorGone() {
         JChannel channel = channel();
         View view = channel == null ? null : channel.getView();

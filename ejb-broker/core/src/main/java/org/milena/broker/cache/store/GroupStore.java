@@ -23,15 +23,16 @@ import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.ChunkStore;
 
 /**
- * This broker's local part of the Infinispan cache of one replica group. Chunks are written to and read from the off-heap data container directly.
- * Nothing is sent to other brokers, because each replica has already fetched the bytes, and no reader waits for a cluster lock or topology.
- * Infinispan copies the container to a member that joins.
+ * This broker's local part of the Infinispan cache of one {@linkplain ReplicaGroups replica group}, a set of brokers that replicate the same
+ * partitions. Chunks of record batches are written to and read from Infinispan's off-heap data container directly, so no reader waits for a cluster
+ * lock or topology. A write is not sent to other brokers, because each replica fetches the same bytes anyway. Infinispan only copies the container to
+ * a broker that joins the cache.
  */
 final class GroupStore implements ChunkStore {
 
     private static final Logger LOG = System.getLogger(GroupStore.class.getName());
 
-    /** A placeholder that is shorter than any chunk. It is not empty, because a member that is joining would receive an empty value as null. */
+    /** The placeholder that {@link #remove} writes, shorter than any chunk. It is not empty, because a joining broker would receive that as null. */
     private static final WrappedBytes REMOVED = new WrappedByteArray(new byte[1]);
 
     private final AdvancedCache<byte[], byte[]> cache;
@@ -51,7 +52,7 @@ final class GroupStore implements ChunkStore {
         return cache.getName();
     }
 
-    /** Returns the topology id, or -1 during a state transfer. The id changes when members join or leave, which may also change the content. */
+    /** Returns Infinispan's topology id, or -1 during a state transfer. It changes when brokers join or leave, which may also change the content. */
     int settledTopology() {
         LocalizedCacheTopology topology = cache.getDistributionManager().getCacheTopology();
         return topology.getPhase() == CacheTopology.Phase.NO_REBALANCE && topology.isSegmentReadOwner(0) ? topology.getTopologyId() : -1;
@@ -106,6 +107,7 @@ final class GroupStore implements ChunkStore {
         return new WrappedByteArray(key.encode());
     }
 
+    /** Runs {@code access}. Returns {@code fallback} instead if the store is closed or closing, or if Infinispan throws. */
     private <T> T whileOpen(T fallback, Supplier<T> access) {
         Lock readLock = closeLock.readLock();
         if (!readLock.tryLock()) {

@@ -20,7 +20,10 @@ final class PeerTransport extends TP {
         this.link = link;
     }
 
-    /** Encodes a broker id as an IP address, because JGroups identifies members only by IP address. Nothing ever connects to the address. */
+    /**
+     * Encodes a broker id as an IP address and port, because JGroups accepts no other kind of address. The low 24 bits of the id select a host in
+     * 127.0.0.0/8. The port is the remaining bits plus 1, so it is never 0. Nothing ever connects to the address.
+     */
     static IpAddress address(int broker) {
         try {
             byte[] host = ByteBuffer.allocate(Integer.BYTES).putInt(LOOPBACK_NET | broker & HOST_MASK).array();
@@ -30,6 +33,7 @@ final class PeerTransport extends TP {
         }
     }
 
+    /** Returns the broker id that {@link #address} has encoded. */
     static int broker(IpAddress address) {
         return address.getPort() - 1 << HOST_BITS | ByteBuffer.wrap(address.getIpAddress().getAddress()).getInt() & HOST_MASK;
     }
@@ -59,7 +63,7 @@ final class PeerTransport extends TP {
     @Override
     public void sendUnicast(PhysicalAddress destination, byte[] data, int offset, int length) {
         int broker = broker((IpAddress) destination);
-        if (broker != link.brokerId()) { // a packet for this broker's own address is meant for an earlier incarnation
+        if (broker != link.brokerId()) { // a packet for this broker's own address is meant for its process before a restart
             link.send(broker, data, offset, length);
         }
     }

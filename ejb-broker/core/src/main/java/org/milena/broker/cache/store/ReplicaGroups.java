@@ -19,9 +19,8 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
  * Maintains one Infinispan cache for each replica group, which is a set of brokers, including this one, that hold the replicas of a partition.
- * Selects
- * the store that the segment cache uses for each partition. Chunks stay in this broker's local store until their group's cache is ready, and if
- * their partition has only one replica.
+ * Selects the store in which the {@link SegmentCache} keeps each partition's chunks of record batches. Chunks stay in this broker's local store until
+ * their group's cache is ready, and always if their partition has only one replica.
  *
  * <p>Threading: {@link #review} and {@link #close} wait for other brokers, and run on one dedicated thread.
  */
@@ -35,7 +34,7 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
     private static final long MIN_GROUP_BYTES = 1 << 20;
     private static final long MAX_GROUP_BYTES = 1L << 40;
     /** The number of calls to {@link #review} that are skipped after a failure. */
-    private static final int BACKOFF_REVIEWS = 20;
+    private static final int BACKOFF_TICKS = 20;
 
     private final SegmentCache cache;
     private final ChunkStore local;
@@ -54,7 +53,7 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
     private List<List<Integer>> targetGroups = List.of();
     /** The segment cache's size limit at the time that the Infinispan caches were started. */
     private long limit;
-    private int reviewsToSkip;
+    private int ticksToSkip;
     private boolean hasFailed;
 
     public ReplicaGroups(SegmentCache cache, ChunkStore local, CacheLink link, Supplier<MetadataImage> metadata, SegmentCache.LogLookup logs,
@@ -80,12 +79,12 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
     }
 
     /**
-     * Must be called twice a second. Starts and stops caches as partitions change, and makes the segment cache adopt the chunks that other members
-     * have sent.
+     * Must be called twice a second. Starts and stops caches as replica assignments change, and makes the segment cache take over the chunks that
+     * other brokers have sent.
      */
     public void review() {
-        if (reviewsToSkip > 0) {
-            reviewsToSkip--;
+        if (ticksToSkip > 0) {
+            ticksToSkip--;
             return;
         }
         try {
@@ -95,12 +94,12 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
             LOG.log(hasFailed ? Level.DEBUG : Level.WARNING, "The segment cache cannot be shared with other brokers. This broker caches only the "
                     + "records that it appends, and will retry. No data is lost", e);
             hasFailed = true;
-            reviewsToSkip = BACKOFF_REVIEWS;
+            ticksToSkip = BACKOFF_TICKS;
             closeAfterFailure();
         }
     }
 
-    /** Must not throw, because no further review is scheduled after an exception. */
+    /** Must not throw, because no further tick is scheduled after an exception. */
     private void closeAfterFailure() {
         try {
             close();
@@ -124,11 +123,11 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
             targetGroups = groups(image);
         }
         stopAllBut(targetGroups);
-        boolean isSettled = true;
+        boolean canStartNext = true;
         for (Map.Entry<List<Integer>, GroupStore> each : started.entrySet()) {
-            isSettled &= reconcile(each.getKey(), each.getValue()) || ready.containsKey(each.getKey());
+            canStartNext &= reconcile(each.getKey(), each.getValue()) || ready.containsKey(each.getKey());
         }
-        if (isSettled) { // start one cache at a time, because each may receive as many bytes as the whole limit
+        if (canStartNext) { // start one cache at a time, because each may receive as many bytes as the whole limit
             targetGroups.stream().filter(group -> !started.containsKey(group)).findFirst().ifPresent(group -> start(group, image.clusterId()));
         }
     }
@@ -144,6 +143,7 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
         if (grid == null) {
             grid = new Grid(link, clusterId, threads);
         }
+        // Infinispan gets twice the limit as headroom; the segment cache evicts at the limit itself.
         started.put(group, grid.start(group, 2 * Math.max(MIN_GROUP_BYTES, Math.min(limit, MAX_GROUP_BYTES))));
     }
 

@@ -17,8 +17,9 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.milena.broker.log.validate.BatchCursor;
 
 /**
- * Copies batches without the records that compaction removes. {@code MemoryRecords.filterTo} of kafka-clients holds all retained records of a batch
- * in memory. This class reads a batch that loses records twice instead, because a batch of a few kilobytes may decompress to gigabytes.
+ * Copies batches for log compaction, leaving out the records that are to be removed. Each batch is streamed once to decide which records to retain.
+ * If it must be rewritten, it is streamed a second time to write them. {@code MemoryRecords.filterTo} of kafka-clients needs only one pass, but holds
+ * all retained records in memory, and a batch of a few kilobytes may decompress to gigabytes. It is used only for the message formats before v2.
  */
 final class BatchFilter {
 
@@ -27,12 +28,12 @@ final class BatchFilter {
     private final BufferSupplier codecBuffers;
     private final byte[] scratchBuffer;
 
-    /** @param piece scratch space, see {@link RecordStream} */
-    BatchFilter(RetentionFilter retention, OffsetMap keys, BufferSupplier codecBuffers, byte[] piece) {
+    /** @param scratchBuffer scratch space, see {@link RecordStream} */
+    BatchFilter(RetentionFilter retention, OffsetMap offsetMap, BufferSupplier codecBuffers, byte[] scratchBuffer) {
         this.retention = retention;
-        this.offsetMap = keys;
+        this.offsetMap = offsetMap;
         this.codecBuffers = codecBuffers;
-        this.scratchBuffer = piece;
+        this.scratchBuffer = scratchBuffer;
     }
 
     /** Appends the retained part of the batches, if any, to {@code out}. */
@@ -61,6 +62,7 @@ final class BatchFilter {
         long largestTimestamp = RecordBatch.NO_TIMESTAMP;
         try (RecordStream records = new RecordStream(batch, codecBuffers, scratchBuffer)) {
             for (int i = 0; records.next(); i++) {
+                // readKey selects the record's key in the offset map, and newest() returns the latest offset of that key.
                 long latestOffset = records.readKey(offsetMap) ? offsetMap.newest() : RetentionFilter.NO_KEY;
                 boolean hasValue = records.hasValue();
                 if (retention.retains(batch, records.offset(), latestOffset, hasValue)) {
@@ -108,7 +110,11 @@ final class BatchFilter {
         }
     }
 
-    /** @param setDeleteHorizon whether the base timestamp is the time at which tombstones and an obsolete marker may be removed (KIP-534) */
+    /**
+     * Copies the header of {@code original} to the start of the rewritten {@code batch}, and updates the fields that have changed.
+     *
+     * @param setDeleteHorizon whether the base timestamp is the time at which tombstones and an obsolete transaction marker may be removed (KIP-534)
+     */
     private static void writeHeader(ByteBuffer batch, ByteBuffer original, int count, long baseTimestamp, long largestTimestamp,
             boolean setDeleteHorizon) {
         batch.put(0, original, original.position(), BatchCursor.RECORDS_OFFSET);

@@ -10,10 +10,11 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /**
- * Iterates over the records of a batch with magic 2 while decompressing it. No record is held in memory: a key is streamed into the offset map, and a
- * value to its destination, through a small buffer.
+ * Iterates over the records of a batch with magic 2 while decompressing it, for log compaction. No record is held in memory: keys are streamed into
+ * the {@link OffsetMap} and retained records to the output, through a small buffer.
  *
- * <p>For each record, call {@link #next}, and then either {@link #readKey} and {@link #hasValue}, or {@link #copyTo}. Unread parts are skipped.
+ * <p>For each record, call {@link #next}, and then either {@link #readKey} and {@link #hasValue}, or {@link #copyTo}. Unread parts are skipped. As an
+ * {@link InputStream}, this class reads the current record only, and throws instead of returning -1 at its end.
  */
 final class RecordStream extends InputStream implements Closeable {
 
@@ -30,11 +31,11 @@ final class RecordStream extends InputStream implements Closeable {
     private long timestampDelta;
     private int offsetDelta;
 
-    /** @param piece scratch space of {@link #SCRATCH_BYTES} bytes, which no other stream uses meanwhile */
-    RecordStream(DefaultRecordBatch batch, BufferSupplier codecBuffers, byte[] piece) {
+    /** @param scratchBuffer scratch space of {@link #SCRATCH_BYTES} bytes, which no other stream uses meanwhile */
+    RecordStream(DefaultRecordBatch batch, BufferSupplier codecBuffers, byte[] scratchBuffer) {
         this.batch = batch;
         this.in = batch.recordInputStream(codecBuffers);
-        this.scratchBuffer = piece;
+        this.scratchBuffer = scratchBuffer;
         this.count = batch.countOrNull();
     }
 
@@ -47,7 +48,7 @@ final class RecordStream extends InputStream implements Closeable {
             return false;
         }
         recordsRead++;
-        remaining = Integer.MAX_VALUE;
+        remaining = Integer.MAX_VALUE; // lets read() consume the record's length field, before the length is known
         remaining = ByteUtils.readVarint(this);
         attributes = read();
         timestampDelta = ByteUtils.readVarlong(this);
@@ -64,13 +65,13 @@ final class RecordStream extends InputStream implements Closeable {
         return batch.baseTimestamp() + timestampDelta;
     }
 
-    /** Reads the record's key and makes it the current key of {@code keys}. Returns false if the record has no key. */
-    boolean readKey(OffsetMap keys) throws IOException {
+    /** Reads the record's key and makes it the current key of {@code offsetMap}. Returns false if the record has no key. */
+    boolean readKey(OffsetMap offsetMap) throws IOException {
         int length = ByteUtils.readVarint(this);
         if (length < 0) {
             return false;
         }
-        keys.key(this, length, scratchBuffer);
+        offsetMap.key(this, length, scratchBuffer);
         return true;
     }
 
@@ -82,6 +83,7 @@ final class RecordStream extends InputStream implements Closeable {
     /** Writes the record unchanged, except that its timestamp delta is relative to {@code baseTimestamp}. */
     void copyTo(DataOutputStream out, long baseTimestamp) throws IOException {
         long delta = timestamp() - baseTimestamp;
+        // The record's new length; the 1 is the attributes byte.
         ByteUtils.writeVarint(1 + ByteUtils.sizeOfVarlong(delta) + ByteUtils.sizeOfVarint(offsetDelta) + remaining, out);
         out.write(attributes);
         ByteUtils.writeVarlong(delta, out);

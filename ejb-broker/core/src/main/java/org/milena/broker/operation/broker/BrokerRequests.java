@@ -25,7 +25,8 @@ import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.RequestRouter;
 
 /**
- * Implements {@link BrokerOperations}. Sends DescribeCluster and DescribeLogDirs itself, and delegates configs, membership and reassignments.
+ * Implements {@link BrokerOperations} by sending Kafka admin requests on behalf of the caller. Sends DescribeCluster and DescribeLogDirs itself, and
+ * delegates the rest to other classes. In the API's terms, a member is a registered broker, a setting is a config, and a move is a reassignment.
  */
 public final class BrokerRequests implements BrokerOperations {
 

@@ -21,8 +21,12 @@ import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.statistics.StatisticsSources;
 
 /**
- * Lists the registered brokers with their state and load, and removes a broker with UnregisterBroker. Listing requires permission to describe the
- * cluster, which is checked by sending DescribeCluster.
+ * Lists the registered brokers (the cluster's members) with their state and load, and removes a broker with UnregisterBroker. Listing requires
+ * permission to describe the cluster, which is checked by sending DescribeCluster. The load counts only the topics that the caller may see.
+ *
+ * @param localId        the id of this broker
+ * @param sources        supplies the broker registrations and this broker's segment cache statistics
+ * @param peerStatistics fetches the segment cache statistics of the other brokers
  */
 public record MembershipRequests(RequestRouter router, int localId, StatisticsSources sources, PeerStatistics peerStatistics) {
 
@@ -54,6 +58,7 @@ public record MembershipRequests(RequestRouter router, int localId, StatisticsSo
         }).toList();
     }
 
+    /** {@code AWAY} means that the broker's heartbeats have stopped although it was not shut down. */
     private static MemberState state(MemberStatus broker) {
         return switch (broker.member().state()) {
             case STOPPED -> MemberState.STOPPED;

@@ -34,17 +34,18 @@ import org.milena.broker.operation.topic.TopicRequests;
 
 /**
  * Plans a balanced replica assignment with {@link PartitionBalance}, and starts, lists and cancels partition reassignments. Changes are sent as
- * AlterPartitionReassignments. Only topics that the caller may see are included.
+ * AlterPartitionReassignments. A {@link Move} is the reassignment of one partition. Only topics that the caller may see are included.
  */
 final class ReassignmentRequests {
 
     private static final Load NO_LOAD = new Load(0, 0, 0);
-    /** Limits the wait for the sizes that show the progress, so that reassignments can be listed and cancelled while a broker hangs. */
+    /** Limits the wait for the replica sizes, which only show progress, so that reassignments can be listed and cancelled while a broker hangs. */
     private static final long SIZES_TIMEOUT_MS = 2_000;
 
     private final RequestRouter router;
     private final LongFunction<CompletableFuture<Void>> delay;
 
+    /** @param delay returns a future that completes after the given number of milliseconds */
     ReassignmentRequests(RequestRouter router, LongFunction<CompletableFuture<Void>> delay) {
         this.router = router;
         this.delay = delay;
@@ -55,6 +56,7 @@ final class ReassignmentRequests {
         return ReplicaSizes.fetch(router, caller).thenApply(sizes -> plan(caller, leaving, sizes));
     }
 
+    /** Computes a {@linkplain #plan(Caller, Set) plan} and starts its reassignments. */
     CompletableFuture<BalancePlan> balance(Caller caller, Set<Integer> leaving) {
         return plan(caller, leaving).thenCompose(plan -> reassign(caller, plan.moves(), Move::to).thenApply(done -> plan));
     }

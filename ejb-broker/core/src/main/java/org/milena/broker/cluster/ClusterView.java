@@ -8,9 +8,9 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  *
  * @param controller      the id of the controller; -1 if there is none
  * @param controllerEpoch increases with each new controller; 0 before the first
- * @param changeNumber    increases with each change of topics, partitions and configs, in commit order
- * @param level           the feature level that all brokers support and may rely on, because a broker with a lower one can no longer join. See
- *                        {@link Membership#LEVEL}
+ * @param changeNumber    a counter in the store that increases with each change of topics, partitions and configs, in commit order
+ * @param level           the cluster's {@linkplain Membership#LEVEL feature level}. All brokers support it and may rely on its features, because a
+ *                        broker with a lower level cannot join
  * @param members         the registered brokers, sorted by id
  */
 public record ClusterView(int controller, long controllerEpoch, long changeNumber, int level, List<Member> members) {

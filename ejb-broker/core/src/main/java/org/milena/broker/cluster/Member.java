@@ -12,13 +12,13 @@ import org.milena.broker.metadata.MetadataImage.Address;
  * @param addresses   the advertised listeners; empty until the listeners are open
  * @param rack        null if the broker has none
  * @param level       the {@linkplain Membership#LEVEL feature level} of the broker's build
- * @param security    is stored only if there are addresses
+ * @param security    tells other brokers how to connect to this one; stored only if there are addresses
  */
 public record Member(int id, long incarnation, long heartbeats, State state, List<Address> addresses, String rack, int level,
                      BrokerSecurity security) {
 
-    public Member(int id, long incarnation, long beats, State state, List<Address> addresses, String rack, int level) {
-        this(id, incarnation, beats, state, addresses, rack, level, BrokerSecurity.NONE);
+    public Member(int id, long incarnation, long heartbeats, State state, List<Address> addresses, String rack, int level) {
+        this(id, incarnation, heartbeats, state, addresses, rack, level, BrokerSecurity.NONE);
     }
 
     /** The lifecycle state of a broker. */

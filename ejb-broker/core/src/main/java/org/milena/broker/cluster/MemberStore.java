@@ -5,8 +5,8 @@ import java.util.Set;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
 
 /**
- * The durable record of the brokers that share a metadata store, and of which one is the controller. Every method blocks, and commits a short
- * transaction of its own.
+ * The durable record of the brokers that share a metadata store, and of which one is the controller. Each start of a broker is a new
+ * <em>incarnation</em>, and registers as a {@link Member}. Every method blocks, and commits a short transaction of its own.
  *
  * <p>Liveness needs no synchronized clocks: the store only counts each broker's heartbeats, and the other brokers watch whether the count advances.
  */
@@ -50,7 +50,8 @@ public interface MemberStore {
     long takeControl(int broker, long incarnation, long expectedEpoch);
 
     /**
-     * Raises the cluster's feature level. Does nothing if a broker with a lower level is registered that is neither stopped nor considered dead.
+     * Raises the cluster's {@linkplain Membership#LEVEL feature level}. Does nothing if a registered broker has a lower level and is neither stopped
+     * nor considered dead.
      *
      * @param deadIncarnations the incarnations that are considered dead; those with a lower level are unregistered
      */
@@ -71,8 +72,8 @@ public interface MemberStore {
     byte[] secret();
 
     /**
-     * The {@link #secret}, followed by a second one while an operator rotates it. A broker authenticates incoming connections with the first one
-     * only. On an outgoing connection it uses whichever secret the other broker proves to have.
+     * Returns the {@link #secret}, followed by a second secret while an operator rotates it. A broker authenticates incoming connections with the
+     * first secret only. On an outgoing connection it uses whichever secret the other broker proves to have.
      */
     default List<byte[]> secrets() {
         return List.of(secret());

@@ -16,7 +16,7 @@ import org.milena.broker.time.BrokerClock;
 
 /**
  * This broker's membership in the cluster. It writes heartbeats to the metadata store, determines which other brokers are alive, and claims the
- * controller role when no live broker has it.
+ * controller role when no live broker has it. A {@link Member} is the registration of one <em>incarnation</em>, which is one start of a broker.
  *
  * <p>A broker is considered dead when its heartbeat count has not advanced for {@link #SESSION_TIMEOUT_MS}, or when its port refuses connections,
  * which happens when its process has ended. Wrongly considering a broker dead causes leader elections, but never loses a record.
@@ -60,20 +60,20 @@ public final class Membership {
          */
         void onHeartbeat(ClusterView view, Map<Integer, Member> live, long ownControllerEpoch);
 
-        /** The last controller epoch that this broker has given up. The broker may claim a new one. */
+        /** The last controller epoch in which this broker has given up the controller role; 0 if none. The broker may claim a new epoch. */
         default long endedEpoch() {
             return 0;
         }
 
         /**
-         * Whether this broker must replace a live controller, because it knows changes that the metadata store has lost and that controller has not
-         * restored.
+         * Whether this broker must replace a live controller. That is the case if the metadata store has lost changes that this broker knows, and
+         * the current controller has not restored them.
          */
         default boolean mustTakeOver() {
             return false;
         }
 
-        /** The metadata store has lost this incarnation's registration. The listener must ensure that its number is not issued again. */
+        /** The metadata store has lost this broker's registration. The listener must ensure that the incarnation number is not issued again. */
         default void onRegistrationLost() {
         }
 
@@ -81,7 +81,7 @@ public final class Membership {
         default void onProcessRolledBack() {
         }
 
-        /** Completes normally when the other broker has responded. */
+        /** Sends a ping to another broker. The future completes normally when that broker has responded. */
         default CompletableFuture<?> ping(int broker) {
             return CompletableFuture.completedFuture(null);
         }
@@ -95,6 +95,7 @@ public final class Membership {
     public record MemberStatus(Member member, boolean isAlive) {
     }
 
+    /** What this broker has observed of one registered broker's liveness. */
     private static final class MemberTracker {
         private long incarnation = -1;
         private long heartbeats = -1;
@@ -125,10 +126,12 @@ public final class Membership {
     private volatile Member ownRegistration;
     private final Set<Long> deadIncarnations = new HashSet<>();
     private volatile List<MemberStatus> statuses = List.of();
-    private Set<Long> stableIncarnations = Set.of();
-    private long stableSinceNanos;
+    private Set<Long> runningIncarnations = Set.of();
+    private long runningUnchangedSinceNanos;
     private long lastCheckNanos;
+    /** The controller epoch while this broker is the controller; otherwise 0. */
     private long controllerEpoch;
+    /** Detects a rollback of this process: the store has then counted more heartbeats than this process has sent. */
     private final HeartbeatCount sentHeartbeats = new HeartbeatCount();
 
     public Membership(MemberStore store, int self, long incarnation, BrokerClock clock, Listener listener) {
@@ -176,7 +179,8 @@ public final class Membership {
         Set<Integer> unregisteredBefore = Set.copyOf(unregistered);
         sentHeartbeats.attempt();
         ClusterView view = heartbeatOrRegister();
-        view.members().stream().filter(member -> member.id() == self && !sentHeartbeats.explains(member.heartbeats())).forEach(this::fence);
+        view.members().stream().filter(member -> member.id() == self && !sentHeartbeats.explains(member.heartbeats()))
+                .forEach(this::leaveAfterRollback);
         Map<Integer, Member> live = findLiveMembers(view);
         unregistered.removeAll(unregisteredBefore);
         if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == listener.endedEpoch()) {
@@ -197,7 +201,8 @@ public final class Membership {
         updateFencing(reachability.isCutOff(others), view, others);
     }
 
-    private void fence(Member own) {
+    /** Registers this broker as STOPPED and throws, because its process was restored from a snapshot or cloned. */
+    private void leaveAfterRollback(Member own) {
         listener.onProcessRolledBack();
         register(new Member(self, incarnation, 0, Member.State.STOPPED, List.of(), own.rack(), own.level()));
         throw new RolledBackException("Broker " + self + " has left the cluster: the metadata database has heartbeats that this process did "
@@ -229,12 +234,12 @@ public final class Membership {
         List<Member> running = view.members().stream()
                 .filter(member -> member.state() != Member.State.STOPPED && !deadIncarnations.contains(member.incarnation())).toList();
         Set<Long> incarnations = running.stream().map(Member::incarnation).collect(Collectors.toSet());
-        if (!incarnations.equals(stableIncarnations)) {
-            stableIncarnations = incarnations;
-            stableSinceNanos = clock.nanoTime();
+        if (!incarnations.equals(runningIncarnations)) {
+            runningIncarnations = incarnations;
+            runningUnchangedSinceNanos = clock.nanoTime();
         }
         int commonLevel = running.stream().mapToInt(Member::level).min().orElse(view.level());
-        if (commonLevel > view.level() && clock.nanoTime() - stableSinceNanos >= TimeUnit.MILLISECONDS.toNanos(LEVEL_RAISE_DELAY_MS)) {
+        if (commonLevel > view.level() && clock.nanoTime() - runningUnchangedSinceNanos >= TimeUnit.MILLISECONDS.toNanos(LEVEL_RAISE_DELAY_MS)) {
             store.raiseLevel(commonLevel, deadIncarnations);
             if (store.view().level() >= commonLevel) { // An older broker may have registered since the heartbeat.
                 LOG.log(Level.INFO, "The cluster now uses feature level {0}, which all brokers support. Brokers of an earlier release can no longer "

@@ -26,18 +26,19 @@ public interface Peers {
     /**
      * Sends a Fetch whose response may be in pooled memory.
      *
-     * @param consumed the caller must complete it after the returned future, also after a failure, and must not read the records afterwards
+     * @param consumed releases the response's memory. The caller must complete it after the returned future has succeeded or failed, and must not
+     *     read the records afterwards
      */
     default CompletableFuture<ApiMessage> fetch(int broker, short version, FetchRequestData request, CompletionStage<?> consumed) {
         return send(broker, ApiKeys.FETCH, version, request);
     }
 
-    /** Sends a private request. An {@linkplain PrivateApiKey#isOptional optional} one may fail with UnsupportedVersionException. */
+    /** Sends a request of Milena's own APIs. An {@linkplain PrivateApiKey#isOptional optional} API may fail with UnsupportedVersionException. */
     CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request);
 
     /**
-     * Returns peers whose requests the receiver authorizes for the given principal, not for this broker. A receiver that cannot take a principal
-     * relies on the sender's authorization, so the sender must always authorize first.
+     * Returns a sender whose requests the receiver authorizes for the given principal, not for this broker. A receiver whose release does not support
+     * forwarded principals relies on this broker's authorization, so the caller must always authorize the request first.
      */
     default Peers onBehalfOf(Principal principal) {
         return this;

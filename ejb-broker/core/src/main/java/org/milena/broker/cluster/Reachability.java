@@ -35,8 +35,8 @@ final class Reachability {
     }
 
     /**
-     * Returns whether this broker is cut off. Once per heartbeat interval it also pings the first of {@code others}, or the next after each
-     * unanswered ping.
+     * Returns whether this broker is cut off from {@code others}, the other live brokers. Once per heartbeat interval it also pings one of them. It
+     * starts with the first, and moves on to the next after each unanswered ping.
      */
     boolean isCutOff(List<Integer> others) {
         if (others.size() < 2) {

@@ -17,12 +17,13 @@ final class ClientInformation {
     private volatile String clientId;
     private volatile String software = "";
     private volatile String version = "";
-    /** By API key, the highest version that was used, plus one. */
+    /** By API key, the highest version that was used plus one, so that 0 means an unused API. */
     private final byte[] versions = new byte[TRACKED_KEYS];
 
     /** Must be called for every request of the connection. */
     void onRequest(Request request) {
-        if (hasSoftwareName || request.apiKey() == null) { // a relayed connection begins with the private requests of the relaying broker
+        // Milena's private APIs have no Kafka API key. Another broker sends them first when it opens a connection on behalf of an application.
+        if (hasSoftwareName || request.apiKey() == null) {
             return;
         }
         if (clientId == null) {

@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * @param mechanism the SASL mechanism; "" if it uses none
  * @param software  the software name that the client has reported (KIP-511); "" if it has reported none
  * @param version   the software version that the client has reported; "" if it has reported none
- * @param versions  by API key, the highest version that the client used before it reported its software, plus one; 0 for an unused API
+ * @param versions  by API key, one more than the highest version that the client used before it reported its software; 0 for an unused API
  */
 public record ConnectedClient(String clientId, InetAddress address, String user, String mechanism, String listener, String software, String version,
                               byte[] versions) {

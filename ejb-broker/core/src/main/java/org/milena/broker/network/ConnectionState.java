@@ -3,13 +3,16 @@ package org.milena.broker.network;
 /**
  * The states of a connection and the allowed transitions between them. {@link Connection#enter} performs the effects of each transition.
  *
+ * <p>A connection starts on a <em>control loop</em>, an event loop that never touches a disk. It may move to a <em>data loop</em>, an event loop that
+ * belongs to a log directory and may block on its disk; see {@link EventLoops}.
+ *
  * <p>Back-pressure is not a state: a connection that pauses reading continues to serve the requests that it has already read.
  */
 enum ConnectionState {
 
     /** The client has connected, and may still be refused. */
     OPENED,
-    /** The connection is served on a control loop, until a request touches a log whose directory has data loops for connections. */
+    /** The connection is served on a control loop, until a request touches a log whose directory can take over the connection. */
     ON_CONTROL_LOOP,
     /** The connection is moving from one event loop to another; nothing is read or written. */
     MOVING,

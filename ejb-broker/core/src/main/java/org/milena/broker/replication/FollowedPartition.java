@@ -20,8 +20,9 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
  * A follower replica on this broker, for one leader epoch. It appends the leader's records to the local log, and truncates the log where it
  * diverges from the leader's. Consumers in this broker's rack may read its committed records (KIP-392).
  *
- * <p>Threading: {@link #begin} and {@link #processPartitionData} may block on the disk, and must be called on the executor of the log's directory.
- * Only one fetch is in flight for the partition at a time, so the records of a response either continue the log or are discarded.
+ * <p>Threading: {@link #begin} and {@link #processPartitionData} may block on the disk. {@code begin} runs before the first fetch, on the thread that
+ * {@link ReplicaReconciler} has for the log directory. {@code processPartitionData} runs on the executor that {@link #execute} uses. Only one fetch
+ * is in flight for the partition at a time, so the records of a response either continue the log or are discarded.
  */
 public final class FollowedPartition implements ReadableReplica {
 
@@ -31,7 +32,7 @@ public final class FollowedPartition implements ReadableReplica {
     /** The size of a batch's base offset and length fields, which its length does not include. */
     private static final int BATCH_OVERHEAD = 12;
 
-    /** A replica without a successful fetch for this long may be far behind. A consumer is expected to read again for this long after a read. */
+    /** How long a fetch from the leader, or a read by a consumer, counts as recent. A replica without a recent fetch may be far behind. */
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
@@ -47,7 +48,9 @@ public final class FollowedPartition implements ReadableReplica {
     private final PartitionLog log;
     private final int leader;
     private final int leaderEpoch;
+    /** Decides whether this log can be continued with records that the leader has compacted. */
     private final CompactedCopy compactedCopy;
+    /** Whether a reassignment is adding this replica, and it was not yet in the ISR when this instance was created. */
     private final boolean isBeingAdded;
     private final Waiters waiters = new Waiters();
     /** Null until a consumer has read from this replica. */
@@ -137,7 +140,7 @@ public final class FollowedPartition implements ReadableReplica {
         return failure;
     }
 
-    /** Why this replica is not up to date; null if it is. */
+    /** Returns a text for operators that says why this replica is not up to date; null if it is. */
     String stallReason(long nowNanos) {
         String lastFailure = failure;
         if (!log.directory().online()) {
@@ -277,8 +280,8 @@ public final class FollowedPartition implements ReadableReplica {
     }
 
     /**
-     * Makes room for a first batch that begins before the log end offset. Leaders send whole batches, and DeleteRecords may have put a log start
-     * offset, where this log was restarted or truncated, in the middle of one.
+     * Truncates or restarts the log if the first fetched batch begins before the log end offset. DeleteRecords can move a log start offset into the
+     * middle of a batch, and this log may have been restarted or truncated at that offset. The leader still sends the whole batch.
      */
     private void prepareForFirstBatch(ByteBuffer records, long leaderStartOffset) {
         long baseOffset = records.remaining() < BATCH_OVERHEAD ? Long.MAX_VALUE : records.getLong(records.position());
@@ -292,6 +295,7 @@ public final class FollowedPartition implements ReadableReplica {
         }
     }
 
+    /** Discards all records, so that the log is empty and begins at {@code offset}. */
     private void restartAt(long offset) {
         log.restartAt(offset);
         highWatermark = offset;
@@ -313,7 +317,7 @@ public final class FollowedPartition implements ReadableReplica {
      * still diverge, which the leader detects with the next fetch.
      */
     private void truncate(FetchResponseData.EpochEndOffset leaderEpochEnd) {
-        EpochEnd localEpochEnd = log.endOffsetForEpoch(leaderEpochEnd.epoch(), -1);
+        EpochEnd localEpochEnd = log.endOffsetForEpoch(leaderEpochEnd.epoch(), /* no current leader epoch */ -1);
         long endOffset = localEpochEnd.equals(EpochEnd.UNKNOWN) ? leaderEpochEnd.endOffset()
                 : Math.min(leaderEpochEnd.endOffset(), localEpochEnd.endOffset());
         if (endOffset < highWatermark()) {
@@ -334,8 +338,8 @@ public final class FollowedPartition implements ReadableReplica {
     }
 
     /**
-     * Handles OFFSET_OUT_OF_RANGE. A log that ends below the leader's log start offset restarts there; one that is too long is truncated to the
-     * leader's high watermark. That loses no records: a log that is too long and has a leader epoch gets a diverging epoch instead of this error.
+     * Handles OFFSET_OUT_OF_RANGE. A log that ends below the leader's log start offset restarts there. A log that is too long is truncated to the
+     * leader's high watermark. That loses no records: if such a log has a leader epoch, the leader responds with a diverging epoch, not this error.
      */
     void handleOutOfRange(long leaderStartOffset, long leaderHighWatermark) {
         if (ended) {

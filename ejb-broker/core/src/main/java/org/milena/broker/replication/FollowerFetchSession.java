@@ -22,6 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class FollowerFetchSession {
 
     private static final int NO_SESSION = 0;
+    /** The session epoch of a request that creates a session. */
     private static final int INITIAL_EPOCH = 0;
 
     /** Identifies a partition by topic id and index. */
@@ -54,19 +55,19 @@ final class FollowerFetchSession {
         return new FollowerFetchSession(FINAL_EPOCH);
     }
 
-    /** Whether the next request must name all partitions, because the leader has no session. */
+    /** Whether the next request is a full fetch, which lists all partitions because the leader has no session. */
     boolean isFull() {
         return epoch == fullFetchEpoch;
     }
 
-    /** Removes a partition with the next request, unless that names it again. */
+    /** Makes the next request remove the partition from the session. If {@link #fillRequest} is asked to fetch the partition again, it stays. */
     void forget(Key key) {
         if (sessionPartitions.containsKey(key)) {
             forgotten.add(key);
         }
     }
 
-    /** Whether any partition stays in the session. */
+    /** Whether the session has any partition that is not about to be forgotten. */
     boolean hasPartitions() {
         return sessionPartitions.size() > forgotten.size();
     }
@@ -96,7 +97,11 @@ final class FollowerFetchSession {
         byTopic.forEach((topic, partitions) -> request.forgottenTopicsData().add(new ForgottenTopic().setTopicId(topic).setPartitions(partitions)));
     }
 
-    /** @return false if the response has a top-level error, such as an unknown session; the next request is then a full one */
+    /**
+     * Updates the session's id and epoch from a response.
+     *
+     * @return false if the response has a top-level error, such as an unknown session; the next request is then a full one
+     */
     boolean handleResponse(FetchResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
             reset();
@@ -106,7 +111,7 @@ final class FollowerFetchSession {
             reset();
         } else {
             id = response.sessionId();
-            epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+            epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1; // Wraps to 1, because 0 would ask for a new session.
         }
         return true;
     }

@@ -16,7 +16,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
  * when to propose shrinking or expanding the ISR.
  *
  * <p>The high watermark is the minimum over the <em>maximal</em> ISR: the last known ISR plus the members of a pending proposal, because the
- * controller may already have stored that proposal (protocol rule 3).
+ * controller may already have stored that proposal (rule 3 in {@code docs/internals/rules-replication.md}).
  *
  * <p>Not thread-safe: {@link ReplicatedCommits} guards it with its lock.
  */
@@ -24,6 +24,7 @@ final class InSyncReplicas {
 
     /** What one follower has reported in this leader epoch. */
     private static final class Progress {
+        /** Identifies the start of the follower's broker that has reported these values, like Kafka's broker epoch. */
         private long incarnation;
         private long endOffset = -1;
         /** Like {@link #endOffset}, but kept when a proposal is rejected, so that operators also see the lag of an offline follower. */
@@ -35,10 +36,10 @@ final class InSyncReplicas {
         /** The follower has confirmed a flush up to this offset. It may have flushed more without being asked. */
         private long flushedOffset;
         private boolean flushing;
-        /** While the follower's fetches skip this partition, the time of its latest fetch; otherwise null. */
+        /** While the follower is {@linkplain #markIdle idle} in this partition, supplies the time of its session's latest fetch; otherwise null. */
         private LongSupplier idleFetchNanos;
 
-        /** Applies the fetches that have skipped this partition. Each found the follower at the log end offset. */
+        /** Counts the session's fetches since the follower became idle as fetches of this partition at the log end offset. Returns this object. */
         private Progress withIdleFetches() {
             if (idleFetchNanos != null) {
                 long fetched = idleFetchNanos.getAsLong();
@@ -53,8 +54,8 @@ final class InSyncReplicas {
     private final long epochStartOffset;
     private final Map<Integer, Progress> followers = new HashMap<>();
     /**
-     * Every ISR member has flushed, or is being asked to flush, up to this offset, because a caller was promised that these records survive a power
-     * failure of all replicas. A follower must flush up to it before it joins the ISR.
+     * A follower must flush up to this offset before it joins the ISR, because a caller may have been promised that these records survive a power
+     * failure of all replicas. It starts at the epoch's start offset. ISR members are asked to flush only when {@link #requireFlush} is called.
      */
     private long requiredFlushOffset;
     private PartitionImage state;
@@ -97,8 +98,8 @@ final class InSyncReplicas {
     }
 
     /**
-     * Records a fetch of a follower whose log ends at {@code endOffset}. Within one incarnation the follower's offset never decreases, because a
-     * lower one comes from a delayed request.
+     * Records a fetch of a follower whose log ends at {@code endOffset}. Within one incarnation the recorded offset never decreases, because a lower
+     * offset can only come from a delayed request.
      *
      * @return false if the broker is not a follower of this partition, or the fetch is from an earlier incarnation
      */
@@ -128,20 +129,24 @@ final class InSyncReplicas {
         return true;
     }
 
-    /** See {@link Partition#markIdle}. */
+    /**
+     * Marks a caught-up follower as idle: until {@link #markActive}, every request of its fetch session counts as a fetch of this partition.
+     *
+     * @return false, without any effect, unless the follower is in the ISR and has reported {@code endOffset}
+     */
     boolean markIdle(Follower follower, long endOffset, LongSupplier sessionFetchNanos) {
         Progress progress = followers.get(follower.broker());
         if (progress == null || progress.incarnation != follower.incarnation() || progress.endOffset != endOffset
                 || progress.leaderEndAtLastFetch != endOffset || !state.isr().contains(follower.broker())) {
             return false;
         }
-        if (progress.idleFetchNanos != sessionFetchNanos) { // G1 rescans an old object after every store of a reference, even of the same one
+        if (progress.idleFetchNanos != sessionFetchNanos) { // Avoids a redundant store, after which the G1 collector would rescan the object.
             progress.idleFetchNanos = sessionFetchNanos;
         }
         return true;
     }
 
-    /** Does nothing if a newer session has marked the follower as idle. */
+    /** Ends the idle state that {@link #markIdle} began. Does nothing if a newer fetch session has marked the follower as idle. */
     void markActive(Follower follower, LongSupplier sessionFetchNanos) {
         Progress progress = followers.get(follower.broker());
         if (progress != null && progress.idleFetchNanos == sessionFetchNanos) {
@@ -234,7 +239,10 @@ final class InSyncReplicas {
         return true;
     }
 
-    /** Also required for joining the ISR: a follower that is at a stalled high watermark would otherwise join and leave the ISR without end. */
+    /**
+     * Whether the follower is at the log end offset, or was caught up within {@code maxLagNanos}. This is also required for joining the ISR: a
+     * follower that is at a stalled high watermark would otherwise join and leave the ISR without end.
+     */
     private static boolean isWithinMaxLag(Progress progress, long leaderEnd, long maxLagNanos, long nowNanos) {
         return progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= maxLagNanos;
     }

@@ -8,7 +8,8 @@ import org.apache.kafka.common.Uuid;
  * A leader's proposal to shrink or expand the ISR, like one partition of Kafka's AlterPartition request.
  *
  * @param version the version of the partition state that the proposal is based on (Kafka's partition epoch)
- * @param isr     the proposed ISR, with the incarnation in which each follower caught up; 0 for the leader and for a follower that has not fetched
+ * @param isr     the proposed ISR. Each entry has the incarnation (broker epoch) in which the follower caught up. The incarnation is 0 for the
+ *     leader, and for a follower that has not fetched
  */
 public record IsrProposal(TopicPartition partition, Uuid topicId, int leaderEpoch, long version, List<Follower> isr) {
 
@@ -17,6 +18,6 @@ public record IsrProposal(TopicPartition partition, Uuid topicId, int leaderEpoc
      */
     @FunctionalInterface
     public interface Sender {
-        void propose(IsrProposal change);
+        void propose(IsrProposal proposal);
     }
 }

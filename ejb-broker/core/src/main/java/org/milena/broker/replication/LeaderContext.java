@@ -17,7 +17,7 @@ import org.milena.broker.time.BrokerClock;
 public record LeaderContext(int broker, BrokerClock clock, IsrProposal.Sender proposals, LongSupplier maxLagMs, ReplicaFlushes flushes,
                             LeaderLease lease, ReplicationQuota quota) {
 
-    /** The context of a standalone broker. */
+    /** The context of a standalone broker, which has no followers. Its lag limit is the largest that can be converted to nanoseconds. */
     public static final LeaderContext STANDALONE = new LeaderContext(-1, BrokerClock.SYSTEM, change -> { }, () -> Long.MAX_VALUE / 1_000_000,
             (broker, topicId, partition, leaderEpoch, end) -> CompletableFuture.completedFuture(null), new LeaderLease(BrokerClock.SYSTEM),
             ReplicationQuota.NONE);

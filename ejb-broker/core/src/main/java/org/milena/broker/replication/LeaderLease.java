@@ -47,11 +47,12 @@ public final class LeaderLease {
         }
     }
 
-    /** Whether a heartbeat has reached the metadata store within the last session, so that this broker's metadata is current. */
+    /** Whether a heartbeat has reached the metadata store within the session timeout, so that this broker's metadata is current. */
     boolean isFresh() {
         return clock.nanoTime() - renewedNanos <= SESSION_NANOS;
     }
 
+    /** Whether this broker may keep leading the partition that {@code commits} belongs to. */
     boolean isHeld(ReplicatedCommits commits) {
         return isFresh() || commits.isConfirmedSince(clock.nanoTime() - SESSION_NANOS);
     }

@@ -28,7 +28,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.transaction.BranchContent;
 
-/** Reads and writes the messages of FlushReplica and SecureTransaction. */
+/**
+ * Reads and writes the messages of two private APIs between brokers. FlushReplica asks a follower to flush its log. SecureTransaction asks a leader
+ * to close a transaction to further records, and to flush the records that it has.
+ */
 public final class PartitionMessages {
 
     private PartitionMessages() {
@@ -66,6 +69,7 @@ public final class PartitionMessages {
         return new TopicPartition(struct.getString(TOPIC.name), struct.getInt(PARTITION.name));
     }
 
+    /** A successful response that lists the transaction's flushed records and offsets. The set is empty for FlushReplica. */
     static Struct response(Set<BranchContent> secured) {
         Struct response = response(Errors.NONE, null);
         return response.set(RECORDS.name, secured.stream().filter(BranchContent.Records.class::isInstance).map(BranchContent.Records.class::cast)

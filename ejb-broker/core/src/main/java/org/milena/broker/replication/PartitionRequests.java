@@ -36,7 +36,8 @@ public final class PartitionRequests implements ReplicaFlushes {
     }
 
     /**
-     * Handles a {@link PrivateApiKey#SECURE_TRANSACTION} request.
+     * Handles a {@link PrivateApiKey#SECURE_TRANSACTION} request, which closes a transaction to further records in one partition and flushes the
+     * records that are there.
      *
      * @param local serves only the partitions that this broker leads. The sender has looked up the leader, so the request is not forwarded
      */

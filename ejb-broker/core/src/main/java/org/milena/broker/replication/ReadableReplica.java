@@ -31,7 +31,7 @@ public interface ReadableReplica {
         return Math.min(highWatermark(), log().firstUnstableOffset());
     }
 
-    /** True when the calling thread may block on this partition's disk. */
+    /** Whether the calling thread belongs to the log directory's executor, and so may block on this partition's disk. */
     default boolean inContext() {
         return log().directory().executor().inContext();
     }
@@ -57,7 +57,7 @@ public interface ReadableReplica {
         return log().endOffsetForEpoch(epoch, leaderEpoch());
     }
 
-    /** Registers a waiter for newly committed records. It may be called before this method returns, and once more after {@link #removeWaiter}. */
+    /** Registers a waiter for newly committed records. The waiter may be called before this method returns, and once after {@link #removeWaiter}. */
     void addWaiter(Waiter waiter);
 
     void removeWaiter(Waiter waiter);

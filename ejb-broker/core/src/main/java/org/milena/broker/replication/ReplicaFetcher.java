@@ -28,9 +28,9 @@ import org.milena.broker.time.Timer;
  * partition is in at most one request at a time, and is fetched again only after the whole response has been appended. So each fetch offset also
  * reports this replica's log end offset to the leader.
  *
- * <p>A request of the main lane may wait at the leader for {@value #MAX_WAIT_MS} ms if there are no new records. A partition that is added
- * meanwhile must not wait that long, because producers may be waiting for this replica. It is fetched on an extra lane until the main lane's request
- * has completed, and then moves to the main lane.
+ * <p>There are two <em>lanes</em>, each a sequence of requests with at most one in flight. A request of the main lane may wait at the leader for
+ * {@value #MAX_WAIT_MS} ms if there are no new records. A partition that is added meanwhile must not wait that long, because producers may be waiting
+ * for this replica. It is fetched on the extra lane until the main lane's request has completed, and then moves to the main lane.
  *
  * <p>A partition stays in the session without being examined until a response mentions it or {@value #REFRESH_MS} ms have passed. A request
  * therefore costs time only for the partitions that change.
@@ -57,7 +57,7 @@ final class ReplicaFetcher {
     /** The delay before a failed fetch is retried. Retries continue until the metadata names another leader. */
     private static final int BACKOFF_MS = 100;
 
-    /** How often all partitions are examined, to report a log start offset that retention has advanced and to record that the leader responds. */
+    /** How often all partitions are examined, even idle ones. This records their fetches as successful, and finds changed log start offsets. */
     private static final int REFRESH_MS = 2_000;
     private static final System.Logger LOG = System.getLogger(ReplicaFetcher.class.getName());
 
@@ -89,6 +89,7 @@ final class ReplicaFetcher {
         private boolean isInFlight;
         /** The current request has a short maximum wait, because the extra lane has partitions to hand over. */
         private boolean hasShortWait;
+        /** Consumers of a partition in the current request wait for the high watermark to advance; see {@link #COMMIT_POLL_MS}. */
         private boolean awaitsCommit;
         /** The number of unfinished appends of the current response, plus one while the response is being dispatched. */
         private int pendingTasks;
@@ -322,7 +323,7 @@ final class ReplicaFetcher {
                 LOG.log(Level.ERROR, "Records of " + state.partition.topicPartition() + " from broker " + leader + " could not be appended", e);
             }
         }
-        if (failure != null) { // StalledReplicas logs it if it lasts
+        if (failure != null) { // StalledReplicas logs the failure if it persists.
             synchronized (this) {
                 backOff(state, failure);
             }

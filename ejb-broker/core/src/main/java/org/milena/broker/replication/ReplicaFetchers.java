@@ -35,7 +35,7 @@ public final class ReplicaFetchers implements AutoCloseable {
     private final Map<Integer, ReplicaFetcher> byLeader = new HashMap<>();
     private boolean closed;
 
-    /** @param self called only when there is a partition to follow, by which time this broker has its incarnation */
+    /** @param self supplies this broker's id and broker epoch. It is called only when there is a partition to follow; both are known by then */
     public ReplicaFetchers(Supplier<Follower> self, Limits limits, Peers peers, Timer timer, BrokerClock clock) {
         this.self = self;
         this.limits = limits;

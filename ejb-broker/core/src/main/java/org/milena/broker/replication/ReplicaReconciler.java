@@ -38,12 +38,13 @@ import org.milena.broker.replication.PartitionReports.Opened;
 
 /**
  * Reconciles this broker's replicas with the metadata. For each new image it makes the broker the leader or a follower of its partitions, creates
- * the logs of <em>planned</em> partitions (those that have never had a leader), and deletes the logs of deleted or reassigned ones. It reports the
- * creation of planned logs and the deletion of topics to the controller. In a cluster, failed disk operations are retried.
+ * the logs of <em>planned</em> partitions, and deletes the logs of deleted or reassigned ones. A planned partition is still being created, and has
+ * never had a leader. The creation of planned logs and the deletion of topics are reported to the controller. In a cluster, this class retries
+ * failures to open, create or delete a log.
  *
  * <p>Threading: {@link #changed} runs on the thread that publishes images and never waits for a disk. Becoming the leader of an open log needs no
- * I/O, so it has happened by the time clients see the image. Logs are opened, created and deleted on the executor of their log directory, so a hung
- * disk delays only its own partitions.
+ * I/O, so it has happened by the time clients see the image. Except in {@link #openAtStartup}, logs are opened, created and deleted on the executor
+ * of their log directory, so a hung disk delays only its own partitions.
  */
 public final class ReplicaReconciler implements MetadataCache.Listener {
 
@@ -53,7 +54,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
     private record DirectoryTopic(TopicImage topic, List<PartitionImage> partitions) {
     }
 
-    /** Identifies the retry of a planned topic's logs. */
+    /** The key under which {@link #failures} retries the creation of a planned topic's logs. */
     private record PlannedTopic(Uuid topicId) {
     }
 
@@ -68,7 +69,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
     private volatile PartitionReports controller;
     /** Whether the metadata is trusted enough to delete the logs of reassigned partitions, and to rename logs of unknown topic ids as strays. */
     private volatile boolean deletesStaleLogs;
-    /** A standalone broker retries nothing: it opens logs only at startup and while a client waits for the result. */
+    /** The failed steps to retry. A standalone broker retries nothing: it opens logs only at startup and while a client waits for the result. */
     private volatile FailedSteps failures = new FailedSteps(retry -> { });
     private volatile MetadataImage image = MetadataImages.empty("");
     /** The latest result of {@link #logConfig}, which a failover requests for each partition of a topic in turn; null before the first. */
@@ -83,16 +84,16 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
     }
 
     /** Must be called before the first image is published. */
-    public void reportTo(PartitionReports newController) {
-        controller = newController;
+    public void reportTo(PartitionReports reports) {
+        controller = reports;
     }
 
     /**
      * Enables what only a broker in a cluster does: retrying failed steps, and deleting the logs of partitions that were reassigned to other brokers.
      * Must be called before the first image is published.
      *
-     * @param isMetadataCurrent false if the metadata is older than the logs. It may then assign a partition to brokers that no longer have its
-     *                          records, so the logs of reassigned partitions are kept
+     * @param isMetadataCurrent false if the metadata is older than the logs, as after a restore of the database. The metadata may then assign a
+     *                          partition to brokers that no longer have its records, so the logs of reassigned partitions are kept
      * @param retryScheduler    runs a retry after a delay, on the thread that publishes images
      */
     public void enableClusterMode(boolean isMetadataCurrent, Consumer<Runnable> retryScheduler) {
@@ -103,6 +104,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
     @Override
     public void changed(MetadataImage before, MetadataImage after) {
         image = after;
+        // underway() holds the topics whose creation or deletion is in progress.
         if (before.underway() != after.underway()) { // Deletions come first: one image may delete a topic and create another with its name.
             added(before.underway().deleted(), after.underway().deleted()).forEach(this::deleteTopicLogs);
         }
@@ -137,7 +139,8 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
         if (before == null || defaultsChanged || configsChanged) {
             partitions.reconfigure(after, logConfig(after));
         }
-        if (configsChanged && !after.configsHeld()) { // Unknown configs are not saved, because the saved copy is trusted if the database is lost.
+        // configsHeld() means that the configs are unknown. They are not saved then, because the saved copy is trusted if the database is lost.
+        if (configsChanged && !after.configsHeld()) {
             saveConfigs(after);
         }
     }
@@ -199,7 +202,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
             TopicPartition tp = new TopicPartition(topic.name(), partition.index());
             List<PartitionImage> single = List.of(partition);
             try {
-                runOnDisk(logs.place(tp, false), () -> {
+                runOnDisk(logs.place(tp, /* isNew */ false), () -> {
                     if (image.topic(topic.id()) != null) { // else it was deleted while this task waited
                         openLogs(topic, single);
                         afterOpen.accept(single);
@@ -297,7 +300,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
                 List.of());
     }
 
-    /** Creates the missing logs of this broker's planned partitions, and reports the existing ones as well, because a new controller needs all. */
+    /** Creates the missing logs of this broker's planned partitions. Logs that exist already are reported too, because a new controller needs all. */
     public void createPlannedLogs(MetadataImage image) {
         createLogs(image.underway().planned().values(), image.brokers());
     }
@@ -318,7 +321,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
             for (PartitionImage partition : topic.partitions()) {
                 if (isFirstLiveReplica(partition, liveBrokers)) {
                     try {
-                        LogDirectory directory = logs.place(new TopicPartition(topic.name(), partition.index()), true);
+                        LogDirectory directory = logs.place(new TopicPartition(topic.name(), partition.index()), /* isNew */ true);
                         topicByDirectory.computeIfAbsent(directory, d -> new ArrayList<>()).add(partition);
                     } catch (RuntimeException e) {
                         reportPlanned(List.of(new Opened(self, topic.id(), partition.index(), -1, e)));
@@ -466,7 +469,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
         }
     }
 
-    /** See {@link PartitionLifecycle#awaitDeleted}. */
+    /** For DeleteRecords: waits until the low watermark has reached {@code offset}, and completes with it. Fails after {@code timeoutMs}. */
     public CompletableFuture<Long> awaitDeleted(TopicPartition partition, long offset, long timeoutMs) {
         return partitions.awaitDeleted(partition, offset, timeoutMs);
     }

@@ -19,7 +19,7 @@ import org.milena.broker.replication.Partition.CommitListener;
 
 /**
  * The commit state of a partition with followers, on its leader and for one leader epoch: the ISR, the high watermark, and the appends that wait to
- * be committed. A record is committed once every replica in the maximal ISR has it; see {@link InSyncReplicas}.
+ * be committed. A record is committed once every replica in the ISR, or in a pending proposal for it, has the record; see {@link InSyncReplicas}.
  *
  * <p>Thread-safe: one lock guards all three. Nothing blocks, and listeners are called without the lock.
  */
@@ -35,7 +35,7 @@ final class ReplicatedCommits {
     /** The offset up to which the leader has written the log, or flushed it if the topic requires that. */
     private long leaderEndOffset;
     private volatile long highWatermark;
-    /** Null while this broker is the leader in this epoch. */
+    /** Why this broker's leadership has ended; null while it is the leader in this epoch. */
     private ApiException endReason;
     /** The log end offset at which {@link #isSettled} last held; -1 after any change. Written under the lock. */
     private volatile long settledEndOffset = -1;
@@ -78,7 +78,13 @@ final class ReplicatedCommits {
         return applyChange(() -> leaderEndOffset = Math.max(leaderEndOffset, endOffset));
     }
 
-    /** Records a fetch of a follower whose log ends at {@code endOffset}. Returns whether the high watermark has advanced. */
+    /**
+     * Records a fetch of a follower.
+     *
+     * @param endOffset    the follower's log end offset
+     * @param logEndOffset the leader's log end offset
+     * @return whether the high watermark has advanced
+     */
     boolean updateFollower(Follower follower, long endOffset, long logEndOffset) {
         return applyChange(() -> replicas.updateFollower(follower, endOffset, logEndOffset, context.clock().nanoTime()));
     }
@@ -109,7 +115,7 @@ final class ReplicatedCommits {
         synchronized (this) {
             settledEndOffset = -1;
             step.run();
-            // Under the lock, or a replica could join the ISR while a high watermark above its log end offset is computed without it.
+            // Computed under the lock. Otherwise a replica could join the ISR meanwhile, and the high watermark could pass its log end offset.
             long next = endReason != null ? highWatermark : replicas.computeHighWatermark(leaderEndOffset, minIsr.getAsInt(), highWatermark);
             if (next > highWatermark) {
                 highWatermark = next;
@@ -146,7 +152,7 @@ final class ReplicatedCommits {
                 TimeUnit.MILLISECONDS.toNanos(context.maxLagMs().getAsLong()), context.clock().nanoTime());
     }
 
-    /** Whether the partition is fully replicated and no append waits. Takes no lock if that was so before, and nothing has changed. */
+    /** Whether the partition is fully replicated and no append waits. Takes no lock if the last call returned true and nothing has changed since. */
     boolean isSettled(long logEndOffset) {
         if (settledEndOffset == logEndOffset) {
             return true;

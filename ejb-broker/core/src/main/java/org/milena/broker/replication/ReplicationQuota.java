@@ -82,7 +82,8 @@ public final class ReplicationQuota {
 
     /**
      * Counts replicated bytes. The traffic of in-sync replicas is not throttled but counts too, because the rate is a limit for all replicas
-     * together. It can overdraw the quota by at most {@link #BURST_SECONDS}, so throttled replicas resume soon after it ends.
+     * together. In-sync traffic can overdraw the quota by at most {@link #BURST_SECONDS} worth of bytes, so throttled replicas resume soon after
+     * that traffic ends.
      *
      * @param lacksCommitted whether the replica lacked committed records
      */

@@ -16,6 +16,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 /** The partitions whose replicas on one broker are throttled by a topic config. Thread-safe; the configs are parsed again only when topics change. */
 final class ThrottledReplicas {
 
+    /** For each topic name, a test for the throttled partition indexes; and the topics that these were parsed from. */
     private record Parsed(Map<Uuid, TopicImage> topics, Map<String, IntPredicate> partitions) {
     }
 

@@ -25,7 +25,7 @@ import org.milena.protocol.PrivateApiKey;
  */
 public final class TransactionPartitions implements TransactionMarkers, TransactionDurability {
 
-    /** The tag of an empty tagged field, unknown to Kafka, which asks the receiver to flush the marker. */
+    /** The tag of an empty tagged field that Milena adds to a marker, to ask the receiver to flush it. Kafka does not define this tag. */
     private static final int FLUSH_TAG = 10_000;
 
     private final int self;
@@ -77,16 +77,16 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
 
     @Override
     public CompletableFuture<Void> write(TopicPartition tp, long producerId, short producerEpoch, int coordinatorEpoch, boolean commit,
-                                         short transactionVersion, boolean flushed) {
+                                         short transactionVersion, boolean mustFlush) {
         int leader = remoteLeader(tp);
         if (leader < 0) {
-            return localMarkers.write(tp, producerId, producerEpoch, coordinatorEpoch, commit, transactionVersion, flushed);
+            return localMarkers.write(tp, producerId, producerEpoch, coordinatorEpoch, commit, transactionVersion, mustFlush);
         }
         WritableTxnMarker marker = new WritableTxnMarker().setProducerId(producerId).setProducerEpoch(producerEpoch)
                 .setCoordinatorEpoch(coordinatorEpoch)
                 .setTransactionResult(commit).setTransactionVersion((byte) transactionVersion)
                 .setTopics(List.of(new WritableTxnMarkerTopic().setName(tp.topic()).setPartitionIndexes(List.of(tp.partition()))));
-        if (flushed) {
+        if (mustFlush) {
             marker.unknownTaggedFields().add(new RawTaggedField(FLUSH_TAG, new byte[0]));
         }
         return markerRequests.write(leader, tp, marker).thenAccept(error -> {
@@ -101,9 +101,10 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
         return marker.unknownTaggedFields().stream().anyMatch(field -> field.tag() == FLUSH_TAG);
     }
 
+    /** Whether the producer has a hanging transaction in a local partition other than the excluded ones. Other brokers are not asked. */
     @Override
-    public boolean hangs(long producerId, Set<TopicPartition> known) {
-        return localMarkers.hangs(producerId, known);
+    public boolean hangs(long producerId, Set<TopicPartition> excluded) {
+        return localMarkers.hangs(producerId, excluded);
     }
 
     @Override
@@ -118,6 +119,7 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
 
     // ---- durability
 
+    /** Has the partition's leader close the transaction to further records and flush it. Completes with the records and offsets that it holds. */
     @Override
     public CompletableFuture<Set<BranchContent>> secure(TopicPartition tp, long producerId, short producerEpoch) {
         int leader = remoteLeader(tp);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.milena.broker.replication.ReadableReplica.Waiter;
 
-/** The waiters of one partition. Thread-safe; {@link #wake} takes no lock if there are none. */
+/** The fetches that wait for a change of one partition. Thread-safe; {@link #wake} takes no lock if there are none. */
 final class Waiters {
 
     private final List<Waiter> waiters = new ArrayList<>(0);

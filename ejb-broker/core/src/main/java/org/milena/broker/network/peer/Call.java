@@ -26,30 +26,29 @@ import org.milena.protocol.StructMessage;
  * @param name          the name of the API, for messages
  * @param correlationId unique among the requests in flight
  * @param frame         the request, including its size prefix
- * @param envelope      the same request wrapped with its principal, for a broker that supports envelopes; null for this broker's own requests
+ * @param envelope      the same request wrapped with the client's principal, sent if the receiver supports that; null for this broker's own requests
  * @param lane          determines which requests may share a connection with this one
  * @param deadlineNanos the {@link System#nanoTime} after which the call fails if there is no response
  * @param reader        parses the response body
  * @param consumed      completes when the response's memory may be reused; null if the caller may keep it
  */
 record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, ByteBuffer envelope, Lane lane, long deadlineNanos,
-        short responseHeaderVersion,
-               Function<ByteBuffer, T> reader, CompletableFuture<T> response, CompletionStage<?> consumed) {
+               short responseHeaderVersion, Function<ByteBuffer, T> reader, CompletableFuture<T> response, CompletionStage<?> consumed) {
 
     private static final AtomicInteger CORRELATION_IDS = new AtomicInteger();
 
     /**
-     * A class of requests that may share a connection. Responses arrive in request order, so a request must never queue behind one that waits for
-     * its effect.
+     * A class of requests that may share a connection. Responses arrive in request order. If request A cannot complete until request B has been
+     * served, B must therefore never queue behind A.
      */
     enum Lane {
         /** A Fetch may wait for records at the other broker, so it never shares a connection. */
         FETCH,
         /** Requests that the receiver serves without sending a request itself; see {@link PrivateApiKey#isDirect}. */
         DIRECT,
-        /** See {@link PrivateApiKey#CACHE_PACKET}. */
+        /** The packets of the segment cache; see {@link PrivateApiKey#CACHE_PACKET}. */
         CACHE,
-        /** May wait for an AddPartitionsToTxn request from the receiver, so such requests must never queue behind it. */
+        /** An UpdateShareState request may make its receiver wait for an AddPartitionsToTxn request, so the two never share a connection. */
         SHARE_STATE,
         /** All other requests. They may safely queue behind each other. */
         ANY
@@ -91,8 +90,9 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
         return new Call<>(name, apiKey, correlationId, frame, wrapped, lane, deadlineNanos, responseHeaderVersion, reader, response, consumed);
     }
 
-    Call<T> pooledUntil(CompletionStage<?> done) {
-        return new Call<>(name, apiKey, correlationId, frame, envelope, lane, deadlineNanos, responseHeaderVersion, reader, response, done);
+    /** Returns a copy whose response may use pooled memory. That memory is reused once {@code released} completes. */
+    Call<T> pooledUntil(CompletionStage<?> released) {
+        return new Call<>(name, apiKey, correlationId, frame, envelope, lane, deadlineNanos, responseHeaderVersion, reader, response, released);
     }
 
     private static ByteBuffer frame(int correlationId, short api, short version, short headerVersion, Message body) {

@@ -17,8 +17,12 @@ import org.milena.broker.network.peer.PeerConnection.EndReason;
 import org.milena.common.retry.Backoff;
 
 /**
- * The pool of connections to one other broker. Responses arrive in request order, so a slow request delays all later ones on its connection. A
- * request therefore uses an idle connection of its {@link Lane} or opens a new one, and shares the least loaded one only if the lane is full.
+ * The pool of connections to one other broker. Responses arrive in request order, so a slow request delays all later ones on its connection. Each
+ * connection therefore serves one {@link Lane}, a class of requests that may safely queue behind each other. A request uses an idle connection of
+ * its lane or opens a new one, and shares the least loaded one only if the lane has reached its connection limit.
+ *
+ * <p>The peer also tracks the <em>relays</em> to that broker. A relay is a {@link RelayedConnection}: a separate socket that carries the requests of
+ * an application in this server.
  *
  * <p>Threading: all state is confined to one event loop. Methods that other threads may call say so.
  */
@@ -28,7 +32,10 @@ final class Peer {
 
     /** Enough that a few slow requests do not delay all others. The FETCH lane has no limit, and the CACHE lane has a single connection. */
     private static final int MAX_CONNECTIONS_PER_LANE = 8;
-    /** A connection that is idle for this long is closed. The last one stays open, so that its loss reveals the end of the other process. */
+    /**
+     * A connection that is idle for this long is closed. The last connection stays open: if the other broker's process exits, that connection breaks,
+     * and this broker notices at once.
+     */
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** The longest delay before a reconnect, and so the longest that a recovered broker stays unnoticed. */
     private static final long MAX_BACKOFF_MS = 1_000;
@@ -110,7 +117,7 @@ final class Peer {
         return connection;
     }
 
-    /** May be called from any thread. */
+    /** Opens a relay for an application. May be called from any thread. */
     RelayedConnection relay(Route route, Runnable onClose) {
         RelayedConnection relay = new RelayedConnection(this, route, onClose);
         loop.execute(() -> {
@@ -129,9 +136,9 @@ final class Peer {
         relays.remove(relay);
     }
 
-    /** Whether a connection by this route is in plaintext although a new one would be encrypted. It takes no further requests. */
-    boolean isOutdated(Route used) {
-        Route current = used.isEncrypted() ? null : client.route(id);
+    /** Whether a connection with this route is in plaintext although a new one would be encrypted. Such a connection takes no further requests. */
+    boolean isOutdated(Route connectionRoute) {
+        Route current = connectionRoute.isEncrypted() ? null : client.route(id);
         return current != null && current.isEncrypted();
     }
 
@@ -141,11 +148,13 @@ final class Peer {
 
     private void startSweeping() {
         if (sweeper == null) {
+            // Several sweeps per request timeout, so that an overdue request fails soon after its deadline.
             long period = Math.max(1, Math.min(1_000, client.settings().requestTimeoutMs() / 4));
             sweeper = loop.scheduleWithFixedDelay(this::sweep, period, period, TimeUnit.MILLISECONDS);
         }
     }
 
+    /** Runs periodically. Fails overdue requests, closes idle or outdated connections, and lets each relay check its handshake timeout and TLS. */
     private void sweep() {
         long now = System.nanoTime();
         for (PeerConnection connection : List.copyOf(connections)) {
@@ -197,7 +206,7 @@ final class Peer {
                 if (reason == EndReason.REFUSED) {
                     client.listener().onConnectionRefused(id);
                 } else if (reason == EndReason.AUTH_FAILED) {
-                    warnUnreachable(cause);
+                    warnAuthenticationFailed(cause);
                 }
                 maybeProbe();
             }
@@ -219,7 +228,7 @@ final class Peer {
         }
     }
 
-    private void warnUnreachable(Throwable cause) {
+    private void warnAuthenticationFailed(Throwable cause) {
         long now = System.nanoTime();
         if (now - nextWarningNanos >= 0) {
             nextWarningNanos = now + WARNING_INTERVAL_NANOS;

@@ -35,7 +35,7 @@ import org.milena.protocol.PrivateApiKey;
 
 /**
  * The network client for requests to the other brokers of the cluster. It keeps one {@link Peer} per broker, and each peer is confined to one
- * control loop, so no locks are needed. Any thread may send requests.
+ * event loop, so no locks are needed. Any thread may send requests.
  */
 public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
 
@@ -44,7 +44,7 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     /** Kafka's default {@code request.timeout.ms}: longer than a request waits at the receiver, and no longer than clients wait. */
     static final long REQUEST_TIMEOUT_MS = 30_000;
 
-    /** By how much a response may exceed the largest record batch, for the other partitions of a Fetch and all fields besides records. */
+    /** By how much a response may exceed the largest record batch. It leaves room for a Fetch's other partitions and for all non-record fields. */
     private static final int RESPONSE_OVERHEAD_BYTES = 16 << 20;
     static final int MAX_ARRAY_SIZE = Integer.MAX_VALUE - 8;
 
@@ -52,8 +52,8 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
      * The configuration of the client.
      *
      * @param self             this broker's id
-     * @param listener         the name of the inter-broker listener; a broker without a listener of this name is reached at its own inter-broker
-     *                         listener
+     * @param listener         the name of this broker's inter-broker listener. Another broker is reached at its listener of the same name or, if it
+     *                         has none, at its own inter-broker listener
      * @param requiresTls      whether this broker encrypts its connections regardless of whether the other brokers require it
      * @param maxRequestBytes  {@code socket.request.max.bytes}. No record batch is larger, so a response is at most 16 MiB larger. Each Fetch in
      *                         flight may hold one such response in memory
@@ -77,7 +77,8 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     private final List<byte[]> secrets;
     private final InterBrokerTls tls;
     private final PeerListener listener;
-    private final PooledByteBufAllocator allocator = new PooledByteBufAllocator(true);
+    private final PooledByteBufAllocator allocator = new PooledByteBufAllocator(/* preferDirect */ true);
+    /** Fetch responses may use a sixteenth of the JVM's direct memory. Responses beyond that go to the heap. */
     private final FetchBuffers fetchBuffers = new FetchBuffers(DirectMemory.max() / 16);
     private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
     private volatile boolean closed;
@@ -148,7 +149,13 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
         return peers.computeIfAbsent(broker, id -> new Peer(this, id, loops.control().next()));
     }
 
-    /** An offline broker is an error, not null: the application would open a socket, and be anonymous on it if the broker is back by then. */
+    /**
+     * Opens a {@link RelayedConnection}, which carries the requests of an application in this server to another broker.
+     *
+     * @return null if the other broker's release accepts no such connections; the application then opens an ordinary socket
+     * @throws IOException if this broker has stopped, or the other one is offline. Returning null for an offline broker would be wrong: if that
+     *                     broker came back meanwhile, the application would be anonymous on its ordinary socket
+     */
     @Override
     public Function<ByteBuffer, CompletionStage<ByteBuffer>> relay(int broker, Runnable onClose) throws IOException {
         Route route = route(broker);

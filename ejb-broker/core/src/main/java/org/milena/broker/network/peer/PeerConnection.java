@@ -48,6 +48,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     private final Peer peer;
+    /** The class of requests that this connection carries. */
     private final Lane lane;
     private final ResponseDecoder decoder = new ResponseDecoder(PeerHandshake.MAX_RESPONSE_BYTES, this::allocateResponse);
     /** The requests that wait for the handshake to complete. */
@@ -55,7 +56,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final Deque<Call<?>> inFlight = new ArrayDeque<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private State state = State.OPENING;
-    /** Null until it connects. */
+    /** The other broker's address and TLS settings. Null until the connection attempt starts. */
     private Route route;
     private Channel channel;
     /** Null until the handshake is complete. */
@@ -77,7 +78,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return unsent.size() + inFlight.size();
     }
 
-    /** Whether it is in plaintext although a new connection would be encrypted. */
+    /** Whether this connection is in plaintext although a new one would be encrypted. */
     boolean isOutdated() {
         return route != null && peer.isOutdated(route);
     }

@@ -24,7 +24,8 @@ import org.milena.protocol.PrivateApiKey;
  *
  * @param remoteBroker  the id of the broker that is expected at the other end
  * @param self          this broker's id
- * @param pin           see {@link Route#pin}
+ * @param secrets       the cluster's secret, and a second one while it is rotated
+ * @param pin           the fingerprint that the other broker's certificate must have; null for a plaintext connection
  * @param deadlineNanos the {@link System#nanoTime} by which the whole handshake must be complete
  */
 record PeerHandshake(int remoteBroker, int self, String clusterId, List<byte[]> secrets, String pin, long deadlineNanos) {
@@ -58,7 +59,10 @@ record PeerHandshake(int remoteBroker, int self, String clusterId, List<byte[]> 
         });
     }
 
-    /** For a connection that is relayed. It sends no ApiVersions request, so that the other broker sees the application's software name. */
+    /**
+     * Runs the handshake for a {@link RelayedConnection}, which carries the requests of an application in this server. It sends no ApiVersions
+     * request, so that the other broker sees the application's software name instead of this broker's.
+     */
     CompletableFuture<Void> runForApplication(Consumer<Call<?>> connection) {
         return prove(connection, Side.RELAY);
     }
@@ -81,17 +85,17 @@ record PeerHandshake(int remoteBroker, int self, String clusterId, List<byte[]> 
         return call.response().thenApply(MemberMessages::response);
     }
 
-    /** Verifies the other end's proof and returns this broker's proof, so that only the expected broker ever receives it. */
+    /** Returns this broker's proof. The other end's proof is verified first, so that only the expected broker ever receives this one. */
     private byte[] proof(Side side, byte[] challenge, Response response) {
         if (!response.clusterId().equals(clusterId) || response.acceptor() != remoteBroker) {
             throw new ClusterAuthorizationException("the process at its address is broker " + response.acceptor() + " of cluster "
                     + response.clusterId() + ". Check advertised.listeners there");
         }
-        MembershipHandshake meeting = new MembershipHandshake(clusterId, self, remoteBroker, challenge, response.challenge(), pin);
+        MembershipHandshake handshake = new MembershipHandshake(clusterId, self, remoteBroker, challenge, response.challenge(), pin);
         byte[] secret = secrets.stream()
-                .filter(each -> response.proof() != null && meeting.verify(Side.CALLED, each, response.proof())).findAny()
+                .filter(each -> response.proof() != null && handshake.verify(Side.CALLED, each, response.proof())).findAny()
                 .orElseThrow(() -> new ClusterAuthorizationException("the process at its address failed to authenticate as that broker. "
                         + "Both brokers must use the same metadata database"));
-        return meeting.proof(side, secret);
+        return handshake.proof(side, secret);
     }
 }

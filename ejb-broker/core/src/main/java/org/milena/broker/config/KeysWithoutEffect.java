@@ -58,7 +58,12 @@ public final class KeysWithoutEffect {
                 : Optional.of("These Apache Kafka configs have no effect in Milena and are ignored: " + String.join(", ", found));
     }
 
-    /** Removes the listeners named in {@code controller.listener.names} from {@code listeners} and {@code advertised.listeners}. */
+    /**
+     * Removes the listeners named in {@code controller.listener.names} from {@code listeners} and {@code advertised.listeners}. Milena has no
+     * controller quorum that would use them.
+     *
+     * @param lookup returns the configured value of any key, including the keys that Milena does not declare
+     */
     static void removeControllerListeners(Map<String, String> staticConfigs, Function<String, Optional<String>> lookup) {
         Optional<String> controllers = lookup.apply("controller.listener.names");
         if (controllers.isEmpty()) {

@@ -29,10 +29,15 @@ final class ListenerProtocols {
         }
     }
 
-    /** @throws ConfigException if the map has no protocol for the listener {@code name} */
-    void check(String key, String listener, String name) {
+    /**
+     * Checks that the listener {@code name}, in upper case, has a protocol. The other parameters serve only the error message.
+     *
+     * @throws ConfigException if the map has no protocol for the listener
+     */
+    void check(String configKey, String listenerText, String name) {
         if (!byName.containsKey(name)) {
-            throw new ConfigException(key, listener, "No security protocol is known for listener " + name + ": add " + name + ":PLAINTEXT to " + KEY);
+            throw new ConfigException(configKey, listenerText,
+                    "No security protocol is known for listener " + name + ": add " + name + ":PLAINTEXT to " + KEY);
         }
     }
 

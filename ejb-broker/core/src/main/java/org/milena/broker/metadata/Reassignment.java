@@ -17,14 +17,14 @@ public record Reassignment(List<Integer> adding, List<Integer> removing) {
     public static final Reassignment NONE = new Reassignment(List.of(), List.of());
 
     /**
-     * Returns the reassignment from the current {@code replicas} to {@code target}, which replaces this one. A replica that this reassignment was
-     * adding and that is not in the new target is dropped at once, unless it has all committed records.
+     * Returns the reassignment from the current {@code replicas} to {@code target}. The result replaces this reassignment. A replica that was still
+     * being added, and that the new target omits, is dropped at once unless it has all committed records.
      *
-     * @param complete the replicas that have all committed records
+     * @param completeReplicas the replicas that have all committed records
      */
-    public Reassignment withTarget(List<Integer> target, List<Integer> replicas, Collection<Integer> complete) {
+    public Reassignment withTarget(List<Integer> target, List<Integer> replicas, Collection<Integer> completeReplicas) {
         return new Reassignment(target.stream().filter(replica -> !replicas.contains(replica) || adding.contains(replica)).toList(),
-                replicas.stream().filter(replica -> !target.contains(replica) && (!adding.contains(replica) || complete.contains(replica))).toList());
+                replicas.stream().filter(replica -> !target.contains(replica) && (!adding.contains(replica) || completeReplicas.contains(replica))).toList());
     }
 
     public boolean isUnderway() {

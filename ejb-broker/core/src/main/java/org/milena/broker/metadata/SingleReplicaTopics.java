@@ -14,13 +14,13 @@ public final class SingleReplicaTopics {
     private SingleReplicaTopics() {
     }
 
-    /** Returns the sorted names of such topics. Internal topics are excluded, because the controller adds their replicas automatically. */
+    /** Returns the sorted names of the topics with a single-replica partition. Internal topics are excluded: the controller adds their replicas. */
     public static List<String> userTopics(MetadataImage image) {
         return image.brokers().size() < 2 ? List.of() : image.topicsByName().values().stream().filter(topic -> !topic.internal()
                 && topic.partitions().stream().anyMatch(partition -> partition.replicas().size() < 2)).map(topic -> topic.name()).sorted().toList();
     }
 
-    /** Returns the sorted names of the internal topics with a partition whose ISR has fewer than two members, as before new replicas catch up. */
+    /** Returns the sorted names of the internal topics with a partition whose ISR has fewer than two members, e.g. while new replicas catch up. */
     public static List<String> internalTopics(MetadataImage image) {
         return image.brokers().size() < 2 ? List.of() : image.topicsByName().values().stream().filter(topic -> topic.internal()
                 && topic.partitions().stream().anyMatch(partition -> partition.isr().size() < 2)).map(topic -> topic.name()).sorted().toList();

@@ -13,8 +13,9 @@ import org.milena.broker.metadata.MetadataImage.Underway;
 import org.milena.broker.metadata.MetadataStore.Changes;
 
 /**
- * Topics with their partitions and configs. Unlike a {@link ResourceKind}, they have tables of their own, are read incrementally and are changed by
- * compare-and-set. Logs are deleted only after an explicit deletion, never because the store merely lacks a topic.
+ * The {@link MetadataKind} for topics with their partitions and configs: it applies the metadata store's topic changes to the image. Unlike a
+ * {@link ResourceKind}, topics have database tables of their own, are read incrementally and are changed by compare-and-set. Logs are deleted only
+ * after an explicit deletion, never because the store merely lacks a topic.
  */
 final class TopicKind implements MetadataKind {
 
@@ -23,7 +24,10 @@ final class TopicKind implements MetadataKind {
         return "topic";
     }
 
-    /** Partitions that have never had a leader become planned. Deleted topics stay in the image until their logs are removed. */
+    /**
+     * Returns the image with the changes applied. The image's {@link Underway} part lists the work that brokers still have to do. Its planned
+     * partitions have never had a leader, and are hidden from clients while their logs are created. Its deleted topics have logs to be removed.
+     */
     @Override
     public MetadataImage apply(MetadataImage image, Changes changes) {
         Set<Uuid> removedIds = removedTopicIds(image, changes);
@@ -38,7 +42,7 @@ final class TopicKind implements MetadataKind {
             if (removed != null) {
                 byName.remove(removed.name(), removed);
             }
-            // A topic that is missing without a deletion was lost by the store, and its logs must be kept.
+            // A full snapshot (whole) may lack a topic that was never deleted. The store has lost that topic, and its logs must be kept.
             boolean isDeleted = !changes.whole() || changes.deleted().contains(id);
             if (isDeleted && (removed != null || removedPlanned != null)) {
                 deleted.put(id, removed == null ? removedPlanned : removed);

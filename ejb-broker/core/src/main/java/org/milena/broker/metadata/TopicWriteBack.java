@@ -17,8 +17,11 @@ import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
 /**
- * The topics' part of a {@link WriteBack}. The image prevails, and each partition that is written gets a leader epoch above any that the store may
- * have lost. A topic that only the store has is kept: it may have been deleted, but it may also be newer than the image, and it may hold records.
+ * The topics' part of a {@link WriteBack}: restores topics from this broker's metadata image to a metadata store that was rolled back. Where the two
+ * differ, the image wins. Each partition that is written gets a leader epoch above any that the store may have lost.
+ *
+ * <p>A topic that only the store has is kept, unless the image shows its deletion or uses its name for another topic. It may have been deleted, but
+ * it may also be newer than the image, and it may hold records.
  */
 final class TopicWriteBack {
 
@@ -28,8 +31,9 @@ final class TopicWriteBack {
     private final WriteBack writeBack;
     private final MetadataStore store;
     private final MetadataImage image;
+    /** True if this broker was the last controller. Otherwise, leaders and ISRs may have changed without its knowledge. */
     private final boolean isImageComplete;
-    private final Set<String> changed = new TreeSet<>();
+    private final Set<String> changedTopicNames = new TreeSet<>();
 
     TopicWriteBack(WriteBack writeBack) {
         this.writeBack = writeBack;
@@ -38,11 +42,12 @@ final class TopicWriteBack {
         this.isImageComplete = writeBack.isImageComplete();
     }
 
-    /** @return the summary for the operator */
+    /** Writes the topics back, and returns a summary for the operator. */
     String run() {
         Map<Uuid, TopicRow> stored = readStoredTopics();
         Map<Uuid, TopicImage> imageTopics = topicsOfImage();
-        imageTopics.keySet().removeAll(store.changesSince(0).deleted()); // Each broker removes their logs at its next start.
+        // Topics that the store lists as deleted are not restored. Each broker removes their logs at its next start.
+        imageTopics.keySet().removeAll(store.changesSince(0).deleted());
         image.underway().deleted().keySet().stream().filter(stored::containsKey).forEach(store::deleteTopic);
         Set<String> names = imageTopics.values().stream().map(TopicImage::name).collect(Collectors.toSet());
         stored.values().stream().filter(row -> !imageTopics.containsKey(row.id()) && names.contains(row.name()))
@@ -51,10 +56,11 @@ final class TopicWriteBack {
         writePartitions(imageTopics.values(), readStoredTopics());
         Set<String> reappeared = stored.values().stream().filter(row -> !imageTopics.containsKey(row.id()) && !names.contains(row.name())
                 && !image.underway().deleted().containsKey(row.id())).map(TopicRow::name).collect(Collectors.toCollection(TreeSet::new));
-        return "Topics that were changed: " + changed + ". Topics that have reappeared, and may have been deleted earlier: " + reappeared + ".";
+        return "Topics that were changed: " + changedTopicNames + ". Topics that have reappeared, and may have been deleted earlier: " + reappeared + ".";
     }
 
     private Map<Uuid, TopicRow> readStoredTopics() {
+        // Change number 0 requests a full snapshot.
         return store.changesSince(0).topics().stream().collect(Collectors.toMap(TopicRow::id, topic -> topic));
     }
 
@@ -70,23 +76,24 @@ final class TopicWriteBack {
         return all;
     }
 
+    /** Restores the topic, its missing partitions and its configs; {@code stored} is null if the store lacks the topic. */
     private void writeTopic(TopicImage topic, TopicRow stored) {
         List<PartitionRow> rows = topic.partitions().stream().map(p -> new PartitionRow(p.index(), -1, p.leaderEpoch(), p.replicas(), p.isr(), 0))
                 .toList();
         if (stored == null) {
             store.createTopic(new TopicRow(topic.id(), topic.name(), topic.internal(), topic.configsHeld(), rows, topic.configs()));
-            changed.add(topic.name());
+            changedTopicNames.add(topic.name());
             return;
         }
         if (stored.partitions().size() < rows.size()) {
             store.addPartitions(topic.id(), rows.subList(stored.partitions().size(), rows.size()));
-            changed.add(topic.name());
+            changedTopicNames.add(topic.name());
         }
         if (!stored.configs().equals(topic.configs())) {
             store.alterConfigs("topic", topic.name(), ResourceKind.difference(stored.configs(), topic.configs()));
-            changed.add(topic.name());
+            changedTopicNames.add(topic.name());
         }
-        if (stored.configsHeld() && !topic.configsHeld()) {
+        if (stored.configsHeld() && !topic.configsHeld()) { // "Held" marks a topic whose configs are unknown.
             store.releaseConfigs(topic.id());
         }
     }
@@ -100,7 +107,7 @@ final class TopicWriteBack {
                 PartitionRow row = rows.get(partition.index());
                 boolean isLost = !isSame(partition, row);
                 if (isLost) {
-                    changed.add(topic.name());
+                    changedTopicNames.add(topic.name());
                 }
                 if (partition.leaderEpoch() >= 0 && (isLost || !isImageComplete)) {
                     int epoch = Math.max(partition.leaderEpoch(), row.leaderEpoch()) + (isImageComplete ? 1 : UNSEEN_EPOCHS);
@@ -114,8 +121,8 @@ final class TopicWriteBack {
     }
 
     /**
-     * If the image is incomplete, the ISR may have shrunk without this broker's knowledge. Only a live leader is then certain to have all committed
-     * records, so the other replicas become merely eligible.
+     * Returns the partition's row without a leader. If the image is incomplete, the ISR may have shrunk without this broker's knowledge. Only a live
+     * leader is then certain to have all committed records, so the other ISR members become eligible replicas (KIP-966).
      */
     private PartitionRow leaderless(PartitionImage partition, int epoch, long version) {
         List<Integer> isr = partition.isr();

@@ -15,7 +15,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users.Token;
 import org.milena.broker.handler.audit.AuditedChange;
 
-/** An {@link AccessStore} in memory, for brokers in tests. Thread-safe. */
+/** An in-memory {@link AccessStore} (users, tokens, secrets and the audit log), for brokers in tests. Thread-safe. */
 public class MemoryAccessStore implements AccessStore {
 
     private final Map<String, StoredUser> users = new TreeMap<>();
@@ -23,9 +23,9 @@ public class MemoryAccessStore implements AccessStore {
     private final List<AuditedChange> audit = new ArrayList<>();
     private final Map<String, String> secrets = new TreeMap<>();
     private long userChanges;
-    private long lastId;
+    private long lastAuditId;
 
-    /** Adds an administrator who cannot log in. The broker then generates none at its start, which would take time. */
+    /** Adds an administrator who cannot log in. This saves the time that a starting broker would take to generate its first administrator. */
     public void addAdministrator(String name) {
         save(new StoredUser(new User(name, Role.ADMINISTRATOR, List.of(), List.of(), false), null, Instant.EPOCH));
     }
@@ -122,7 +122,7 @@ public class MemoryAccessStore implements AccessStore {
         checkAvailable();
         for (AuditedChange change : changes) {
             Entry entry = change.entry();
-            audit.add(0, new AuditedChange(new Entry(++lastId, entry.at(), entry.user(), entry.address(), entry.origin(), entry.operation(),
+            audit.add(0, new AuditedChange(new Entry(++lastAuditId, entry.at(), entry.user(), entry.address(), entry.origin(), entry.operation(),
                     entry.subject(), entry.before(), entry.after(), entry.result()), change.topic(), change.group()));
         }
     }
@@ -130,7 +130,7 @@ public class MemoryAccessStore implements AccessStore {
     @Override
     public synchronized long lastAuditId() {
         checkAvailable();
-        return lastId;
+        return lastAuditId;
     }
 
     @Override
@@ -152,6 +152,6 @@ public class MemoryAccessStore implements AccessStore {
     @Override
     public synchronized void pruneAudit(Instant before, long maxEntries) {
         checkAvailable();
-        audit.removeIf(change -> change.entry().at().isBefore(before) || change.entry().id() <= lastId - maxEntries);
+        audit.removeIf(change -> change.entry().at().isBefore(before) || change.entry().id() <= lastAuditId - maxEntries);
     }
 }

@@ -21,7 +21,10 @@ import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
 
-/** A {@link MetadataStore} and {@link MemberStore} in memory, for brokers in tests. Thread-safe. */
+/**
+ * A {@link MetadataStore} and {@link MemberStore} in memory, for brokers in tests. Each write of topics or configs gets the next change number, so
+ * that a broker can read only what has changed since its last read. Thread-safe.
+ */
 public class MemoryMetadataStore implements MetadataStore, MemberStore {
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -31,7 +34,9 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         private final Map<Uuid, TopicRow> topics = new LinkedHashMap<>();
         private final Map<String, Map<String, Map<String, String>>> configs = new HashMap<>();
         private final Set<Uuid> deleted = new HashSet<>();
+        /** The latest incarnation of each broker id. An incarnation identifies one start, like Kafka's broker epoch; 0 only reserves the id. */
         private final Map<Integer, Long> incarnations = new HashMap<>();
+        /** The registered brokers, by id. */
         private final TreeMap<Integer, Member> members = new TreeMap<>();
         /** The number of the last change of each topic, including deleted topics. */
         private final Map<Uuid, Long> topicChanges = new HashMap<>();
@@ -39,6 +44,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         private final Map<String, Long> aclChanges = new HashMap<>();
         private String clusterId;
         private long nextProducerId;
+        /** The number of the latest change. */
         private long changes;
         /** A reader whose last change number is below this gets a full snapshot. */
         private long fullReadBelow = 1;
@@ -46,6 +52,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         private long lastConfigChange;
         private int controller = -1;
         private long controllerEpoch;
+        /** The cluster's feature level. */
         private int level = 1;
         private byte[] secret;
 
@@ -80,6 +87,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     final Data data;
     /** The controller epoch of this broker's writes: 0 if it is standalone, -1 if it is not the controller. */
     private long writeEpoch;
+    /** The number of the last change made through this instance since {@link #decideAs}, or 0. A lower number in the data reveals a rollback. */
     private long lastChange;
 
     public MemoryMetadataStore() {
@@ -138,6 +146,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         }
     }
 
+    /** Advances the change number and the controller epoch past the given values, and makes every reader's next read a full snapshot. */
     @Override
     public void countAbove(long changes, long controllerEpoch) {
         synchronized (data) {

@@ -42,8 +42,11 @@ public final class ControllerChannel {
     private final long incarnation;
 
     /**
+     * @param self          the id of this broker
+     * @param incarnation   identifies this start of the broker, like Kafka's broker epoch
      * @param localAlterIsr applies ISR changes while this broker is the controller
-     * @param onIsrRefused  notified of each change that fails with INELIGIBLE_REPLICA. After other errors, the leader waits for a newer state
+     * @param onIsrRefused  notified of each change that fails with INELIGIBLE_REPLICA. Other errors are not passed on: the leader waits for a newer
+     *                      partition state from the metadata
      */
     public ControllerChannel(int self, long incarnation, Peers peers, Timer timer,
             Function<List<IsrProposal>, CompletableFuture<List<Errors>>> localAlterIsr, Consumer<IsrProposal> onIsrRefused) {
@@ -67,8 +70,9 @@ public final class ControllerChannel {
     }
 
     /**
-     * Sends a request to the controller, and retries until it is delivered. The request is dropped if there is no controller, if it is this broker,
-     * or if it changes meanwhile: a new controller receives a full report anyway.
+     * Sends a request to the controller, and retries until it is delivered. The request is dropped if there is no controller, if this broker is the
+     * controller, or if the controller has changed when an attempt fails: a new controller receives a full report of this broker's replicas anyway.
+     * A retry that is already scheduled goes to the new controller.
      */
     public void sendWithRetries(PrivateApiKey api, Struct request) {
         Integer destination = controller;
@@ -86,7 +90,7 @@ public final class ControllerChannel {
 
     // ---- ISR changes
 
-    /** Queues an ISR change. It is sent, to any later controller as well, until a controller has accepted or refused it. */
+    /** Queues an ISR change. The change is resent, even across a controller failover, until a controller has accepted or refused it. */
     public void propose(IsrProposal change) {
         synchronized (this) {
             pendingChanges.add(change);

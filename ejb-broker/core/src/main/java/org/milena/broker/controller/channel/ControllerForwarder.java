@@ -18,8 +18,9 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
 /**
- * Sends admin requests to the cluster's controller, and retries while there is none or it is unreachable. A request whose response was lost is
- * executed twice, as when a client retries. Thread-safe; nothing blocks.
+ * Sends admin requests to the cluster's controller, and retries while no controller is known or reachable. A request whose response was lost is
+ * executed twice, as when a client retries. After a response, this broker refreshes its metadata image before it passes the response on, so that
+ * the client sees its own change. Thread-safe; nothing blocks.
  */
 public final class ControllerForwarder implements ControllerRequests {
 
@@ -34,9 +35,12 @@ public final class ControllerForwarder implements ControllerRequests {
     private final BrokerClock clock;
     private final Supplier<CompletableFuture<Void>> catchUp;
 
-    /** @param catchUp updates this broker's image to the current content of the metadata store */
+    /**
+     * @param self    the id of this broker
+     * @param catchUp updates this broker's image to the current content of the metadata store
+     */
     public ControllerForwarder(int self, Supplier<MetadataImage> image, Peers peers, Timer timer, BrokerClock clock,
-                       Supplier<CompletableFuture<Void>> catchUp) {
+            Supplier<CompletableFuture<Void>> catchUp) {
         this.self = self;
         this.image = image;
         this.peers = peers;
@@ -81,15 +85,15 @@ public final class ControllerForwarder implements ControllerRequests {
         private final ApiKeys api;
         private final short version;
         private final ApiMessage request;
-        private final long deadline;
+        private final long deadlineNanos;
         private final CompletableFuture<ApiMessage> result;
 
-        private Attempt(Peers route, ApiKeys api, short version, ApiMessage request, long deadline, CompletableFuture<ApiMessage> result) {
+        private Attempt(Peers route, ApiKeys api, short version, ApiMessage request, long deadlineNanos, CompletableFuture<ApiMessage> result) {
             this.route = route;
             this.api = api;
             this.version = version;
             this.request = request;
-            this.deadline = deadline;
+            this.deadlineNanos = deadlineNanos;
             this.result = result;
         }
 
@@ -117,7 +121,7 @@ public final class ControllerForwarder implements ControllerRequests {
         }
 
         private void retryLater(Throwable cause) {
-            if (clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_BACKOFF_MS) > deadline) {
+            if (clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_BACKOFF_MS) > deadlineNanos) {
                 result.completeExceptionally(new NotControllerException("No controller is available", cause));
             } else {
                 timer.schedule(RETRY_BACKOFF_MS, this);

@@ -51,7 +51,7 @@ import org.milena.broker.replication.HeldReplica;
 import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.replication.PartitionReports.Opened;
 
-/** Reads and writes the messages between brokers and their controller. */
+/** Converts the messages between brokers and their controller, which are Milena's own and not part of Kafka's protocol, to and from structs. */
 public final class ControllerMessages {
 
     private ControllerMessages() {
@@ -60,9 +60,10 @@ public final class ControllerMessages {
     /**
      * A ReportReplicas request: all logs that a broker has open.
      *
-     * @param lastReadChange      the number of the last metadata change that the broker has read
-     * @param intact    whether the broker's last shutdown has lost no acknowledged record
-     * @param allOnline whether all log directories of the broker are online
+     * @param incarnation    identifies this start of the broker, like Kafka's broker epoch
+     * @param lastReadChange the number of the last metadata change that the broker has read; the metadata store numbers its changes in order
+     * @param intact         true if the broker lost no acknowledged record when it last stopped
+     * @param allOnline      whether all log directories of the broker are online
      */
     public record ReplicaReport(int broker, long incarnation, long lastReadChange, boolean intact, boolean allOnline, List<HeldReplica> logs) {
     }
@@ -70,7 +71,7 @@ public final class ControllerMessages {
     /**
      * Reports that a broker has removed its logs of a deleted topic.
      *
-     * @param complete false if some logs were in no log directory; they may be on a disk that is not mounted
+     * @param complete false if a log was not found or a log directory is offline, so that logs may reappear when a disk is mounted again
      * @param failure  the reason why some logs remain, or null
      */
     public record RemovedLogs(int broker, Uuid topicId, boolean complete, String failure) {
@@ -114,6 +115,7 @@ public final class ControllerMessages {
                         .toList());
     }
 
+    /** Builds a ReportLogs request: the logs of new partitions that the sender has opened, and the deleted topics whose logs it has removed. */
     public static Struct write(Collection<Opened> opened, Collection<RemovedLogs> removed) {
         Struct request = new Struct(LOGS_REQUEST);
         request.set(OPENED.name, opened.stream()

@@ -12,7 +12,7 @@ public interface ControllerRequests {
     /** The longest wait for a controller. It is longer than a controller failover takes, and shorter than the request timeout of clients. */
     int MAX_WAIT_MS = 15_000;
 
-    /** A standalone broker is its own controller, and has no other broker to send to. */
+    /** For a standalone broker, which is its own controller. {@link #send} and {@link #forward} always fail with {@link NotControllerException}. */
     ControllerRequests STANDALONE = new ControllerRequests() {
         @Override
         public boolean isLocalController() {
@@ -34,11 +34,11 @@ public interface ControllerRequests {
     boolean isLocalController();
 
     /**
-     * Sends a request of this broker to the controller. When the response arrives, or very soon after, this broker's image includes the change, so
-     * a client that has created a topic finds it in this broker's metadata.
+     * Sends a request on this broker's own behalf to the controller. When the response arrives, or very soon after, this broker's metadata image
+     * includes the change, so a client that has created a topic finds it in this broker's metadata.
      *
      * @param timeoutMs how long to wait for a controller, up to {@value #MAX_WAIT_MS}
-     * @return fails with {@link NotControllerException}, which clients retry, if there is no controller or this broker has become it
+     * @return fails with {@link NotControllerException}, which clients retry, if there is no controller or this broker has become the controller
      */
     CompletableFuture<ApiMessage> send(ApiKeys api, short version, ApiMessage request, int timeoutMs);
 

@@ -6,16 +6,17 @@ import org.milena.protocol.PrivateApiKey;
 
 /**
  * Keeps the controller from acting on a request that a later one has overtaken. After a timeout, a broker sends its next request on a new
- * connection, but the first one may still arrive. It could then add a replica to the ISR although the leader has since received a refusal, and has
- * committed records without that replica.
+ * connection, but the earlier request may still arrive. A late ISR change could add a replica to the ISR after the leader has received a refusal
+ * for the retry, and has committed records without that replica.
  *
- * <p>An instance lives for one controller epoch, and is used only on the serial executor.
+ * <p>An instance lives for one controller epoch. Not thread-safe: it is used only on the executor that runs the controller's tasks one at a time.
  */
 public final class RequestOrder {
 
     /**
      * The position of a request among the requests of its sender.
      *
+     * @param incarnation     identifies one start of the broker, like Kafka's broker epoch
      * @param controllerEpoch the epoch of the controller that the request is meant for
      * @param number          increases with each request of this incarnation of the broker
      */
@@ -26,7 +27,7 @@ public final class RequestOrder {
     }
 
     private final long controllerEpoch;
-    private final Map<Sender, Long> latest = new HashMap<>();
+    private final Map<Sender, Long> lastNumberBySender = new HashMap<>();
 
     public RequestOrder(long controllerEpoch) {
         this.controllerEpoch = controllerEpoch;
@@ -35,10 +36,10 @@ public final class RequestOrder {
     /** Admits a request if it is meant for this controller epoch and is newer than all admitted requests of the same sender and API. */
     public boolean admit(PrivateApiKey api, Stamp stamp) {
         Sender sender = new Sender(stamp.broker, stamp.incarnation, api);
-        if (stamp.controllerEpoch != controllerEpoch || stamp.number <= latest.getOrDefault(sender, -1L)) {
+        if (stamp.controllerEpoch != controllerEpoch || stamp.number <= lastNumberBySender.getOrDefault(sender, -1L)) {
             return false;
         }
-        latest.put(sender, stamp.number);
+        lastNumberBySender.put(sender, stamp.number);
         return true;
     }
 }

@@ -26,7 +26,8 @@ import org.milena.broker.replication.IsrProposal;
 
 /**
  * Decides the leaders and ISRs of existing partitions when brokers fail, return or report a disk problem, and applies the ISR changes that leaders
- * propose. It owns the controller's view of the live brokers and of the replicas that each has reported.
+ * propose. It owns the controller's view of the live brokers and of the replicas that each has reported. A <em>review</em> is one pass over all
+ * partitions that adapts their leaders and ISRs to that view. An <em>incarnation</em> identifies one start of a broker, like Kafka's broker epoch.
  *
  * <ul>
  * <li>Elections are clean: the leader is a member of the ISR or, if none is available, an eligible replica (KIP-966).
@@ -34,11 +35,11 @@ import org.milena.broker.replication.IsrProposal;
  * <li>A broker is elected only after it has reported its replicas, because it may have restarted without some logs or without their last records.
  * </ul>
  *
- * <p>The metadata of a partition is older than its logs if a log has a higher leader epoch, or if the partition has no leader, ISR or eligible
- * replica. Such a partition stays offline until all its replicas are live and have reported. Then the replica with the highest epoch is elected,
- * and of several the one with the longest log.
+ * <p>After a restore from a backup, a partition's metadata can be <em>older than its logs</em>: a log has a higher leader epoch than the metadata,
+ * or the partition has no leader, ISR or eligible replica. Such a partition stays offline until all its replicas are live and have reported. Then
+ * the replica with the highest leader epoch is elected; the longest log breaks a tie.
  *
- * <p>An instance lives for one controller epoch, and is used only on the serial executor.
+ * <p>An instance lives for one controller epoch, and is used only on the {@linkplain AdminContext#serial serial executor}.
  */
 public final class Failover {
 
@@ -121,7 +122,7 @@ public final class Failover {
     /** Adapts leaders and ISRs to the live brokers, unless a report has done so since they changed. */
     public void reviewIfDue() {
         if (isReviewDue) {
-            review(-1);
+            reviewAllPartitions(-1);
         }
     }
 
@@ -129,8 +130,8 @@ public final class Failover {
      * Records the replicas that a broker reports, and reviews all partitions. A broker reports after its start, to each new controller, and when
      * the state of a log directory changes.
      *
-     * @param isCurrent whether the broker had read all metadata changes. If not, it may have created a log since, so the report is refused if it
-     *                  lacks a partition for which the broker is in the ISR or eligible
+     * @param isCurrent whether the broker had read all metadata changes when it made the report. An outdated report may omit a log that was created
+     *                  later. It is therefore refused if it omits a partition for which the broker is in the ISR or eligible
      * @return false if the report is refused and the broker has to send another
      */
     public boolean onReplicaReport(ReplicaReport report, boolean isCurrent) {
@@ -174,7 +175,7 @@ public final class Failover {
         boolean mayLackRecords = !report.intact() && !hasReported(broker, incarnation);
         reports.put(broker, replicas);
         restarted.remove(broker);
-        review(mayLackRecords ? broker : -1);
+        reviewAllPartitions(mayLackRecords ? broker : -1);
         return true;
     }
 
@@ -217,12 +218,12 @@ public final class Failover {
         }
         PartitionKey key = new PartitionKey(topic.id(), current.index());
         // A replica that joins the ISR must be able to replicate, must be live and not shutting down, and must not have restarted since it caught up.
-        boolean eligible = proposal.isr().stream().allMatch(member -> current.replicas().contains(member.broker())
+        boolean isIsrAllowed = proposal.isr().stream().allMatch(member -> current.replicas().contains(member.broker())
                 && reports.containsKey(member.broker())
                 && (current.isr().contains(member.broker()) || !cannotReplicate(member.broker(), key))
                 && (current.isr().contains(member.broker()) || liveBrokers.containsKey(member.broker())
                 && member.incarnation() == reports.get(member.broker()).incarnation));
-        return eligible && proposal.isr().stream().anyMatch(member -> member.broker() == current.leader())
+        return isIsrAllowed && proposal.isr().stream().anyMatch(member -> member.broker() == current.leader())
                 ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
     }
 
@@ -232,7 +233,7 @@ public final class Failover {
      * @param uncleanBroker a broker that may have lost its last records in an unclean shutdown, or -1. It is removed from the ISR and the eligible
      *                      replicas of every partition that has another replica with all committed records
      */
-    private void review(int uncleanBroker) {
+    private void reviewAllPartitions(int uncleanBroker) {
         isReviewDue = false;
         PartitionBatch changes = new PartitionBatch(context, this, ChangeReason.failover(this));
         Set<TopicPartition> leaderless = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
@@ -243,7 +244,7 @@ public final class Failover {
                 if (isHealthy(partition, key, uncleanBroker)) {
                     continue;
                 }
-                PartitionImage reviewed = review(topic, partition, uncleanBroker, changes);
+                PartitionImage reviewed = reviewPartition(topic, partition, uncleanBroker, changes);
                 if (reviewed.leader() < 0 && isrAndEligible(reviewed).stream().noneMatch(member -> isAvailable(member, key))) {
                     boolean isLost = !isrAndEligible(reviewed).isEmpty()
                             && isrAndEligible(reviewed).stream().allMatch(member -> liveBrokers.containsKey(member) && isLogMissing(member, key));
@@ -265,11 +266,11 @@ public final class Failover {
                 return false;
             }
         }
-        return !isFull(partition.leader(), key) && isLeading(partition, key) && latestEpoch(key) <= partition.leaderEpoch();
+        return !isDiskFull(partition.leader(), key) && isLeading(partition, key) && latestEpoch(key) <= partition.leaderEpoch();
     }
 
     /** Keeps the leader if it is available, and otherwise elects one. Returns the new state of the partition. */
-    private PartitionImage review(TopicImage topic, PartitionImage partition, int uncleanBroker, PartitionBatch changes) {
+    private PartitionImage reviewPartition(TopicImage topic, PartitionImage partition, int uncleanBroker, PartitionBatch changes) {
         PartitionKey key = new PartitionKey(topic.id(), partition.index());
         if (isOlderThanLogs(topic.id(), partition)) {
             return electLongestLog(topic, partition, key, changes);
@@ -277,19 +278,19 @@ public final class Failover {
         Predicate<Integer> isIncomplete = member -> member == uncleanBroker || isLogMissing(member, key);
         List<Integer> members = isrAndEligible(partition);
         // If every member may lack records, all of them are kept: there is no better candidate.
-        List<Integer> complete = members.stream().allMatch(isIncomplete) ? members : members.stream().filter(isIncomplete.negate()).toList();
-        List<Integer> isr = partition.isr().stream().filter(complete::contains).toList();
+        List<Integer> completeReplicas = members.stream().allMatch(isIncomplete) ? members : members.stream().filter(isIncomplete.negate()).toList();
+        List<Integer> isr = partition.isr().stream().filter(completeReplicas::contains).toList();
         List<Integer> availableIsr = ableToReplicate(isr.stream().filter(member -> isAvailable(member, key)).toList(), key);
-        boolean movesOffFullDisk = isFull(partition.leader(), key) && availableIsr.stream().anyMatch(member -> hasSpace(member, key));
+        boolean movesOffFullDisk = isDiskFull(partition.leader(), key) && availableIsr.stream().anyMatch(member -> hasSpace(member, key));
         if (availableIsr.contains(partition.leader()) && partition.leader() != uncleanBroker && isLeading(partition, key) && !movesOffFullDisk) {
-            return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(), availableIsr, complete);
+            return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(), availableIsr, completeReplicas);
         }
-        List<Integer> candidates = availableIsr.isEmpty() ? complete.stream().filter(member -> isAvailable(member, key)).toList() : availableIsr;
+        List<Integer> candidates = availableIsr.isEmpty() ? completeReplicas.stream().filter(member -> isAvailable(member, key)).toList() : availableIsr;
         int leader = partition.replicas().stream().filter(member -> candidates.contains(member) && reports.containsKey(member))
-                .min(Comparator.comparing(member -> isFull(member, key))).orElse(-1); // The first in assignment order; full disks come last.
+                .min(Comparator.comparing(member -> isDiskFull(member, key))).orElse(-1); // The first in assignment order; full disks come last.
         if (leader < 0) { // No candidate is available, or none has reported its replicas yet.
             int retainedLeader = candidates.contains(partition.leader()) ? partition.leader() : -1;
-            return changes.change(topic, partition, retainedLeader, partition.leaderEpoch(), partition.replicas(), isr, complete);
+            return changes.change(topic, partition, retainedLeader, partition.leaderEpoch(), partition.replicas(), isr, completeReplicas);
         }
         if (leader == uncleanBroker) {
             LOG.log(Level.WARNING, "Partition {0}-{1,number,#} is led by broker {2,number,#} again after an unclean shutdown of its machine. "
@@ -297,7 +298,7 @@ public final class Failover {
         }
         int epoch = nextLeaderEpoch(topic.id(), partition);
         return changes.change(topic, partition, leader, epoch, partition.replicas(), availableIsr.isEmpty() ? List.of(leader) : availableIsr,
-                complete);
+                completeReplicas);
     }
 
     /** The leader epoch for an election: higher than the epoch in the metadata and in every reported log. */
@@ -315,7 +316,10 @@ public final class Failover {
                 .max(Map.Entry.comparingByValue(BY_EPOCH_AND_LENGTH)).map(Map.Entry::getKey);
     }
 
-    /** The highest leader epoch in the reported logs of a partition whose metadata is older than its logs; -1 for any other partition. */
+    /**
+     * Returns the highest leader epoch among the partition's {@code newerLogs}, or -1 if there are none. An election does not clear those entries:
+     * each stays until its broker's next report.
+     */
     private int latestEpoch(PartitionKey key) {
         int latest = -1;
         for (BrokerReplicas replicas : reports.values()) {
@@ -368,12 +372,12 @@ public final class Failover {
         return reports.containsKey(broker) && reports.get(broker).unableToReplicate.contains(key);
     }
 
-    private boolean isFull(int broker, PartitionKey key) {
+    private boolean isDiskFull(int broker, PartitionKey key) {
         return reports.containsKey(broker) && reports.get(broker).diskFull.contains(key);
     }
 
     private boolean hasSpace(int broker, PartitionKey key) {
-        return reports.containsKey(broker) && !isFull(broker, key);
+        return reports.containsKey(broker) && !isDiskFull(broker, key);
     }
 
     /** Whether the broker can lead the partition, and has reported that its disk has space for produce requests. */
@@ -381,7 +385,7 @@ public final class Failover {
         return canLead(broker, topic, partition) && hasSpace(broker, new PartitionKey(topic, partition));
     }
 
-    /** False if the leader has reported that it does not lead in the current leader epoch, as after a restart. It then needs a new election. */
+    /** False if the leader has reported that it does not lead in the current leader epoch, as after a restart. A new election is needed then. */
     private boolean isLeading(PartitionImage partition, PartitionKey key) {
         return !reports.containsKey(partition.leader())
                 || reports.get(partition.leader()).notLeadingInEpoch.getOrDefault(key, -1) < partition.leaderEpoch();
@@ -425,8 +429,8 @@ public final class Failover {
         if (!liveBrokers.containsKey(broker)) {
             return "is offline";
         }
-        if (cannotReplicate(broker, key) || isFull(broker, key)) {
-            return isFull(broker, key) ? "is out of disk space" : "has an offline log directory";
+        if (cannotReplicate(broker, key) || isDiskFull(broker, key)) {
+            return isDiskFull(broker, key) ? "is out of disk space" : "has an offline log directory";
         }
         return isLogMissing(broker, key) ? "has lost its log" : "has restarted and may lack records";
     }

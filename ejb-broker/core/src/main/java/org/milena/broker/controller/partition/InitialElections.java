@@ -15,11 +15,11 @@ import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.replication.PartitionReports.Opened;
 
 /**
- * Elects the first leader of new partitions, and the leaders of a standalone broker at its start, once their logs are open. An election is written
- * to the metadata store by compare-and-set before any image shows it.
+ * Elects the first leader of each new partition, once its log is open. It also elects a standalone broker as the leader of its partitions at each
+ * start. An election is written to the metadata store by compare-and-set before any metadata image shows it.
  *
- * <p>The new leader epoch is higher than both the stored epoch and the latest epoch in the log, so a broker never leads in an epoch of an earlier
- * incarnation (rules 2 and 7).
+ * <p>The new leader epoch is higher than both the stored epoch and the latest epoch in the log, so a restarted broker never leads in an epoch that
+ * it used before the restart (rules 2 and 7 in {@code docs/internals/protocol-rules.md}).
  */
 public final class InitialElections {
 
@@ -37,8 +37,8 @@ public final class InitialElections {
      *
      * @param topics         the topics as they are stored
      * @param openedLogs     the broker that has opened a partition's log becomes its leader; a partition without an open log gets no leader
-     * @param epochIncrement the minimum increase of the leader epochs. If it exceeds 1, it also applies to partitions without an open log,
-     *                       unless they have never had a leader
+     * @param epochIncrement the minimum increase of the leader epochs: 1, or more to skip epochs that a restored metadata store has lost. An
+     *                       increase above 1 also applies to partitions without an open log, unless they have never had a leader
      * @return the topics as they are stored afterwards
      * @throws IllegalStateException if another broker has changed one of the partitions; nothing is stored then
      */

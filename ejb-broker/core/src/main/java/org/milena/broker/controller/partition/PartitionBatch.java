@@ -19,7 +19,8 @@ import org.milena.broker.metadata.Reassignment;
 
 /**
  * Collects new states of partitions, writes them to the metadata store in one transaction, and publishes them in one image. It also maintains the
- * eligible replicas (KIP-966), and completes a reassignment as soon as a change allows that. Used only on the serial executor.
+ * eligible replicas (KIP-966), and completes a reassignment as soon as a change allows that. Used only on the
+ * {@linkplain AdminContext#serial serial executor}.
  */
 final class PartitionBatch {
 
@@ -32,7 +33,7 @@ final class PartitionBatch {
     /** Caches {@code min.insync.replicas}: parsing a topic's configs for each of its partitions would dominate a failover. */
     private final Map<Uuid, Integer> minIsrByTopic = new HashMap<>();
     private final List<PartitionUpdate> updates = new ArrayList<>();
-    private final Level level;
+    private final Level logLevel;
     private final ChangeReason reason;
     private final List<StateChangeLog.Change> logEntries = new ArrayList<>();
 
@@ -41,9 +42,9 @@ final class PartitionBatch {
         this(context, failover, Level.INFO, reason);
     }
 
-    /** @param level the level at which the changes are logged once they are stored */
-    PartitionBatch(AdminContext context, Failover failover, Level level, ChangeReason reason) {
-        this.level = level;
+    /** @param logLevel the level at which the changes are logged once they are stored */
+    PartitionBatch(AdminContext context, Failover failover, Level logLevel, ChangeReason reason) {
+        this.logLevel = logLevel;
         this.reason = reason;
         this.context = context;
         this.failover = failover;
@@ -58,31 +59,31 @@ final class PartitionBatch {
      * Adds a new state of a partition to the batch, unless it equals the current state. If the new ISR completes a reassignment, the old replicas
      * are removed in the same change, and the first remaining replica that is in the ISR and can lead becomes the leader.
      *
-     * @param complete the replicas that have all committed records. Those outside the ISR stay eligible while the ISR is smaller than
-     *                 {@code min.insync.replicas}, because no new record can be committed then
+     * @param completeReplicas the replicas that have all committed records. Those outside the ISR stay eligible while the ISR is smaller than
+     *                         {@code min.insync.replicas}, because no new record can be committed then
      * @return the new state of the partition
      */
     PartitionImage change(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> replicas, List<Integer> isr,
-            List<Integer> complete) {
-        return change(topic, current, leader, epoch, replicas, current.reassignment(), isr, complete);
+            List<Integer> completeReplicas) {
+        return change(topic, current, leader, epoch, replicas, current.reassignment(), isr, completeReplicas);
     }
 
     /** Like the other overload, but also replaces the partition's reassignment. */
     PartitionImage change(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> replicas, Reassignment reassignment,
-            List<Integer> isr, List<Integer> complete) {
+            List<Integer> isr, List<Integer> completeReplicas) {
         int minIsr = minIsr(topic);
         boolean canComplete = leader >= 0 && reassignment.isUnderway() && reassignment.canComplete(replicas, isr, minIsr);
         List<Integer> remaining = canComplete ? reassignment.targetReplicas(replicas) : replicas;
         int nextLeader = canComplete ? chooseLeader(topic, current, leader, remaining, isr) : -1;
         if (nextLeader < 0) {
             return add(topic, current, new PartitionImage(current.index(), leader, epoch, List.copyOf(replicas), List.copyOf(isr),
-                    eligible(replicas, isr, complete, minIsr), current.version(), reassignment));
+                    eligible(replicas, isr, completeReplicas, minIsr), current.version(), reassignment));
         }
         LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is complete. Its replicas are {2}",
                 topic.name(), String.valueOf(current.index()), remaining);
         List<Integer> remainingIsr = isr.stream().filter(remaining::contains).toList();
         return add(topic, current, new PartitionImage(current.index(), nextLeader, Math.max(epoch, current.leaderEpoch() + 1), remaining,
-                remainingIsr, eligible(remaining, remainingIsr, complete, minIsr), current.version(), Reassignment.NONE));
+                remainingIsr, eligible(remaining, remainingIsr, completeReplicas, minIsr), current.version(), Reassignment.NONE));
     }
 
     int minIsr(TopicImage topic) {
@@ -90,9 +91,9 @@ final class PartitionBatch {
                 id -> LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas());
     }
 
-    private static List<Integer> eligible(List<Integer> replicas, List<Integer> isr, List<Integer> complete, int minIsr) {
+    private static List<Integer> eligible(List<Integer> replicas, List<Integer> isr, List<Integer> completeReplicas, int minIsr) {
         return isr.size() >= Math.min(minIsr, replicas.size()) ? List.of()
-                : complete.stream().filter(member -> replicas.contains(member) && !isr.contains(member)).toList();
+                : completeReplicas.stream().filter(member -> replicas.contains(member) && !isr.contains(member)).toList();
     }
 
     /**
@@ -113,7 +114,7 @@ final class PartitionBatch {
                 target.eligible(), current.version() + 1, target.reassignment());
         updates.add(new PartitionUpdate(topic.id(), row, current.version()));
         PartitionImage next = MetadataImages.partition(row);
-        logEntries.add(new StateChangeLog.Change(new TopicPartition(topic.name(), current.index()), current, next, level,
+        logEntries.add(new StateChangeLog.Change(new TopicPartition(topic.name(), current.index()), current, next, logLevel,
                 reason.of(topic.id(), current, next)));
         topics.computeIfAbsent(topic.id(), this::mutableCopy).partitions().set(current.index(), next);
         return next;

@@ -33,7 +33,7 @@ import org.milena.broker.replication.PartitionReports;
  * leaders together, when a log of each is open, and only then become visible. A deleted topic is remembered in the metadata store until every
  * registered broker has removed its logs. Reports that queue up are processed as a batch, with one transaction and one image for all elections.
  *
- * <p>The methods of {@link PartitionReports} may be called on any thread, all others only on the serial executor.
+ * <p>The methods of {@link PartitionReports} may be called on any thread, all others only on the {@linkplain AdminContext#serial serial executor}.
  */
 public final class PendingPartitions implements PartitionReports {
 
@@ -92,7 +92,7 @@ public final class PendingPartitions implements PartitionReports {
      * Begins to wait for the logs of partitions that the next image will show as planned.
      *
      * @param planned the topic with only its new partitions
-     * @return completes when clients see a leader for each partition. If it fails, no broker leads them, unless the failure is a
+     * @return completes when clients see a leader for each partition. After a failure, the partitions have no leader, unless the failure is a
      *         {@link CreationInDoubtException}
      */
     public CompletableFuture<Void> awaitLeaders(TopicImage planned) {
@@ -144,7 +144,7 @@ public final class PendingPartitions implements PartitionReports {
     /**
      * Begins to wait for the removal of the logs that the next image will show as deleted.
      *
-     * @return completes with the first report of any broker. It fails if that broker could not remove some logs, which it does at its next start
+     * @return completes with the first report of any broker. It fails if that broker could not remove some logs; the broker retries at its next start
      */
     public CompletableFuture<Void> awaitRemoval(TopicImage deleted) {
         return removals.computeIfAbsent(deleted.id(), id -> new CompletableFuture<>());
@@ -203,7 +203,7 @@ public final class PendingPartitions implements PartitionReports {
         List<TopicImage> elected;
         try {
             elected = elections.elect(ready.stream().map(this::withInitialIsr).toList(),
-                    ready.stream().flatMap(creation -> creation.openedLogs.values().stream()).toList(), 1);
+                    ready.stream().flatMap(creation -> creation.openedLogs.values().stream()).toList(), /* epochIncrement */ 1);
         } catch (RuntimeException | Error e) {
             if (ready.size() > 1) { // Retry each topic separately, so that one failure does not fail the others.
                 ready.forEach(creation -> electLeaders(List.of(creation)));
@@ -221,8 +221,8 @@ public final class PendingPartitions implements PartitionReports {
     }
 
     /**
-     * Brokers may have failed or returned since the assignment. The first ISR includes the leader and no offline broker: that would delay writes,
-     * and would count as a complete replica in later elections although it has no log.
+     * Returns the planned partitions with their first ISR, which includes the leader and no offline broker. Brokers may have failed or returned since
+     * the assignment. An offline ISR member would delay writes, and later elections would assume that it has all records although it has no log.
      */
     private TopicImage withInitialIsr(Creation creation) {
         Set<Integer> live = context.image().brokers().stream().map(BrokerImage::id).collect(Collectors.toSet());

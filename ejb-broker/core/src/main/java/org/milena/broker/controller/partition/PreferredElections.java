@@ -12,7 +12,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
  * Elects preferred leaders, on an operator's request or for {@code auto.leader.rebalance.enable}. Elections after a failure are held by
- * {@link Failover}. Called only on the serial executor of the controller.
+ * {@link Failover}. Called only on the controller's {@linkplain AdminContext#serial serial executor}.
  */
 public final class PreferredElections {
 
@@ -25,8 +25,8 @@ public final class PreferredElections {
     }
 
     /**
-     * Elects the first replica of each requested partition, if it is in the ISR, is live and has disk space. A partition whose metadata is
-     * older than its logs is skipped, because its ISR may be outdated.
+     * Elects the first replica of each requested partition, if that replica is in the ISR, is live and has disk space. A partition is skipped if its
+     * ISR may be outdated after a restore from a backup; see {@link Failover#isOlderThanLogs}.
      *
      * @return the partitions whose leader has changed
      */

@@ -37,7 +37,7 @@ import org.milena.broker.metadata.Reassignment;
  * Starts, cancels and lists partition reassignments (KIP-455). A reassignment adds the new replicas first. {@link PartitionBatch} removes the old
  * ones in the change that brings the new ones into the ISR. Error messages are copied from Kafka.
  *
- * <p>Called on the serial executor, except for {@link #list}.
+ * <p>Called on the {@linkplain AdminContext#serial serial executor}, except for {@link #list}.
  */
 public final class Reassignments {
 
@@ -59,14 +59,14 @@ public final class Reassignments {
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData().setErrorMessage(null)
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
         PartitionBatch changes = new PartitionBatch(context, failover, ChangeReason.REASSIGNMENT);
-        Placement placement = new Placement(context.image(), registered.all(), broker -> 0);
-        Set<TopicPartition> seen = new HashSet<>();
+        Placement placement = new Placement(context.image(), registered.all(), broker -> 0); // Only validates, so log sizes do not matter.
+        Set<TopicPartition> requestedPartitions = new HashSet<>();
         request.topics().forEach(topic -> {
             ReassignableTopicResponse results = new ReassignableTopicResponse().setName(topic.name());
             topic.partitions().forEach(partition -> {
                 ApiError error = ApiError.NONE;
                 try {
-                    if (!seen.add(new TopicPartition(topic.name(), partition.partitionIndex()))) {
+                    if (!requestedPartitions.add(new TopicPartition(topic.name(), partition.partitionIndex()))) {
                         throw new InvalidRequestException("Partition " + topic.name() + "-" + partition.partitionIndex()
                                 + " is named more than once.");
                     }
@@ -157,7 +157,10 @@ public final class Reassignments {
                 isrAndEligible(partition));
     }
 
-    /** While the metadata is older than the logs, any replica may be the only one with all committed records. */
+    /**
+     * Refuses to remove a replica while the metadata is {@linkplain Failover#isOlderThanLogs older than the logs}, as after a restore from a backup.
+     * The ISR is unknown then, so any replica may be the only one with all committed records.
+     */
     private void ensureLongestLogIsKept(TopicImage topic, PartitionImage partition, List<Integer> replicas) {
         if (!replicas.containsAll(partition.replicas()) && failover.isOlderThanLogs(topic.id(), partition)) {
             throw new InvalidReplicaAssignmentException("No replica of " + topic.name() + "-" + partition.index() + " can be removed until it has a "
@@ -168,7 +171,7 @@ public final class Reassignments {
 
     /**
      * A change of the replica set bumps the leader epoch. That fences the removed followers, and makes a leader that had no followers begin to
-     * replicate. Metadata that is older than the logs keeps its epoch, by which {@link Failover} recognises it.
+     * replicate. If the metadata is older than the logs, the epoch stays, because {@link Failover} detects that condition by the low epoch.
      */
     private int nextLeaderEpoch(TopicImage topic, PartitionImage partition, List<Integer> replicas) {
         boolean keepsEpoch = Set.copyOf(replicas).equals(Set.copyOf(partition.replicas())) || failover.isOlderThanLogs(topic.id(), partition);

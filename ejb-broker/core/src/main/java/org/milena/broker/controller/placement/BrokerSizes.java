@@ -16,7 +16,7 @@ import org.milena.protocol.PrivateApiKey;
 
 /**
  * Tracks the total size of each broker's logs, for {@link Placement}. Every broker reports its size to the controller every ten seconds; a lost
- * report is not retried. Called only on the serial executor.
+ * report is not retried. Called only on the {@linkplain AdminContext#serial serial executor}.
  */
 public final class BrokerSizes {
 

@@ -15,9 +15,10 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * Plans reassignments that spread partitions over the brokers as if they were created now. Afterwards, the replicas of each partition are one of
- * {@link RackLayout}'s replica groups, and each broker is the preferred leader of equally many partitions, both per topic and in total. The size of
- * a partition is ignored. The plan moves few replicas, and none if the cluster is already balanced.
+ * Plans reassignments that spread partitions over the brokers as if the partitions were created now. {@link RackLayout} defines one replica list
+ * for each live broker, called a group, with that broker as the preferred leader. The plan assigns each partition to a group, so that all groups get
+ * equally many partitions, both per topic and in total. The size of a partition is ignored. The plan moves few replicas, and none if the cluster is
+ * already balanced.
  */
 public final class PartitionBalance {
 
@@ -53,7 +54,7 @@ public final class PartitionBalance {
      * Returns the target replicas of the partitions that have to be reassigned. An ongoing reassignment counts as complete.
      *
      * @param leaving the brokers that must have no replicas afterwards; they may be offline
-     * @throws BrokerNotAvailableException       if another broker with replicas is offline, since it may only be restarting
+     * @throws BrokerNotAvailableException       if a broker with replicas is offline and not leaving; it may only be restarting
      * @throws InvalidReplicationFactorException if fewer brokers remain than the replication factor of a topic
      */
     public static Map<TopicPartition, List<Integer>> plan(MetadataImage image, List<TopicImage> topics, Set<Integer> leaving) {
@@ -134,7 +135,10 @@ public final class PartitionBalance {
         totalCounts[choice.group] += delta;
     }
 
-    /** The cost of moving a partition to a group: 2 for each new replica, and 1 for a new preferred leader. The order of followers is ignored. */
+    /**
+     * The cost of moving a partition to a group: 2 for each new replica, whose records must be copied, and 1 for a new preferred leader. The order of
+     * followers is ignored.
+     */
     private int cost(Choice choice, int group) {
         List<Integer> brokers = brokers(choice, group);
         int cost = brokers.get(0).equals(choice.replicas.get(0)) ? 0 : 1;

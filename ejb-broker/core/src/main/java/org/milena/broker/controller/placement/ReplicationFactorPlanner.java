@@ -16,15 +16,16 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 public final class ReplicationFactorPlanner {
 
     private final Placement placement;
+    /** The number of partitions of which each broker is the preferred leader, including the effect of the plans made so far. */
     private final Map<Integer, Integer> leaderCounts;
 
     /**
      * One instance spreads the replicas of all topics that it plans evenly over the brokers.
      *
-     * @param registered all registered brokers. Those that are not in the image are offline, and are used under the same rules as for a new topic
+     * @param registered all registered brokers. Those that are not in the image are offline; {@link RackLayout} says when they get replicas
      */
     public ReplicationFactorPlanner(MetadataImage image, List<BrokerImage> registered) {
-        placement = new Placement(image, registered, broker -> 0);
+        placement = new Placement(image, registered, broker -> 0); // The sizes of the brokers' logs are ignored.
         leaderCounts = new HashMap<>(placement.led());
     }
 
@@ -33,7 +34,10 @@ public final class ReplicationFactorPlanner {
         return placement.replicationFactor(config, "default.replication.factor");
     }
 
-    /** Returns the target replicas, by partition index, of the partitions that have fewer than {@code factor} after any ongoing reassignment. */
+    /**
+     * Returns the target replicas, by partition index, of the partitions that have fewer than {@code factor} replicas. An ongoing reassignment counts
+     * as complete.
+     */
     public Map<Integer, List<Integer>> plan(TopicImage topic, int factor) {
         Map<Integer, List<Integer>> targets = new TreeMap<>();
         topic.partitions().forEach(partition -> {

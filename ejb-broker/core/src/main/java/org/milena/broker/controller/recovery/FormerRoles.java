@@ -7,18 +7,19 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
 /**
- * Keeps a restarted broker from resuming the roles of its previous incarnation. Until the controller has accepted the broker's replica report, this
- * class hides the leader of two kinds of partitions in the metadata that the broker reads:
+ * Keeps a restarted broker from resuming the leader and follower roles of its previous incarnation, which is the process before the restart. After
+ * its start, a broker sends the controller a report that lists its logs. Until the controller has accepted that report, this class hides the leader
+ * of two kinds of partitions in the metadata that the broker reads:
  *
  * <ul>
- * <li>Partitions that this broker leads according to the store. The new incarnation may have lost records, so it leads only where it was elected
- * itself. The controller may not know of the restart yet, and may keep assigning new leader epochs to the previous incarnation. It ends all those
+ * <li>Partitions that this broker leads according to the metadata store. The new incarnation may have lost records, so it must be elected anew. The
+ * controller may not know of the restart yet, and may keep assigning new leader epochs to the previous incarnation. The controller ends all those
  * epochs when it receives the report.
- * <li>Partitions for which this broker is in the ISR or eligible but has no log, as after a disk replacement. Following the leader would create an
- * empty log, which the report would include and the controller could elect.
+ * <li>Partitions for which this broker is in the ISR or eligible (KIP-966) but has no log, as after a disk replacement. Following the leader would
+ * create an empty log. The report would list that log, and the controller could elect the empty replica.
  * </ul>
  *
- * <p>Called only on the serial executor.
+ * <p>Not thread-safe: called only on the executor that runs the broker's metadata tasks one at a time.
  */
 public final class FormerRoles {
 

@@ -17,7 +17,7 @@ import org.milena.broker.metadata.MetadataStore.Snapshot;
  */
 public final class LogDirsOfLastStart {
 
-    private static final String TYPE = "node";
+    private static final String RESOURCE_TYPE = "node";
     private static final String KEY = "log.dirs";
 
     private final AdminContext context;
@@ -32,13 +32,13 @@ public final class LogDirsOfLastStart {
     }
 
     /**
-     * Compares the configured directories with those of the last start. It is accepted that directories were only added or only removed, and that
-     * a directory with the same path is empty, as after a disk replacement. The check is skipped while a log directory is offline.
+     * Compares the configured directories with those of the last start. The check passes if directories were only added or only removed. It also
+     * passes if a directory has kept its path but is empty, as after a disk replacement. The check is skipped while a log directory is offline.
      *
      * @throws KafkaStorageException if directories were both removed and added, and no directory holds any of this broker's partitions
      */
     public void check(Snapshot snapshot) {
-        String stored = snapshot.configs().getOrDefault(TYPE, Map.of()).getOrDefault(brokerId, Map.of()).get(KEY);
+        String stored = snapshot.configs().getOrDefault(RESOURCE_TYPE, Map.of()).getOrDefault(brokerId, Map.of()).get(KEY);
         previousDirs = stored == null ? List.of() : Arrays.stream(stored.split(",")).map(Path::of).toList();
         List<Path> removed = without(previousDirs, configuredDirs);
         List<Path> added = without(configuredDirs, previousDirs);
@@ -67,7 +67,7 @@ public final class LogDirsOfLastStart {
     /** Stores the configured directories. Called after {@link #check}, when the start has reached the point where logs may be created in them. */
     public void save() {
         if (!configuredDirs.equals(previousDirs)) {
-            context.store().alterConfigs(TYPE, brokerId, Map.of(KEY, String.join(",", configuredDirs.stream().map(Path::toString).toList())));
+            context.store().alterConfigs(RESOURCE_TYPE, brokerId, Map.of(KEY, String.join(",", configuredDirs.stream().map(Path::toString).toList())));
         }
     }
 

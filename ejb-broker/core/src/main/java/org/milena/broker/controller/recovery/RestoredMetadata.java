@@ -15,7 +15,10 @@ import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
-/** Handles a metadata store that a starting broker of a cluster finds older than its logs, for example after a restore from a backup. */
+/**
+ * Repairs the metadata store after a restore from a backup. A broker of a cluster calls this class during its start, if its log directories show
+ * that the store has lost changes.
+ */
 public final class RestoredMetadata {
 
     private static final System.Logger LOG = System.getLogger(RestoredMetadata.class.getName());
@@ -24,10 +27,11 @@ public final class RestoredMetadata {
     }
 
     /**
-     * Clears the leader, ISR and eligible replicas of every partition that has had a leader, because the stored ones may be outdated, and raises its
-     * leader epoch. {@link Failover} elects a leader once all replicas of the partition have reported.
+     * Takes every partition that has had a leader offline. The stored leader, ISR and eligible replicas may be outdated, so they are cleared. The
+     * leader epoch is raised by a large constant, because clients may remember epochs that neither the store nor any log contains.
+     * {@link Failover} elects a leader once every replica's broker has reported its logs to the controller.
      *
-     * @param maxLostChange an upper bound of the change numbers that the store has lost; numbering continues above it
+     * @param maxLostChange the store gives each metadata change an increasing number; this is an upper bound of the numbers of the lost changes
      */
     public static void resetPartitions(AdminContext context, Snapshot stored, long maxLostChange) {
         List<PartitionUpdate> updates = new ArrayList<>();
@@ -39,6 +43,8 @@ public final class RestoredMetadata {
         if (!updates.isEmpty() && !context.store().updatePartitions(updates)) {
             throw new IllegalStateException("Another broker changed partitions while this broker was recovering from a restored metadata database");
         }
+        // Advances the store's change number past the lost changes, so that every broker reloads all metadata. The call also ends the current
+        // controller epoch; 0 means that the next epoch has no further lower bound.
         context.store().countAbove(maxLostChange, 0);
         Set<Uuid> known = new HashSet<>(stored.deleted());
         stored.topics().forEach(topic -> known.add(topic.id()));

@@ -41,23 +41,25 @@ import org.milena.broker.time.Timer;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * A clustered broker's role in the control plane. It turns each heartbeat into transitions of the {@link ControllerStateMachine}, and then runs the
- * {@link ActiveController}, the {@link MetadataFollower} or the {@link RollbackRecovery}. It also serves the private requests of other brokers.
+ * Manages whether this broker of a cluster is the controller. Brokers send their heartbeats to the shared metadata store, and each heartbeat returns
+ * the live brokers and the current controller. This class turns that result into transitions of the {@link ControllerStateMachine}. It then runs the
+ * {@link ActiveController} on the controller, the {@link MetadataFollower} on any other broker, or the {@link RollbackRecovery} if the store has
+ * lost changes. It also serves the {@link ControllerMessages} that other brokers send.
  *
  * <p>The metadata store accepts this broker's writes only in an epoch that the broker holds. Any failure of the active controller ends that epoch,
  * because the store may then differ from the image: the next controller reloads the metadata and receives a new report from every broker.
  *
- * <p>Any thread may call the public methods, except where noted. State changes only on the serial executor, and a heartbeat that is still waiting
- * there is replaced by the next one.
+ * <p>Any thread may call the public methods, except where noted. State changes only on the {@linkplain AdminContext#serial serial executor}. If a
+ * heartbeat result is still queued there when the next one arrives, only the newer one is processed.
  */
 public final class Controllership implements Membership.Listener, IsrProposal.Sender {
 
     private final AdminContext context;
-    private final BrokerStart start;
+    private final BrokerStart brokerStart;
     private final Peers peers;
     private final Runnable requestHeartbeat;
     private final ActiveController.Shared shared;
-    private final ControllerStateMachine machine;
+    private final ControllerStateMachine stateMachine;
     private final MetadataFollower metadata;
     private final ControllerChannel channel;
     private final ReplicaReporter reporter;
@@ -72,27 +74,27 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
      * @param onIsrRefused     notified of each ISR change of this broker that the controller refuses
      * @param requestHeartbeat causes a heartbeat now, ahead of its schedule
      */
-    public Controllership(AdminContext context, PendingPartitions partitions, BrokerStart start, Peers peers, Timer timer, BrokerClock clock,
+    public Controllership(AdminContext context, PendingPartitions partitions, BrokerStart brokerStart, Peers peers, Timer timer, BrokerClock clock,
             Consumer<IsrProposal> onIsrRefused, Runnable requestHeartbeat) {
         this.context = context;
-        this.start = start;
+        this.brokerStart = brokerStart;
         this.peers = peers;
         this.requestHeartbeat = requestHeartbeat;
         this.shared = new ActiveController.Shared(context, partitions, new PeriodicChecks(context, partitions.registered(), clock),
                 new StateChangeLog(),
                 new LongAdder());
-        this.machine = new ControllerStateMachine(start.brokerId());
-        this.metadata = new MetadataFollower(context, start.formerRoles());
-        this.channel = new ControllerChannel(start.brokerId(), start.incarnation(), peers, timer,
+        this.stateMachine = new ControllerStateMachine(brokerStart.brokerId());
+        this.metadata = new MetadataFollower(context, brokerStart.formerRoles());
+        this.channel = new ControllerChannel(brokerStart.brokerId(), brokerStart.incarnation(), peers, timer,
                 proposals -> submit(controller -> controller.alterIsr(proposals)), onIsrRefused);
-        this.reporter = new ReplicaReporter(context, start, machine, metadata, channel, peers, requestHeartbeat);
+        this.reporter = new ReplicaReporter(context, brokerStart, stateMachine, metadata, channel, peers, requestHeartbeat);
         this.sizes = new BrokerSizes(context, peers, clock);
         metadata.writeInEpoch(ControllerState.NO_EPOCH);
         partitions.setBrokerSizes(sizes::sizeOf);
         UncleanElections.warnIfEnabled(context.config().get());
     }
 
-    /** Receives the logs that this broker has created or deleted, and passes them on to the controller. */
+    /** Returns the listener that passes this broker's created and deleted logs on to the controller. */
     public PartitionReports reports() {
         return reporter;
     }
@@ -102,7 +104,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         reporter.onLogDirChanged();
     }
 
-    /** The highest change number of the metadata that this broker has seen. */
+    /** The number of the latest metadata change that this broker has read or written. The metadata store numbers its changes in order. */
     public long lastKnownChange() {
         return metadata.lastKnownChange();
     }
@@ -116,7 +118,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     @Override
     public void onHeartbeat(ClusterView view, Map<Integer, Member> live, long ownEpoch) {
-        start.restoredLogs().heartbeat(view);
+        brokerStart.restoredLogs().heartbeat(view);
         if (pendingHeartbeat.getAndSet(new HeartbeatResult(view, live, ownEpoch)) == null) {
             context.executeUnlessStopping(() -> process(pendingHeartbeat.getAndSet(null)));
         }
@@ -130,65 +132,65 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         }
         try {
             advance(heartbeat);
-            machine.heartbeatProcessed();
+            stateMachine.heartbeatProcessed();
             reportIfNeeded(heartbeat);
             sizes.reportIfDue();
         } catch (RuntimeException e) {
             if (heartbeat.isElected()) {
                 endEpoch(e);
             } else {
-                machine.readFailed(e);
+                stateMachine.readFailed(e);
             }
         }
         shared.changeLog().flush();
     }
 
     private void reportIfNeeded(HeartbeatResult heartbeat) {
-        if (heartbeat.live().containsKey(start.brokerId()) && !machine.isRecovering()) {
+        if (heartbeat.live().containsKey(brokerStart.brokerId()) && !stateMachine.isRecovering()) {
             reporter.reportIfNeeded();
         }
     }
 
     private void advance(HeartbeatResult heartbeat) {
-        if (machine.isActive() && !heartbeat.isElected()) {
-            machine.resign("it no longer holds the controller epoch");
+        if (stateMachine.isActive() && !heartbeat.isElected()) {
+            stateMachine.resign("it no longer holds the controller epoch");
             stopWriting();
         }
-        if (metadata.isStoreRolledBack(heartbeat.view(), machine.isRecovering())) {
+        if (metadata.isStoreRolledBack(heartbeat.view(), stateMachine.isRecovering())) {
             recover(heartbeat);
             return;
         }
-        if (machine.isRecovering()) {
-            machine.rollbackRepaired();
+        if (stateMachine.isRecovering()) {
+            stateMachine.rollbackRepaired();
         }
         metadata.observeEpoch(heartbeat.view().controllerEpoch());
         if (heartbeat.isElected()) {
-            control(heartbeat);
+            actAsController(heartbeat);
         } else {
             follow(heartbeat);
         }
     }
 
-    private void control(HeartbeatResult heartbeat) {
+    private void actAsController(HeartbeatResult heartbeat) {
         long epoch = heartbeat.ownEpoch();
-        if (machine.isActive() && machine.state().epoch() == epoch) {
+        if (stateMachine.isActive() && stateMachine.state().epoch() == epoch) {
             metadata.updateBrokers(heartbeat);
         } else {
             metadata.writeInEpoch(epoch);
             reporter.attach(heartbeat.view());
             read(heartbeat);
             ActiveController controller = new ActiveController(epoch, shared, metadata);
-            machine.activate(epoch, controller);
+            stateMachine.activate(epoch, controller);
             controller.resumePlannedPartitions(this::endEpoch);
         }
-        machine.active().orElseThrow().onHeartbeat(heartbeat, () -> reportIfNeeded(heartbeat));
+        stateMachine.active().orElseThrow().onHeartbeat(heartbeat, () -> reportIfNeeded(heartbeat));
     }
 
     private void follow(HeartbeatResult heartbeat) {
         ClusterView view = heartbeat.view();
-        boolean isNewController = machine.state().epoch() != view.controllerEpoch() || view.controller() != context.image().controllerId();
+        boolean isNewController = stateMachine.state().epoch() != view.controllerEpoch() || view.controller() != context.image().controllerId();
         if (isNewController) {
-            machine.follow(view.controller(), view.controllerEpoch());
+            stateMachine.follow(view.controller(), view.controllerEpoch());
             reporter.attach(view);
         }
         if (metadata.isBehind(heartbeat)) {
@@ -200,10 +202,10 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     }
 
     private void recover(HeartbeatResult heartbeat) {
-        if (!machine.isRecovering()) {
-            machine.rollbackDetected(isImageComplete -> new RollbackRecovery(context, start, metadata, isImageComplete));
+        if (!stateMachine.isRecovering()) {
+            stateMachine.rollbackDetected(isImageComplete -> new RollbackRecovery(context, brokerStart, metadata, isImageComplete));
         }
-        RollbackRecovery recovery = ((Recovering) machine.state()).recovery();
+        RollbackRecovery recovery = ((Recovering) stateMachine.state()).recovery();
         recovery.onHeartbeat();
         if (heartbeat.isElected() && recovery.claimsControl()) {
             recovery.writeBack(heartbeat);
@@ -212,15 +214,15 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     }
 
     private void read(HeartbeatResult heartbeat) {
-        reporter.onTopicsDeleted(metadata.read(heartbeat, machine.isRecovering()));
+        reporter.onTopicsDeleted(metadata.read(heartbeat, stateMachine.isRecovering()));
     }
 
-    /** @param cause a {@link NotControllerException} means that no write is in doubt */
+    /** @param cause a {@link NotControllerException} is an orderly resignation; after any other exception, the outcome of a write may be unknown */
     private void endEpoch(RuntimeException cause) {
         if (cause instanceof NotControllerException) {
-            machine.resign(cause.getMessage());
+            stateMachine.resign(cause.getMessage());
         } else {
-            machine.writeFailed(cause);
+            stateMachine.writeFailed(cause);
         }
         endedEpoch = lastHeartbeat.ownEpoch();
         metadata.rewind();
@@ -237,7 +239,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         CompletableFuture<Void> done = new CompletableFuture<>();
         context.executeUnlessStopping(() -> {
             try {
-                if (!machine.isActive() && lastHeartbeat != null) {
+                if (!stateMachine.isActive() && lastHeartbeat != null) {
                     read(lastHeartbeat);
                 }
                 done.complete(null);
@@ -255,24 +257,25 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     @Override
     public boolean mustTakeOver() {
-        return machine.state() instanceof Recovering recovering && recovering.recovery().claimsControl();
+        return stateMachine.state() instanceof Recovering recovering && recovering.recovery().claimsControl();
     }
 
     @Override
     public void onRegistrationLost() {
-        context.store().newIncarnation(start.brokerId(), start.incarnation());
+        // The new incarnation number (Kafka's broker epoch) is discarded. Allocating it keeps the store from issuing this broker's number again.
+        context.store().newIncarnation(brokerStart.brokerId(), brokerStart.incarnation());
     }
 
     @Override
     public void onProcessRolledBack() {
-        start.restoredLogs().rolledBack();
+        brokerStart.restoredLogs().rolledBack();
     }
 
     // ---- requests to other brokers
 
     @Override
     public CompletableFuture<?> ping(int broker) {
-        return peers.send(broker, PrivateApiKey.PING, ControllerMessages.senderRequest(start.brokerId()));
+        return peers.send(broker, PrivateApiKey.PING, ControllerMessages.senderRequest(brokerStart.brokerId()));
     }
 
     @Override
@@ -282,7 +285,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     /** The controller notifies the other brokers of each change to topics or ACLs, so that they need not wait for their next heartbeat. */
     public void onImagePublished(MetadataImage before, MetadataImage after) {
-        if (after.controllerId() == start.brokerId() && (before.topicsById() != after.topicsById() || before.underway() != after.underway()
+        if (after.controllerId() == brokerStart.brokerId() && (before.topicsById() != after.topicsById() || before.underway() != after.underway()
                 || AclMetadata.mayHaveChanged(before, after))) {
             notifyBrokers(after);
         }
@@ -294,8 +297,8 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     }
 
     private void notifyBrokers(MetadataImage image) {
-        image.brokers().stream().filter(broker -> broker.id() != start.brokerId())
-                .forEach(broker -> peers.send(broker.id(), PrivateApiKey.METADATA_CHANGED, ControllerMessages.senderRequest(start.brokerId())));
+        image.brokers().stream().filter(broker -> broker.id() != brokerStart.brokerId())
+                .forEach(broker -> peers.send(broker.id(), PrivateApiKey.METADATA_CHANGED, ControllerMessages.senderRequest(brokerStart.brokerId())));
     }
 
     // ---- admin requests
@@ -333,7 +336,10 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         };
     }
 
-    /** NOT_CONTROLLER suits both refusals: the sender no longer waits for an overtaken request, and resends one that was meant for another epoch. */
+    /**
+     * Runs the operation, unless a later request of the same sender has overtaken this one, or the request was meant for another controller epoch.
+     * Both cases return NOT_CONTROLLER: the sender no longer waits for an overtaken request, and resends one that was meant for another epoch.
+     */
     private CompletableFuture<Struct> inOrder(PrivateApiKey api, Struct request, Function<ActiveController, List<Errors>> operation) {
         Stamp stamp = ControllerMessages.readStamp(request);
         return submit(controller -> controller.admit(api, stamp) ? operation.apply(controller) : List.of(Errors.NOT_CONTROLLER))
@@ -366,7 +372,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
      * @throws NotControllerException if this broker is not the active controller, or the operation has failed
      */
     private <T> T asActiveController(Function<ActiveController, T> operation) {
-        ActiveController controller = machine.active().orElseThrow(() -> new NotControllerException("This broker is not the controller"));
+        ActiveController controller = stateMachine.active().orElseThrow(() -> new NotControllerException("This broker is not the controller"));
         try {
             return operation.apply(controller);
         } catch (RuntimeException e) {

@@ -22,8 +22,8 @@ import org.milena.broker.time.BrokerClock;
 
 /**
  * The controller's periodic checks: partitions return to their preferred leaders, internal topics that were created with fewer brokers get more
- * replicas, and other topics with a single replica are logged. The checks pause after a change of the cluster, but never for longer than
- * {@link #MAX_PAUSE_MS}. Called on the serial executor of the controller only.
+ * replicas, and a warning lists the other topics that have a single replica. The checks pause after a change of the cluster, but never for longer
+ * than {@link #MAX_PAUSE_MS}. Called only on the controller's {@linkplain AdminContext#serial serial executor}.
  */
 final class PeriodicChecks {
 
@@ -80,7 +80,8 @@ final class PeriodicChecks {
 
     /** Postpones the checks by a quiet period, after a change that may affect leaders. */
     void postpone() {
-        if (hasPassed(lastChangeNanos, QUIET_PERIOD_MS)) { // A new pause begins, also on a broker that has just become the controller.
+        // If no pause is in progress, MAX_PAUSE_MS counts from now. The last check may be long ago if this broker has just become the controller.
+        if (hasPassed(lastChangeNanos, QUIET_PERIOD_MS)) {
             lastCheckNanos = clock.nanoTime();
         }
         lastChangeNanos = clock.nanoTime();

@@ -53,10 +53,11 @@ public final class AccessControl implements AutoCloseable {
     private final BrokerConfig config;
     private final BrokerClock clock;
     private final ScheduledThreadPoolExecutor scheduler;
-    /** This executor and the next two start their threads only when the first task is submitted. */
+    /** Runs changes to credentials, which block on the store. This executor and the next two start their threads only on the first task. */
     private final ExecutorService credentialChanges;
     private final ExecutorService hashing;
-    private final ScheduledThreadPoolExecutor catchUpThreads;
+    /** Runs the queries of {@link CatchUp}, which let a login see the changes that another broker has just made to a user. */
+    private final ScheduledThreadPoolExecutor userRefreshThreads;
     private final AdministratorPassword administrator;
     private final StoredAudit trail;
     private final AuditLog audit;
@@ -75,10 +76,12 @@ public final class AccessControl implements AutoCloseable {
      *
      * @param previousState provides the values that a change replaces, for the audit trail
      * @param consolePath   the path of the console on the application server's HTTP port
+     * @param securityLevel whether all brokers run a release that supports ACLs, quotas and SCRAM credentials
+     * @param release04Gate whether all brokers run release 0.4 or later
      * @throws org.apache.kafka.common.config.ConfigException if a config is invalid; the message names the key, the value and the allowed values
      */
     public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, PreviousState previousState,
-                         String consolePath, SecurityLevel level, LevelGate release04, int passwordIterations) {
+                         String consolePath, SecurityLevel securityLevel, LevelGate release04Gate, int passwordIterations) {
         this.store = store;
         this.config = config;
         this.clock = clock;
@@ -88,13 +91,13 @@ public final class AccessControl implements AutoCloseable {
         scheduler = new ScheduledThreadPoolExecutor(1, threads);
         credentialChanges = Executors.newFixedThreadPool(1, threads);
         hashing = Executors.newFixedThreadPool(HASHING_THREADS, threads);
-        catchUpThreads = new ScheduledThreadPoolExecutor(2, threads);
-        catchUpThreads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        userRefreshThreads = new ScheduledThreadPoolExecutor(2, threads);
+        userRefreshThreads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         authorizer = new AclAuthorizer(new RoleAuthorizer(this::userOf, this::version), AuthorizerKeys.policy(config, AclSet.EMPTY), clock);
         trail = new StoredAudit(store, authorizer, scheduler);
         audit = new AuditLog(previousState, trail::add);
         Passwords passwords = new Passwords(passwordIterations);
-        users = new UserDirectory(store, clock, audit, companyLogin, passwords, level, release04, credentialChanges,
+        users = new UserDirectory(store, clock, audit, companyLogin, passwords, securityLevel, release04Gate, credentialChanges,
                 administrator::onPasswordChanged);
         mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }
@@ -107,7 +110,7 @@ public final class AccessControl implements AutoCloseable {
 
     /** Starts to pick up the changes to users that other brokers make in the shared store. */
     public void enableClusterMode() {
-        users.catchUp().start(catchUpThreads);
+        users.catchUp().start(userRefreshThreads);
         scheduler.scheduleWithFixedDelay(() -> {
             try {
                 refreshUsers();
@@ -158,7 +161,10 @@ public final class AccessControl implements AutoCloseable {
         return users;
     }
 
-    /** Returns the stored user whose role applies to the principal. For an external login, that user must be linked. Reads only memory. */
+    /**
+     * Returns the stored user whose role applies to the principal. A principal that was authenticated externally gets the role of the user with the
+     * same name only if that user is {@linkplain AccessStore.StoredUser#linked() linked} to external logins. Reads only memory.
+     */
     public Optional<User> userOf(Principal principal) {
         Account account = principal.source() == Principal.Source.NONE || principal.source() == Principal.Source.SERVICE ? null
                 : users.accounts().get(principal.name());
@@ -166,7 +172,10 @@ public final class AccessControl implements AutoCloseable {
         return applies ? Optional.of(account.user()) : Optional.empty();
     }
 
-    /** Changes whenever the result of {@link #userOf} may have changed, after the change is visible. Read it first when caching a decision. */
+    /**
+     * Returns a number that changes whenever the result of {@link #userOf} may have changed. The number changes after the new result is visible, so a
+     * caller that caches a decision must read the version before it calls {@code userOf}.
+     */
     public long version() {
         return users.accounts().version();
     }
@@ -200,7 +209,7 @@ public final class AccessControl implements AutoCloseable {
         return audit;
     }
 
-    /** Returns the names that the caller may see, for listings that are built without a Kafka request. */
+    /** Returns the filter for the topic and group names that the caller may see, for listings that are built without a Kafka request. */
     public NameLimits limits(Caller caller) {
         return new Authorization(authorizer, Principal.of(caller)).nameLimits();
     }
@@ -213,7 +222,7 @@ public final class AccessControl implements AutoCloseable {
     public void close() throws InterruptedException {
         scheduler.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
         scheduler.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        List<ExecutorService> executors = List.of(hashing, catchUpThreads, credentialChanges, scheduler);
+        List<ExecutorService> executors = List.of(hashing, userRefreshThreads, credentialChanges, scheduler);
         executors.forEach(ExecutorService::shutdown);
         hashing.shutdownNow(); // never uses the store
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SHUTDOWN_TIMEOUT_SECONDS);

@@ -20,7 +20,7 @@ public interface AccessStore {
 
     int MAX_SIMPLE_NAME_LENGTH = 100;
 
-    /** Whether release 0.2 can store and read a user of this name. */
+    /** Whether Milena release 0.2, which may share the store during a rolling upgrade, can store and read a user of this name. */
     static boolean isSimpleName(String name) {
         return name.length() <= MAX_SIMPLE_NAME_LENGTH && name.indexOf(':') < 0;
     }
@@ -100,12 +100,12 @@ public interface AccessStore {
     /**
      * A user with its credentials.
      *
-     * @param password          the legacy hash of its {@link Password}, or null
+     * @param password          the password hash in the format of release 0.2 (see {@link Password}), or null
      * @param passwordChangedAt when the password was last changed; also set when the user is created and when its sessions are ended
      * @param id                distinguishes the user from a deleted one of the same name
-     * @param linked            whether external logins of the same name have this user's role
-     * @param scram             the keys of its {@link Password}, or null
-     * @param binding           null unless the user is a company user that is bound to a single sign-on identity
+     * @param linked            whether a principal of the same name that was authenticated externally gets this user's role
+     * @param scram             the SCRAM keys of the user's {@link Password}, or null
+     * @param binding           the single sign-on identity of a {@linkplain User#company() company user}; null if the user has none
      */
     record StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram, Binding binding) {
 
@@ -139,6 +139,7 @@ public interface AccessStore {
             return new StoredUser(user, password, passwordChangedAt, id, linked, scram, newBinding);
         }
 
+        /** Ends the user's sessions by advancing {@link #passwordChangedAt}. The password stays the same. */
         StoredUser withSessionsEnded(Instant now) {
             return withPassword(password, scram, now);
         }
@@ -158,7 +159,8 @@ public interface AccessStore {
     /**
      * Binds a user to the single sign-on identity that may log in as that user. The store rejects a second user with the same identity.
      *
-     * @param tokenCeiling the user's role before it was bound, if it had tokens then; else null. A login with a higher role revokes its tokens
+     * @param tokenCeiling the role that the user had when it was bound, if it had tokens then; else null. If the user later logs in with a higher
+     *                     role, its tokens are revoked
      */
     record Binding(OidcIdentity identity, Role tokenCeiling) {
     }

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 record AddressRange(byte[] address, int prefixLength) {
 
     private static final int IPV6_BYTES = 16;
+    /** An IPv4-mapped IPv6 address ({@code ::ffff:a.b.c.d}) has ten zero bytes, then 0xff at these indexes, then the IPv4 address. */
     private static final int[] MAPPED_MARKER_INDEXES = {10, 11};
     private static final int MAPPED_PREFIX_BITS = 96;
     private static final String LITERAL = "([0-9a-fA-F:.]+)(?:%[\\w.-]*)?";
@@ -31,7 +32,7 @@ record AddressRange(byte[] address, int prefixLength) {
         }
         int bits = parts.length == 2 ? Integer.parseInt(parts[1]) : address.length * 8;
         if (address.length < IPV6_BYTES && parts[0].contains(":") && bits >= MAPPED_PREFIX_BITS) {
-            bits -= MAPPED_PREFIX_BITS;
+            bits -= MAPPED_PREFIX_BITS; // the range was written in IPv4-mapped form, but its address has been converted to IPv4
         }
         return bits > address.length * 8 ? Optional.empty() : Optional.of(new AddressRange(address, bits));
     }
@@ -43,7 +44,7 @@ record AddressRange(byte[] address, int prefixLength) {
         return bytes != null && isMapped(bytes) ? Arrays.copyOfRange(bytes, 12, IPV6_BYTES) : bytes;
     }
 
-    /** Netty accepts a dotted tail only in IPv4-mapped addresses, although any IPv6 address may have one. */
+    /** Any IPv6 address may end in dotted IPv4 notation, but Netty accepts that only in IPv4-mapped ones, so this rewrites the ending in hex. */
     private static byte[] parseLiteral(String literal) {
         int tail = literal.lastIndexOf(':') + 1;
         if (tail == 0 || !NetUtil.isValidIpV4Address(literal.substring(tail))) {

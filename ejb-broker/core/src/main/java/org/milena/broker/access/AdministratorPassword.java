@@ -27,6 +27,7 @@ final class AdministratorPassword {
     private final String configuredPassword;
     private final String consolePath;
     private final boolean secured;
+    /** Set when the reset file could not be deleted, so that the error is logged only once. Cleared when the file is gone. */
     private boolean resetFileUndeletable;
 
     /**
@@ -83,7 +84,7 @@ final class AdministratorPassword {
         String password = configuredPassword == null ? Secrets.newPassword() : configuredPassword;
         boolean written = configuredPassword == null && writePasswordFile(password);
         if (!createAdministrator.test(password)) {
-            onPasswordChanged(NAME);
+            onPasswordChanged(NAME); // another broker created the administrator first, so the password in the file is wrong
             return false;
         }
         LOG.log(Level.INFO, "Milena''s console is at {0} on this server''s web port. Log in as {1} with {2}", consolePath, NAME,

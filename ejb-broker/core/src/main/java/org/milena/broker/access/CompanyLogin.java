@@ -97,8 +97,8 @@ final class CompanyLogin {
     }
 
     /**
-     * Returns the highest role that any of the groups is mapped to. A mapping also matches if it spells the group as earlier releases decoded it from
-     * the header, as Latin-1.
+     * Returns the highest role that any of the groups is mapped to. Earlier releases decoded the header as Latin-1, and existing mappings may use the
+     * resulting garbled group names, so that spelling matches too.
      */
     Role role(String name, Collection<String> groups) throws LoginRefusedException {
         return Stream.concat(groups.stream().flatMap(group -> Stream.of(group, Utf8.asLatin1(group))), Stream.of(ANY_GROUP))

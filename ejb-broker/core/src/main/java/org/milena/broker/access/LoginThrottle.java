@@ -48,7 +48,7 @@ final class LoginThrottle {
         };
     }
 
-    /** A null {@code name} stands for all user names, and a null {@code network} for all networks. */
+    /** A null {@code name} stands for all user names, and a null {@code network} for all addresses. See {@link LoginThrottle#network(String)}. */
     private record Key(String name, String network) {
     }
 
@@ -80,11 +80,11 @@ final class LoginThrottle {
         addFailure(new Key(name, null));
     }
 
-    private long waitMs(String name, String network, Failures ofNetwork) {
-        Failures ofNameAndNetwork = recentFailures(new Key(name, network));
-        int nameFailures = ofNameAndNetwork.count == 0 ? 0 : Math.max(ofNameAndNetwork.count, recentFailures(new Key(name, null)).count);
-        return Math.max(0, Math.max(ofNameAndNetwork.lastMs + backoffMs(nameFailures - NAME_THRESHOLD),
-                ofNetwork.lastMs + backoffMs(ofNetwork.count - ADDRESS_THRESHOLD)) - clock.monotonicMillis());
+    private long waitMs(String name, String network, Failures networkFailures) {
+        Failures pairFailures = recentFailures(new Key(name, network));
+        int nameFailures = pairFailures.count == 0 ? 0 : Math.max(pairFailures.count, recentFailures(new Key(name, null)).count);
+        return Math.max(0, Math.max(pairFailures.lastMs + backoffMs(nameFailures - NAME_THRESHOLD),
+                networkFailures.lastMs + backoffMs(networkFailures.count - ADDRESS_THRESHOLD)) - clock.monotonicMillis());
     }
 
     void recordFailure(String name, String address) {
@@ -120,6 +120,7 @@ final class LoginThrottle {
         return recorded == null || clock.monotonicMillis() - recorded.lastMs > FAILURE_EXPIRY_MS ? noFailures() : recorded;
     }
 
+    /** The failure time is so far in the past that no backoff can apply. */
     private Failures noFailures() {
         return new Failures(0, clock.monotonicMillis() - MAX_BACKOFF_MS);
     }
@@ -129,7 +130,10 @@ final class LoginThrottle {
         return excessFailures < 0 ? 0 : BACKOFF.delayMs(excessFailures);
     }
 
-    /** Returns the key under which an address is counted: the whole IPv4 address, or the /64 prefix of an IPv6 address, which one customer owns. */
+    /**
+     * Returns the "network" under which the failures of an address are counted: the whole IPv4 address, or the /64 prefix of an IPv6 address,
+     * because a single client can usually use every address of its /64. Missing and invalid addresses share the empty string.
+     */
     static String network(String address) {
         byte[] bytes = address == null ? null : AddressRange.parseHost(address);
         return bytes == null ? "" : Arrays.toString(bytes.length == 4 ? bytes : Arrays.copyOf(bytes, IPV6_NETWORK_BYTES));

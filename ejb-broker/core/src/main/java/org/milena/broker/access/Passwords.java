@@ -28,7 +28,11 @@ final class Passwords {
         return chosenIterations;
     }
 
-    /** Derives the keys of both SCRAM mechanisms, with new salts. Slow. */
+    /**
+     * Derives the keys of both SCRAM mechanisms, with new salts. Slow.
+     *
+     * @param withLegacyHash whether to add the hash that brokers of release 0.2 need to verify the password
+     */
     Password derive(String text, Password.Origin origin, boolean withLegacyHash) {
         int iterations = origin == Password.Origin.GENERATED ? GENERATED_ITERATIONS : chosenIterations;
         List<ScramKeys> keys = new ArrayList<>();
@@ -45,7 +49,8 @@ final class Passwords {
     }
 
     /**
-     * Verifies the password. Slow. A failure is padded to the duration for a chosen password, so that timing does not reveal whether a user exists.
+     * Verifies the password. Slow. A failure is padded to the PBKDF2 iterations of a password that a person chose, so that timing does not
+     * reveal whether a user exists.
      *
      * @param password null if there is no such user, or it has no password
      */
@@ -64,7 +69,7 @@ final class Passwords {
     boolean matchesUnpadded(String text, Password password) {
         boolean matches = password.primary().matches(text);
         if (matches) {
-            password.verified(quickHash(text));
+            password.verified(quickHash(text)); // remembered for matchedBefore
         }
         return matches;
     }

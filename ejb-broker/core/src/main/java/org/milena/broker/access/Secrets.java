@@ -10,9 +10,10 @@ import java.util.HexFormat;
 /** Generates and hashes random secrets: tokens, generated passwords and salts. */
 final class Secrets {
 
-    /** Lets a secret scanner find tokens that were committed to a repository. */
+    /** Every API token begins with this prefix, so that a secret scanner can find tokens that were committed to a repository. */
     private static final String TOKEN_PREFIX = "milena_";
     private static final int TOKEN_BYTES = 32;
+    /** The prefix plus the random bytes in unpadded Base64, which takes 4 characters for every 3 bytes, rounded up. */
     private static final int TOKEN_LENGTH = TOKEN_PREFIX.length() + (TOKEN_BYTES * 4 + 2) / 3;
     /** Omits characters that are easily confused. */
     private static final String PASSWORD_ALPHABET = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
@@ -37,16 +38,17 @@ final class Secrets {
         return RANDOM.nextLong();
     }
 
-    /** Also checks the length, unlike {@link #isToken}. Use it where a password may begin with the token prefix. */
+    /** Whether the text has both the prefix and the length of a token. Use it where the text may be a password that begins with the prefix. */
     static boolean isWholeToken(String text) {
         return isToken(text) && text.length() == TOKEN_LENGTH;
     }
 
+    /** Checks only the prefix, and not whether the text is a complete or valid token. */
     static boolean isToken(String text) {
         return text.startsWith(TOKEN_PREFIX);
     }
 
-    /** A fast, unsalted hash is sufficient, because a token is too random to be guessed. */
+    /** Returns the hash under which a token is stored. A fast, unsalted hash is sufficient, because a token is too random to be guessed. */
     static String hash(String token) {
         return HexFormat.of().formatHex(digest(token));
     }
@@ -61,6 +63,6 @@ final class Secrets {
 
     static String newPassword() {
         return RANDOM.ints(PASSWORD_LENGTH, 0, PASSWORD_ALPHABET.length())
-                .collect(StringBuilder::new, (text, letter) -> text.append(PASSWORD_ALPHABET.charAt(letter)), StringBuilder::append).toString();
+                .collect(StringBuilder::new, (text, index) -> text.append(PASSWORD_ALPHABET.charAt(index)), StringBuilder::append).toString();
     }
 }

@@ -105,7 +105,10 @@ final class StoredAudit implements AuditTrail {
         }
     }
 
-    /** A database whose encoding is not UTF-8 rejects characters that it lacks, but any database accepts printable ASCII. */
+    /**
+     * Appends one entry, and retries with its non-ASCII characters escaped if that fails. A database whose encoding is not UTF-8 rejects characters
+     * that it lacks, but any database accepts printable ASCII.
+     */
     private void appendSingle(AuditedChange change) {
         try {
             store.append(List.of(change));
@@ -149,15 +152,15 @@ final class StoredAudit implements AuditTrail {
         }
         boolean seesAll = user.allows(Operation.DESCRIBE, Resource.CLUSTER);
         NameLimits limits = user.nameLimits();
-        return latest().stream().filter(change -> seesAll || isVisible(limits, change)).limit(count).map(AuditedChange::entry).toList();
+        return latestEntries().stream().filter(change -> seesAll || isVisible(limits, change)).limit(count).map(AuditedChange::entry).toList();
     }
 
-    /** Authorizes the caller as a console user. An application has no access of its own to the audit trail, only that of the user it names. */
+    /** Authorizes the caller as the console user of the same name. Even a deployed application has only that user's access to the audit trail. */
     private Authorization asUser(Caller caller) {
         return new Authorization(authorizer, Principal.of(new Caller(caller.name(), Caller.Origin.CONSOLE, caller.address())));
     }
 
-    private synchronized List<AuditedChange> latest() {
+    private synchronized List<AuditedChange> latestEntries() {
         write();
         if (cacheExpired.getAndSet(false) || cachedLatest == null) {
             try {
@@ -177,7 +180,10 @@ final class StoredAudit implements AuditTrail {
         cacheExpired.set(true);
     }
 
-    /** For callers that may not see all entries: changes to users are hidden, and a limited user sees only changes to its topics and groups. */
+    /**
+     * Decides what a caller without DESCRIBE on the cluster sees. Changes to users are always hidden. A user that is limited to some topics or groups
+     * sees only the changes to those.
+     */
     private static boolean isVisible(NameLimits limits, AuditedChange change) {
         if (change.topic() == null && change.group() == null) {
             return limits == NameLimits.NONE && !UserChanges.OPERATIONS.contains(change.entry().operation());

@@ -30,8 +30,12 @@ import org.milena.broker.text.Utf8;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Implements {@link Users} for one broker. This class changes roles, limits and links, and delegates passwords, tokens and logins to components that
- * it creates and that share one {@link Accounts}. Thread-safe; changes and password logins block.
+ * Implements {@link Users} for one broker. This class itself changes a user's role, its limits (the topic and group prefixes that it may access) and
+ * its link to external logins. Passwords, tokens and logins are delegated to components that share one {@link Accounts}, the in-memory copy of all
+ * users. Thread-safe; changes and password logins block.
+ *
+ * <p>A {@code loginExpiry} parameter is the caller's {@link Login#expiry}. It keeps a caller with an expiring token from creating credentials that
+ * outlive the token.
  */
 final class UserDirectory implements Users {
 
@@ -47,18 +51,19 @@ final class UserDirectory implements Users {
     private final ServiceLogins serviceLogins;
 
     /**
-     * @param background      renews passwords after a login; may block on the store
+     * @param release04Gate   whether all brokers run release 0.4 or later
+     * @param background      derives new SCRAM keys after a login, if the stored ones are outdated; may block on the store
      * @param passwordChanged receives the name of each user whose password was changed
      */
-    UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin companyLogin, Passwords passwords, SecurityLevel level,
-                  LevelGate release04, Executor background, Consumer<String> passwordChanged) {
+    UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin companyLogin, Passwords passwords, SecurityLevel securityLevel,
+                  LevelGate release04Gate, Executor background, Consumer<String> passwordChanged) {
         this.companyLogin = companyLogin;
         accounts = new Accounts(store, new ServiceJobs(store, background), passwordChanged);
-        changes = new UserChanges(accounts, audit, level, clock);
+        changes = new UserChanges(accounts, audit, securityLevel, clock);
         catchUp = new CatchUp(accounts);
         tokens = new Tokens(accounts, changes);
-        singleSignOn = new SingleSignOn(accounts, changes, catchUp, companyLogin, level, release04);
-        passwordChanges = new PasswordChanges(accounts, changes, passwords, level, passwordChanged);
+        singleSignOn = new SingleSignOn(accounts, changes, catchUp, companyLogin, securityLevel, release04Gate);
+        passwordChanges = new PasswordChanges(accounts, changes, passwords, securityLevel, passwordChanged);
         LoginThrottle throttle = new LoginThrottle(clock);
         logins = new PasswordLogins(accounts, passwords, throttle, catchUp, (account, text) -> {
             try {
@@ -120,6 +125,7 @@ final class UserDirectory implements Users {
 
     @Override
     public User loginClient(String name, String secret, String address) throws LoginRefusedException {
+        // An optional service, such as Kafka Connect, logs in either as itself or for the user whose job it runs; see ServiceLogins.
         if (name != null && ServiceLogins.isLoginName(name)) {
             return serviceLogins.verify(name, secret).flatMap(login -> login.source() == Principal.Source.SERVICE
                     ? Optional.of(new User(name, Role.NONE, List.of(), List.of(), false)) : find(login.principal().getName()))
@@ -137,7 +143,7 @@ final class UserDirectory implements Users {
 
     private Login resolveToken(String token) throws LoginRefusedException {
         Optional<StoredToken> storedToken = tokens.use(token).or(() -> {
-            catchUp.await(false).join();
+            catchUp.await(false).join(); // false: the token is not in memory; another broker may just have created it
             return tokens.use(token);
         });
         User owner = storedToken.flatMap(found -> find(found.user()))
@@ -160,7 +166,7 @@ final class UserDirectory implements Users {
 
     @Override
     public User loginByProxy(String name, Set<String> groups, String address) throws LoginRefusedException {
-        // A user that an earlier release stored under a garbled name must keep its limits and tokens.
+        // Earlier releases decoded non-ASCII names wrongly. A user that was stored under such a name must keep its limits and tokens.
         String storedName = Stream.of(name, Utf8.asLatin1(name), Utf8.asSignExtended(name))
                 .filter(each -> find(each).filter(User::company).isPresent()).findFirst().orElse(name);
         return upsertCompanyUser(storedName, companyLogin.role(name, groups), address);
@@ -186,7 +192,7 @@ final class UserDirectory implements Users {
         singleSignOn.rebind(caller, user, identity, loginExpiry);
     }
 
-    /** Creates a company user, or updates its role. */
+    /** Creates a company user, which a trusted proxy or an OIDC provider authenticates, or updates its role. */
     private User upsertCompanyUser(String name, Role role, String address) throws LoginRefusedException {
         User existing = find(name).orElse(null);
         if (existing != null && existing.company() && existing.role() == role) {
@@ -271,7 +277,7 @@ final class UserDirectory implements Users {
         changes.run(caller, "DeleteUser", user, UserChanges.describe(find(user).orElse(null)), null, () -> {
             changes.checkAdministrator(caller);
             accounts.reloadIfChanged();
-            UserChanges.existing(user, accounts.get(user));
+            UserChanges.existing(user, accounts.get(user)); // throws if there is no such user
             changes.checkNotTheLastAdministrator(user);
             accounts.update(user, stored -> null);
         });
@@ -286,7 +292,7 @@ final class UserDirectory implements Users {
                 changes.checkLevel("Linking a user to external logins");
             }
             accounts.reloadIfChanged();
-            UserChanges.existing(user, accounts.get(user));
+            UserChanges.existing(user, accounts.get(user)); // throws if there is no such user
             accounts.update(user, stored -> UserChanges.existing(user, stored).withLink(linked));
         });
     }

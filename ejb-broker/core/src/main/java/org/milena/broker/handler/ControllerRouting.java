@@ -18,6 +18,10 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
     private final ToIntFunction<T> timeoutMs;
     private final Consumer<T> beforeForwarding;
 
+    /**
+     * @param timeoutMs        returns the request's timeout; if it is not positive, this class sets no timer for the controller's response
+     * @param beforeForwarding throws if the controller may run a release that would not understand the request
+     */
     ControllerRouting(ControllerRequests controller, ToIntFunction<T> timeoutMs, Consumer<T> beforeForwarding) {
         this.controller = controller;
         this.timeoutMs = timeoutMs;
@@ -28,7 +32,7 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
     public void dispatch(RequestContext context, T request, RequestHandler<T> handler) {
         if (controller.isLocalController()) {
             handler.handle(context, request);
-        } else if (context.member() >= 0) { // already forwarded by another broker, which retries; this prevents forwarding loops
+        } else if (context.member() >= 0) { // another broker has forwarded the request and will retry; forwarding it again could loop
             throw new NotControllerException("This broker is not the controller");
         } else {
             beforeForwarding.accept(request);
@@ -54,7 +58,7 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
             if (error == null) {
                 context.reply(response);
             } else if (Errors.maybeUnwrapException(error) instanceof NotControllerException && controller.isLocalController()) {
-                context.executor().execute(() -> handleLocally(context, request, handler));
+                context.executor().execute(() -> handleLocally(context, request, handler)); // this broker has become the controller meanwhile
             } else {
                 context.fail(Errors.maybeUnwrapException(error));
             }

@@ -11,8 +11,8 @@ import org.milena.broker.time.BrokerClock;
  * Processes every request, whether it comes from a socket, from inside the application server or from another broker. As specified by the request's
  * {@link Api}, it starts the audit, authorizes and routes the request, and calls the handler. Every failure becomes an error response.
  *
- * <p>Must be called on the context's event loop. If the API is not audited and the caller is allowed everything, as for every produce and fetch of an
- * unrestricted client, this costs one call of the authorizer and allocates nothing.
+ * <p>Must be called on the context's event loop. If the API is not audited and the caller is allowed everything, processing adds one call of the
+ * authorizer and no allocation to the handler's work. This is the case for every produce and fetch of an unrestricted client.
  */
 public final class RequestProcessor {
 
@@ -39,14 +39,14 @@ public final class RequestProcessor {
         RequestContext context = received;
         try {
             context = AuditedContext.of(context, api, request, registry.auditLog());
-            if (api.access().isBrokersOnly() && context.member() < 0) {
+            if (api.access().isBrokersOnly() && context.member() < 0) { // member() is the id of the sending broker, or -1 for a client
                 impostors.warn(context, "sent a request that only brokers of this cluster may send");
                 throw new ClusterAuthorizationException("Only a broker of this cluster may send this request");
             }
             if (api.access().guardsSecurity() || !context.authorization().allowsEverything()) {
                 AuthorizedContext<Q, R> authorized = new AuthorizedContext<>(context, api, request);
                 if (!authorized.authorize()) {
-                    return;
+                    return; // denied; authorize() has sent the response
                 }
                 context = authorized;
             }

@@ -40,7 +40,11 @@ public final class BrokerMonitoring implements Monitoring {
     private static final long TOTALS_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The broker components that the metrics are read from. */
+    /**
+     * The broker components that the metrics are read from.
+     *
+     * @param listenerChanges returns a number that changes when a message listener of a consumer group is added, removed or changes its state
+     */
     public record Parts(MetadataCache metadata, LogManager logs, ReplicaManager replicas, DiskSpaceGuard space, DescriptorBudget descriptors,
                         RecentRequestTimes requests, Server server, Supplier<List<Certificate>> certificates, LongSupplier listenerChanges) {
     }
@@ -71,7 +75,7 @@ public final class BrokerMonitoring implements Monitoring {
         }
     }
 
-    /** Changes to groups and transactions need no input of their own, because each of them appends to a log. */
+    /** Hashes the state that the console shows. Groups and transactions are covered by the log offsets, because their changes append to a log. */
     @Override
     public long changes() {
         long offsetsHash = 0;

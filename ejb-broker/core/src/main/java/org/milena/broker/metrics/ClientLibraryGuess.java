@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Infers the library of a client that does not report its software name from the API versions it uses, which differ between libraries. */
+/** Infers a client's library from the API versions that it uses. This is for clients that do not report their software name (KIP-511). */
 final class ClientLibraryGuess {
 
     /** @param name empty if no known library matches, or if several do */

@@ -25,7 +25,10 @@ final class ConnectedClients {
     private static final int MAINTAINED_JAVA = 3;
     private static final int MAINTAINED_LIBRDKAFKA = 2;
 
-    /** @param requests the API versions in use if the library is neither reported nor recognized; otherwise empty */
+    /**
+     * @param guessed  whether the client did not report its software, so that name and version were inferred
+     * @param requests display text that lists the API versions in use, if the library is neither reported nor recognized; otherwise empty
+     */
     private record Software(String name, String version, boolean guessed, String requests) {
     }
 
@@ -85,14 +88,15 @@ final class ConnectedClients {
                 .sorted(Comparator.comparingInt(Source::connections).reversed().thenComparing(Source::clientId).thenComparing(Source::address))
                 .limit(Client.MAX_SOURCES).toList();
         boolean noRequestsYet = software.guessed && software.name.isEmpty() && software.requests.isEmpty();
+        // A client that does not report its software counts as outdated, unless it has not sent a request yet.
         return new Client(software.name, software.version, software.guessed,
                 !noRequestsYet && (software.guessed || isOutdated(software.name, software.version)),
                 (int) origins.values().stream().mapToLong(Long::longValue).sum(), software.requests, sources, origins.size());
     }
 
     /**
-     * Clients that report a software name (KIP-511) date from 2020 or later, so only the Java client and librdkafka are checked. Libraries built on
-     * librdkafka append its version to their own.
+     * Checks only the Java client and librdkafka. Any other library that reports a software name (KIP-511) dates from 2020 or later, and counts as
+     * current. Libraries built on librdkafka append its version to their own.
      */
     private static boolean isOutdated(String name, String version) {
         if (name.equals("apache-kafka-java")) {

@@ -19,6 +19,7 @@ import org.milena.broker.resource.DiskSpaceGuard;
  */
 final class DiskUsage {
 
+    /** A dummy partition, needed only because a directory's executor selects its thread by partition. */
     private static final TopicPartition PROBE = new TopicPartition("milena-disk-size", 0);
 
     private static final class Usage {

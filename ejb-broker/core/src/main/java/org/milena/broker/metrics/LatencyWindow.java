@@ -23,6 +23,7 @@ final class LatencyWindow {
     /** Covers at least 2^40 ns, about 18 minutes. */
     private static final int BUCKETS = (40 - UNIT_BITS + 1) * SUB_BUCKETS;
 
+    /** The number of durations in each bucket since this object was created. The window's counts are differences of these. */
     private final LongAdder[] counts = new LongAdder[BUCKETS];
     private final AtomicLong currentMaxNanos = new AtomicLong();
 

@@ -17,7 +17,7 @@ public final class TrafficHistory {
     static final int PERIOD_SECONDS = 5;
     static final int SAMPLES = 360;
 
-    /** Ticks come about once a second, and may come a little early. */
+    /** Half a second less than the period. Otherwise a tick that comes slightly early would delay the snapshot by a whole second. */
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(PERIOD_SECONDS) - TimeUnit.MILLISECONDS.toNanos(500);
     private static final int MAX_SNAPSHOTS = SAMPLES + 1;
 
@@ -84,7 +84,7 @@ public final class TrafficHistory {
                 (bytesOut[end] - bytesOut[begin]) / seconds, cpuUsage, heap[end]);
     }
 
-    /** Returns a hash of the latest sample's traffic, which changes when that traffic differs from the previous sample's. */
+    /** Returns a hash of the records and bytes in the latest sample. The console polls it to detect that the traffic has changed. */
     public synchronized long trafficHash() {
         if (snapshotCount < 2) {
             return 0;

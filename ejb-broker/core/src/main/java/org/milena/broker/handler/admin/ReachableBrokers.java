@@ -10,8 +10,8 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
 /**
- * The live brokers that a client can reach through its listener, and the partition metadata that follows for that client. A leader that the client
- * cannot reach is reported as no leader.
+ * The live brokers that a client can reach through its listener. The methods give the leader, error and offline replicas of a partition as they are
+ * reported to that client: a partition whose leader the client cannot reach is reported as having no leader.
  *
  * @param ids             the reachable brokers
  * @param withoutListener the live brokers that have no address for the client's listener

@@ -27,7 +27,7 @@ import org.milena.broker.handler.audit.Intent;
  */
 public final class UnregisterBrokerHandler implements RequestHandler<UnregisterBrokerRequestData> {
 
-    /** Removes an incarnation of a broker from the cluster. */
+    /** Removes a broker's registration. The incarnation identifies one run of the broker, so a broker that has just restarted is not removed. */
     @FunctionalInterface
     public interface Registrations {
 
@@ -35,16 +35,16 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
         boolean unregister(int broker, long incarnation);
     }
 
-    private final Supplier<List<MemberStatus>> members;
+    private final Supplier<List<MemberStatus>> brokers;
     private final Registrations registrations;
     private final Executor databaseExecutor;
 
     /**
-     * @param members          the registered brokers, including this one
+     * @param brokers          the registered brokers, including this one
      * @param databaseExecutor runs calls that block on the metadata store
      */
-    public UnregisterBrokerHandler(Supplier<List<MemberStatus>> members, Registrations registrations, Executor databaseExecutor) {
-        this.members = members;
+    public UnregisterBrokerHandler(Supplier<List<MemberStatus>> brokers, Registrations registrations, Executor databaseExecutor) {
+        this.brokers = brokers;
         this.registrations = registrations;
         this.databaseExecutor = databaseExecutor;
     }
@@ -63,7 +63,7 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
     @Override
     public void handle(RequestContext context, UnregisterBrokerRequestData request) {
         int id = request.brokerId();
-        MemberStatus broker = members.get().stream().filter(each -> each.member().id() == id).findAny().orElse(null);
+        MemberStatus broker = brokers.get().stream().filter(each -> each.member().id() == id).findAny().orElse(null);
         if (broker == null) {
             context.reply(errorResponse(Errors.BROKER_ID_NOT_REGISTERED, "Broker ID " + id + " is not currently registered"));
         } else if (broker.isAlive()) {

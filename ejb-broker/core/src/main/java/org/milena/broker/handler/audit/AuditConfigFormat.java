@@ -43,6 +43,7 @@ public final class AuditConfigFormat {
         return partitions(partitions) + (configs.isEmpty() ? "" : ", " + of(ConfigResource.Type.TOPIC, configs));
     }
 
+    /** Returns the display name of a config resource. {@code type} is the id of a {@link ConfigResource.Type}. */
     static String resource(byte type, String name) {
         return switch (ConfigResource.Type.forId(type)) {
             case TOPIC -> "topic " + name;

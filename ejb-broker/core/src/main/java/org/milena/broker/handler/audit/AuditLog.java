@@ -17,7 +17,7 @@ import org.milena.broker.api.operation.Caller;
  *
  * <pre>DeleteTopics by User:ANONYMOUS from 127.0.0.1 through PLAINTEXT, client "adminclient-3": done "orders", "bills"</pre>
  *
- * Each changed resource is also passed to the audit trail, with its previous value if that is known.
+ * Each changed resource is also passed to the audit trail, the stored and searchable form of this log, with its previous value if that is known.
  */
 public final class AuditLog {
 
@@ -53,7 +53,10 @@ public final class AuditLog {
         return audit.read(api, request, previousState);
     }
 
-    /** Records the outcomes of a request, except for coordinator errors after which the client retries. */
+    /**
+     * Records the outcomes of a request, except for coordinator errors after which the client retries. When an operator produces many records, most
+     * are only counted here, and {@link #summarizeProducedRecords} records them later.
+     */
     public void record(Requester requester, AuditedRequest<?> request, List<Outcome> allOutcomes) {
         boolean produce = request.operation().equals(ApiKeys.PRODUCE.name);
         List<Outcome> outcomes = allOutcomes.stream()
@@ -67,7 +70,7 @@ public final class AuditLog {
                 toEntry(now, requester, request.operation(), outcome, before.getOrDefault(outcome.name(), outcome.before()))).toList()));
     }
 
-    /** Records how many records were produced without an entry of their own since the last call. */
+    /** Records summary entries for the produced records that {@link ProduceSummaries} has counted since the last call. */
     public void summarizeProducedRecords() {
         for (ProduceSummaries.Summary summary : produceSummaries.endPeriod()) {
             log(summary.requester(), ApiKeys.PRODUCE.name, List.of(summary.outcome()));
@@ -75,6 +78,7 @@ public final class AuditLog {
         }
     }
 
+    /** The entry's id is 0 until the store assigns one. */
     private static AuditedChange toEntry(Instant now, Requester requester, String operation, Outcome outcome, String before) {
         Intent intent = outcome.intent();
         return new AuditedChange(new Entry(0, now, LogSanitizer.sanitize(requester.principal().getName()), requester.address().getHostAddress(),

@@ -1,7 +1,7 @@
 package org.milena.broker.handler.audit;
 
 /**
- * The change that a request asks for on one resource.
+ * Describes, for the audit log, the change that a request asks for on one resource.
  *
  * @param logSuffix     the text after the resource's name in the log line; empty if the operation's name is sufficient
  * @param subjectSuffix the text after the resource's name in the audit trail, such as {@code " of group g"}; empty if the name is sufficient
@@ -11,6 +11,7 @@ package org.milena.broker.handler.audit;
  */
 public record Intent(String logSuffix, String subjectSuffix, String newValue, String topic, String group) {
 
+    /** For a change that affects neither a topic nor a group. */
     public static Intent other(String logSuffix) {
         return new Intent(logSuffix, "", null, null, null);
     }

@@ -17,7 +17,10 @@ import org.milena.broker.handler.Routing;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** Handles the private requests between brokers and the controller; see {@link ControllerMessages}. Only brokers of this cluster may send them. */
+/**
+ * Handles the requests between brokers and the controller, which are private: Milena's own, and not part of Kafka's protocol. See
+ * {@link ControllerMessages}. Only brokers of this cluster may send them.
+ */
 public final class ControllerApis {
 
     private static final System.Logger LOG = System.getLogger(ControllerApis.class.getName());

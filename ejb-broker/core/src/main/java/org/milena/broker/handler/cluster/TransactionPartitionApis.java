@@ -16,8 +16,8 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * Handles the private inter-broker requests that, in addition to Kafka's own, let a transaction span several brokers. Only brokers of this cluster
- * may send them.
+ * Handles the inter-broker requests that Milena adds to Kafka's protocol for transactions that span several brokers. Only brokers of this cluster may
+ * send them.
  */
 public final class TransactionPartitionApis {
 
@@ -26,6 +26,7 @@ public final class TransactionPartitionApis {
 
     /**
      * @param durability makes transactions durable in the partitions that this broker leads
+     * @param names      tracks which application server process uses each XA resource manager name on this broker
      * @param serverName the XA node name of the application server that hosts this broker, or null
      */
     public static void register(ApiRegistry registry, ReplicaManager replicas, TransactionDurability durability,

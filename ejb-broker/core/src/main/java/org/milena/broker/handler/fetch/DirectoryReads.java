@@ -8,9 +8,10 @@ import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.time.Timer;
 
 /**
- * Reads the partitions of a fetch whose records must be copied to the heap. These are the partitions of other log directories, which are read by the
- * threads of those directories, and the partitions of the connection's own directory while it is short of file descriptors. A directory that does not
- * finish in time contributes no records to the response, so that it does not delay the records of the others.
+ * Reads those partitions of a fetch whose records must be copied to the heap. The connection's event loop may block only on its own log directory,
+ * so a partition in any other directory is read and copied by that directory's threads. A partition in the connection's own directory is copied only
+ * while file descriptors are scarce. If a directory does not finish in time, the response is sent without its records, so that a slow disk does not
+ * delay the others.
  *
  * <p>Threading: runs on the connection's event loop, except for the reads in other directories.
  */
@@ -19,8 +20,11 @@ final class DirectoryReads {
     /** The limit of copied bytes in one response. They occupy the heap until the client has read them. */
     static final int MAX_COPIED_BYTES = 1 << 20;
     private static final Logger LOG = System.getLogger(DirectoryReads.class.getName());
-    /** The minimum share of that limit for one of several partitions. A larger batch is returned when its partition is the first to be read. */
-    private static final int MIN_SHARE_BYTES = 1 << 17;
+    /**
+     * When several partitions divide that limit, each may read at least this much while bytes remain. A batch that exceeds its partition's limit is
+     * returned by a later fetch, in which that partition is read first.
+     */
+    private static final int MIN_PARTITION_BYTES = 1 << 17;
     /** A directory has at least this long to finish its reads, even if the request's max wait time is shorter. */
     private static final long MIN_TIMEOUT_MS = 1000;
 
@@ -28,11 +32,12 @@ final class DirectoryReads {
     private final PartitionReads reads;
     private final FetchWait wait;
     private final CopyBudget budget;
+    /** Signals the fetch to read again when the exhausted {@link CopyBudget} has room. */
     private final Runnable retry;
     private final long timeoutMs;
     private final Runnable onComplete;
     /** The budget reserved for the reads in other directories, by the partition's index in {@code reads}. */
-    private final CopyBudget.Share[] shares;
+    private final CopyBudget.Share[] reservations;
     /** The number of partition reads without a result, plus one while {@link #start} is running. */
     private int outstanding;
     private Timer.Task timeoutTask;
@@ -47,12 +52,12 @@ final class DirectoryReads {
         this.retry = wait::signal;
         this.timeoutMs = Math.max(MIN_TIMEOUT_MS, maxWaitMs);
         this.onComplete = onComplete;
-        this.shares = new CopyBudget.Share[reads.size()];
+        this.reservations = new CopyBudget.Share[reads.size()];
     }
 
     /**
-     * Starts the reads. Each partition is given a share of the remaining response size before its amount of data is known. If nothing was read in
-     * place, the first partition may return one batch of any size.
+     * Starts to read the partitions with these indexes in {@code reads}. The remaining response size is divided among them in advance, because their
+     * amount of data is not known yet. If the response has no records so far, the first partition may return one batch of any size.
      */
     void start(List<Integer> indexes) {
         outstanding = 1;
@@ -62,16 +67,17 @@ final class DirectoryReads {
             int i = indexes.get(n);
             FetchPartition requested = reads.requestedPartition(i);
             ReadableReplica partition = reads.partition(i);
-            int limit = Math.max(0, Math.min(Math.min(requested.maxBytes(), remaining), Math.max(MIN_SHARE_BYTES, remaining / (indexes.size() - n))));
-            CopyBudget.Share share = (limit > 0 || minOneBatch) ? budget.take(context, limit, retry) : null;
-            if (share == null) {
+            int limit = Math.max(0, Math.min(Math.min(requested.maxBytes(), remaining),
+                    Math.max(MIN_PARTITION_BYTES, remaining / (indexes.size() - n))));
+            CopyBudget.Share reservation = (limit > 0 || minOneBatch) ? budget.take(context, limit, retry) : null;
+            if (reservation == null) {
                 reads.skip(i);
                 continue;
             }
-            if (partition.inContext()) { // file descriptors are scarce, so the response must not keep a file open
-                reads.setResult(i, PartitionReader.copied(reads.reader().read(partition, requested, limit, minOneBatch), share));
+            if (partition.inContext()) { // the connection's own directory: file descriptors are scarce, so the response must not keep a file open
+                reads.setResult(i, PartitionReader.copied(reads.reader().read(partition, requested, limit, minOneBatch), reservation));
             } else {
-                readOnDirectoryThread(i, partition, requested, limit, minOneBatch, share);
+                readOnDirectoryThread(i, partition, requested, limit, minOneBatch, reservation);
             }
             PartitionResult result = reads.result(i);
             int copied = result != null ? result.bytes() : limit;
@@ -82,22 +88,22 @@ final class DirectoryReads {
     }
 
     private void readOnDirectoryThread(int i, ReadableReplica partition, FetchPartition requested, int limit, boolean minOneBatch,
-                                       CopyBudget.Share share) {
-        shares[i] = share;
+                                       CopyBudget.Share reservation) {
+        reservations[i] = reservation;
         if (minOneBatch) {
             reads.favour(i);
         }
         outstanding++;
         partition.executeRead(() -> {
-            PartitionResult result = closed ? null : readAndCopy(partition, requested, limit, minOneBatch, share);
+            PartitionResult result = closed ? null : readAndCopy(partition, requested, limit, minOneBatch, reservation);
             context.executor().execute(() -> {
                 if (!closed) {
                     reads.setResult(i, result);
                     completePart();
                     return;
                 }
-                share.release();
-                if (requested.late()) {
+                reservation.release();
+                if (requested.late()) { // the read had timed out, and later fetches have skipped the partition until now
                     requested.setLate(false);
                     partition.wakeWaiters();
                 }
@@ -109,12 +115,13 @@ final class DirectoryReads {
     }
 
     /** Returns a result even after an {@link Error}; otherwise the fetch session would wait for this read forever. */
-    private PartitionResult readAndCopy(ReadableReplica partition, FetchPartition requested, int limit, boolean minOneBatch, CopyBudget.Share share) {
+    private PartitionResult readAndCopy(ReadableReplica partition, FetchPartition requested, int limit, boolean minOneBatch,
+                                        CopyBudget.Share reservation) {
         try {
-            return PartitionReader.copied(reads.reader().read(partition, requested, limit, minOneBatch), share);
+            return PartitionReader.copied(reads.reader().read(partition, requested, limit, minOneBatch), reservation);
         } catch (Error e) {
             LOG.log(Level.ERROR, "Fetch from " + partition.topicPartition() + " failed", e);
-            share.release();
+            reservation.release();
             return PartitionResult.failed(e);
         }
     }
@@ -133,8 +140,8 @@ final class DirectoryReads {
         }
         for (int i = 0; i < reads.size(); i++) {
             if (reads.result(i) == null) {
-                shares[i].release();
-                reads.requestedPartition(i).setLate(true);
+                reservations[i].release();
+                reads.requestedPartition(i).setLate(true); // later fetches of the session skip the partition until this read ends
                 reads.setResult(i, PartitionReader.nothing(reads.partition(i)));
             }
         }
@@ -150,9 +157,9 @@ final class DirectoryReads {
         if (timeoutTask != null) {
             timeoutTask.cancel();
         }
-        for (int i = 0; i < shares.length; i++) {
-            if (shares[i] != null && reads.result(i) == null) {
-                shares[i].release();
+        for (int i = 0; i < reservations.length; i++) {
+            if (reservations[i] != null && reads.result(i) == null) {
+                reservations[i].release();
             }
         }
     }

@@ -18,7 +18,7 @@ import org.milena.broker.replication.TopicMetrics;
  * @param metadata used to look up the current leaders (KIP-951)
  */
 record FetchResponseBuilder(FetchSessionCache sessions, FetchSession session, boolean full, RequestContext context, TopicMetrics metrics,
-                   Supplier<MetadataImage> metadata) {
+                            Supplier<MetadataImage> metadata) {
 
     private static final short NEW_LEADERS_SINCE = 16;
 
@@ -30,10 +30,11 @@ record FetchResponseBuilder(FetchSessionCache sessions, FetchSession session, bo
         for (int i = 0; i < reads.size(); i++) {
             FetchPartition requested = reads.requestedPartition(i);
             PartitionResult result = reads.take(i);
+            // remember() records what is sent and returns whether it has changed. It must be called for a full response too.
             boolean include = session == null || session.remember(requested, result, reads.isFavoured(i)) | full;
             if (!include) {
                 if (reads.partition(i) instanceof Partition leader && result.highWatermark() == requested.fetchOffset()) {
-                    session.maybeIdle(requested, leader, reads.reader().follower(), result);
+                    session.maybeIdle(requested, leader, reads.reader().follower(), result); // later fetches may skip this caught-up partition
                 }
                 result.release();
                 continue;
@@ -52,7 +53,7 @@ record FetchResponseBuilder(FetchSessionCache sessions, FetchSession session, bo
             }
             recordMetrics(reads.partition(i), result, reads.reader().follows());
             if (reads.reader().follows() && result.bytes() > 0 && reads.partition(i) instanceof Partition leader) {
-                leader.copied(requested.fetchOffset(), result.bytes());
+                leader.copied(requested.fetchOffset(), result.bytes()); // charges the replication quota
             }
         }
         if (leaders != null) {
@@ -63,8 +64,8 @@ record FetchResponseBuilder(FetchSessionCache sessions, FetchSession session, bo
     }
 
     /**
-     * Releases the results and returns an empty response, for a throttled fetch. The session records nothing as sent. A session that this request has
-     * opened is closed, because the client starts over with a full request.
+     * Releases the results and returns an empty response, for a throttled fetch. The session is not updated, so the records count as not sent. If
+     * this request has opened a session, that session is closed, because the client starts over with a full request.
      */
     FetchResponseData buildThrottled(PartitionReads reads) {
         reads.release();

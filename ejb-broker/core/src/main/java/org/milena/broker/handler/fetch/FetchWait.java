@@ -41,7 +41,10 @@ final class FetchWait implements ReadableReplica.Waiter {
     private long waitStartNanos;
     /** When the latest read began, which is the end of the waiting time. */
     private long lastReadStartNanos;
-    /** 0 at first: the first stale read is repeated immediately, because the client may be waiting for exactly that record. */
+    /**
+     * The delay before repeating a read during which new data arrived. The first repetition is immediate, because the client may be waiting for
+     * exactly that data; later ones wait 1 ms.
+     */
     private long rereadDelayMs;
 
     /**
@@ -108,7 +111,7 @@ final class FetchWait implements ReadableReplica.Waiter {
         }
         waitStartNanos = clock.nanoTime();
         lastReadStartNanos = waitStartNanos;
-        long remainingMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - waitStartNanos) + 1;
+        long remainingMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - waitStartNanos) + 1; // rounded up, so that the wait never ends early
         timeoutTask = context.schedule(Math.max(0, remainingMs), () -> {
             expired = true;
             read.run();

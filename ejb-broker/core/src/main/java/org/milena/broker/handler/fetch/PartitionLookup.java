@@ -50,7 +50,7 @@ record PartitionLookup(ReplicaManager replicas, RequestContext context, String r
         }
     }
 
-    /** Returns the follower in the consumer's rack that it should fetch from, or -1 if it should stay, for example if this broker is in that rack. */
+    /** Returns the follower in the consumer's rack that the consumer should fetch from, or -1 if it should keep fetching from this broker. */
     int preferredReadReplica(ReadableReplica partition, FetchPartition requested) {
         if (!redirects || rack.isEmpty() || !(partition instanceof Partition leader) || requested.fetchOffset() < leader.log().logStartOffset()
                 || requested.leaderEpoch() >= 0 && requested.leaderEpoch() != leader.leaderEpoch()) {
@@ -66,7 +66,7 @@ record PartitionLookup(ReplicaManager replicas, RequestContext context, String r
         FetchPartition.Key key = requested.key();
         try {
             ReadableReplica partition = replicas.partition(key.topicId(), key.index());
-            requested.found(partition.topicPartition().topic());
+            requested.found(partition.topicPartition().topic()); // remembers the topic's name, to detect later that the topic was recreated
             return partition;
         } catch (UnknownTopicIdException e) {
             if (requested.name() == null) {

@@ -6,7 +6,8 @@ import org.apache.kafka.common.errors.ApiException;
 import org.milena.broker.replication.ReadableReplica;
 
 /**
- * The partitions of a fetch request, and the result of the current read for each of them. It holds no results between two reads.
+ * The partitions of a fetch request, and the result of the current read for each of them. A fetch that waits for data reads several times, and this
+ * object holds no results between those reads.
  *
  * <p>Threading: confined to the connection's event loop.
  */
@@ -20,7 +21,7 @@ final class PartitionReads {
     /** The index of the partition that is read first. For fairness, a session rotates its partitions; a sessionless fetch starts at a random one. */
     private final int firstIndex;
     private final ReadableReplica[] partitions;
-    /** An element is null while the partition's directory is still reading. */
+    /** An element is null while a thread of the partition's log directory is still reading the partition. */
     private final PartitionResult[] results;
     private int favouredIndex;
     private boolean anySkipped;
@@ -63,9 +64,10 @@ final class PartitionReads {
             int preferredReplica = lookup.preferredReadReplica(partition, fetchPartition);
             if (preferredReplica >= 0) {
                 results[i] = PartitionReader.elsewhere(partition, preferredReplica);
-            } else if (fetchPartition.late()) {
+            } else if (fetchPartition.late()) { // a read for an earlier fetch has timed out and is still running
                 results[i] = PartitionReader.nothing(partition);
             } else if (!reader.touchesDisk(partition, fetchPartition) || partition.inContext() && !partition.log().directory().filesScarce()) {
+                // No disk access is needed, or this thread may block on the partition's disk and a file descriptor can be spared.
                 results[i] = reader.read(partition, fetchPartition, Math.max(0, Math.min(fetchPartition.maxBytes(), remaining)), minOneBatch);
                 remaining -= results[i].bytes();
                 minOneBatch &= results[i].bytes() == 0;
@@ -115,7 +117,10 @@ final class PartitionReads {
         anySkipped = true;
     }
 
-    /** Marks the partition in another directory that may return one batch of any size. The other partitions share the bytes that remain. */
+    /**
+     * Marks the partition, in another log directory, that may return one batch of any size. The session then counts that partition as served, even
+     * if its read fails or returns nothing.
+     */
     void favour(int i) {
         favouredIndex = i;
     }
@@ -156,7 +161,7 @@ final class PartitionReads {
         return requested.isEmpty() || bytes >= Math.min(minBytes, maxBytes) || truncated && bytes > 0;
     }
 
-    /** Transfers the result to the caller. A hung read keeps this object reachable, and must not also retain the response's records. */
+    /** Transfers the result to the caller. The slot is cleared because a hung disk read keeps this object reachable, and would retain the records. */
     PartitionResult take(int i) {
         PartitionResult result = results[i];
         results[i] = null;

@@ -33,8 +33,8 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * ResetGroupOffsets: a private request with which an operator sets the committed offsets of a group atomically. It can also remove the group's active
- * members, so that they rejoin at the new offsets.
+ * ResetGroupOffsets: a Milena extension of Kafka's protocol with which an operator sets the committed offsets of a group atomically. It can also
+ * remove the group's active members, so that they rejoin at the new offsets.
  */
 public final class OffsetResetHandler implements RequestHandler<StructMessage> {
 
@@ -66,7 +66,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
                 check.require(Operation.ALTER_OFFSETS, Resource.topic(entry.partition().topic())));
     }
 
-    /** Removing the members affects all topics of the group. */
+    /** Returns the group if the request removes its members, because that affects all topics of the group and not only those in the request. */
     private static List<Resource> affectedGroups(StructMessage request) {
         return OffsetResetMessages.memberHandling(request.struct()) == OffsetReset.MemberHandling.REJOIN
                 ? List.of(Resource.group(OffsetResetMessages.group(request.struct()))) : List.of();

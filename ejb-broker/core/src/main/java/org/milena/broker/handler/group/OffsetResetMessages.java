@@ -21,7 +21,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.group.OffsetReset;
 
-/** Reads and writes the messages of ResetGroupOffsets. */
+/** Reads and writes the messages of ResetGroupOffsets, a Milena extension of Kafka's protocol; see {@link OffsetResetHandler}. */
 public final class OffsetResetMessages {
 
     /** The previous offset of a partition in which the group had no committed offset. */

@@ -25,8 +25,9 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * The accepting side of the ProveMembership handshake. It admits a connection once the peer has proved that it knows the cluster secret: as another
- * broker of this cluster, or as an application whose connection that broker relays.
+ * The accepting side of the ProveMembership handshake (see {@link MembershipHandshake}), in which a peer proves that it knows the cluster secret. The
+ * connection then counts as that of another broker of this cluster. If the peer opened it on behalf of an application in its application server
+ * ({@link Side#RELAY}), it counts as that application's connection instead.
  */
 public final class BrokerAuthenticator {
 
@@ -47,7 +48,7 @@ public final class BrokerAuthenticator {
     }
 
     /**
-     * @param secret           see {@link org.milena.broker.cluster.MemberStore#secret}
+     * @param secret           the secret that all brokers of the cluster share; see {@link org.milena.broker.cluster.MemberStore#secret}
      * @param fingerprint      the fingerprint of the certificate that this broker presents to other brokers
      * @param acceptsPlaintext whether the broker with this id may connect without TLS
      */

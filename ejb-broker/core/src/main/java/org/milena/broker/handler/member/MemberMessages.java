@@ -20,7 +20,7 @@ public final class MemberMessages {
     private MemberMessages() {
     }
 
-    /** The caller's first request carries only its challenge, and its second request only its proof. The other field is null. */
+    /** A request of the caller, the broker that opened the connection. Its first request has only the challenge, and its second only the proof. */
     record Request(int caller, byte[] challenge, byte[] proof) {
     }
 

@@ -35,7 +35,10 @@ public record MembershipHandshake(String clusterId, int caller, int acceptor, by
         CALLER,
         /** The broker that accepted the connection. */
         CALLED,
-        /** A caller that passes the connection on to an application in its application server, and so does not claim a broker's rights for it. */
+        /**
+         * A broker that opened the connection on behalf of an application in its application server. The connection then has the rights of an
+         * application, and not those of a broker.
+         */
         RELAY
     }
 

@@ -28,8 +28,8 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * DescribeBacklogs: a private request that returns the offset range of each partition, and the age of the first record at or after a given offset.
- * Together they give a consumer's lag in records and in time.
+ * DescribeBacklogs: a Milena extension of Kafka's protocol that returns the offset range of each partition, and the age of the first record at or
+ * after a given offset. Together they give a consumer's lag in records and in time.
  */
 public final class BacklogHandler implements RequestHandler<StructMessage> {
 
@@ -58,7 +58,7 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
     public void handle(RequestContext context, StructMessage message) {
         List<Position> positions = BacklogMessages.positions(message.struct());
         Backlog[] backlogs = new Backlog[positions.size()];
-        AtomicInteger pending = new AtomicInteger(1);
+        AtomicInteger pending = new AtomicInteger(1); // the disk reads in progress, plus one until the loop below has ended
         Runnable completeOne = () -> {
             if (pending.decrementAndGet() == 0) {
                 context.reply(new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.response(backlogs)));
@@ -95,10 +95,15 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         return CompletableFuture.supplyAsync(() -> withAge(partition, offset, readBounds(partition), clock), partition::executeRead);
     }
 
+    /** Returns the offsets without reading the disk. The age is 0, which means that there is no record to read. */
     private static Backlog readBounds(Partition partition) {
         return new Backlog(Errors.NONE, partition.log().logStartOffset(), partition.highWatermark(), partition.lastStableOffset(), 0);
     }
 
+    /**
+     * Adds the age of the first committed record from {@code offset} on. If there is none below the last stable offset, the first record between it
+     * and the high watermark is used. Reads the disk.
+     */
     private static Backlog withAge(Partition partition, long offset, Backlog bounds, BrokerClock clock) {
         try {
             OptionalLong committed = partition.log().timestampFrom(offset, bounds.stableOffset());

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 
-/** Reads and writes the messages of DescribeBacklogs. */
+/** Reads and writes the messages of DescribeBacklogs, a Milena extension of Kafka's protocol that reports consumer lag in records and in time. */
 public final class BacklogMessages {
 
     /** A {@link Position#offset} that requests only the partition's offset range, which needs no disk read. */
@@ -47,7 +47,10 @@ public final class BacklogMessages {
             return new Backlog(error, -1, -1, -1, UNKNOWN_AGE);
         }
 
-        /** Whether no record follows the requested offset. The age alone does not prove it: release 0.2 returns 0 for future timestamps. */
+        /**
+         * Whether no record follows the requested offset. An age of 0 alone does not prove that, because a broker of Milena release 0.2 also returns
+         * 0 for a record whose timestamp is in the future.
+         */
         public boolean isConsumed(long offset) {
             return ageMs == 0 && offset >= stableOffset;
         }

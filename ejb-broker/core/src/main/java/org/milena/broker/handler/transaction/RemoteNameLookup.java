@@ -15,7 +15,11 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.protocol.PrivateApiKey;
 
-/** Queries the other brokers of the cluster for an XA name: which process holds it as a resource manager name, or which servers are named so. */
+/**
+ * Asks the other brokers of the cluster whether a name is in use for XA transactions. One FindResourceManager request answers two questions: which
+ * application server process uses the name for its resource manager (see {@link ResourceManagerNames}), and whether the name is the XA node name of
+ * the application server that hosts the queried broker.
+ */
 public final class RemoteNameLookup {
 
     private final int brokerId;
@@ -28,7 +32,7 @@ public final class RemoteNameLookup {
         this.peers = peers;
     }
 
-    /** Returns whether a different process holds the name on any other broker. An unreachable broker is assumed to have no such connection. */
+    /** Returns whether a process other than {@code process} holds the name on any other broker. An unreachable broker counts as no. */
     CompletableFuture<Boolean> isHeldByOtherProcess(String name, String process) {
         List<CompletableFuture<Boolean>> responses = metadata.get().brokers().stream().filter(broker -> broker.id() != brokerId)
                 .map(broker -> peers.send(broker.id(), PrivateApiKey.FIND_RESOURCE_MANAGER, new Struct(REQUEST).set(NAME.name, name))
@@ -40,6 +44,7 @@ public final class RemoteNameLookup {
 
     /** Returns the ids of the other brokers whose application server has this XA node name. Unreachable brokers are left out. */
     CompletableFuture<List<Integer>> brokersWithServerName(String name) {
+        // This broker's own id stands for "no match", and is filtered out at the end.
         List<CompletableFuture<Integer>> responses = metadata.get().brokers().stream().map(BrokerImage::id).filter(broker -> broker != brokerId)
                 .map(broker -> peers.send(broker, PrivateApiKey.FIND_RESOURCE_MANAGER, new Struct(REQUEST).set(NAME.name, name))
                         .thenApply(response -> (boolean) response.get(SERVER.name) ? broker : brokerId)

@@ -7,7 +7,7 @@ import org.milena.broker.cache.CacheCounters;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.log.LogCache.Use;
 
-/** Metrics of the segment cache: its size, and its hits and misses by type of read. */
+/** Prometheus metrics of the {@link SegmentCache}: its size, and its hits and misses by type of read. */
 record CacheMetrics(SegmentCache cache) implements MultiCollector {
 
     @Override

@@ -24,7 +24,8 @@ public record Reassignment(List<Integer> adding, List<Integer> removing) {
      */
     public Reassignment withTarget(List<Integer> target, List<Integer> replicas, Collection<Integer> completeReplicas) {
         return new Reassignment(target.stream().filter(replica -> !replicas.contains(replica) || adding.contains(replica)).toList(),
-                replicas.stream().filter(replica -> !target.contains(replica) && (!adding.contains(replica) || completeReplicas.contains(replica))).toList());
+                replicas.stream().filter(replica -> !target.contains(replica) && (!adding.contains(replica) || completeReplicas.contains(replica)))
+                        .toList());
     }
 
     public boolean isUnderway() {

@@ -56,7 +56,8 @@ final class TopicWriteBack {
         writePartitions(imageTopics.values(), readStoredTopics());
         Set<String> reappeared = stored.values().stream().filter(row -> !imageTopics.containsKey(row.id()) && !names.contains(row.name())
                 && !image.underway().deleted().containsKey(row.id())).map(TopicRow::name).collect(Collectors.toCollection(TreeSet::new));
-        return "Topics that were changed: " + changedTopicNames + ". Topics that have reappeared, and may have been deleted earlier: " + reappeared + ".";
+        return "Topics that were changed: " + changedTopicNames + ". Topics that have reappeared, and may have been deleted earlier: "
+                + reappeared + ".";
     }
 
     private Map<Uuid, TopicRow> readStoredTopics() {

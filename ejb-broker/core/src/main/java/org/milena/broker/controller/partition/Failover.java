@@ -283,9 +283,11 @@ public final class Failover {
         List<Integer> availableIsr = ableToReplicate(isr.stream().filter(member -> isAvailable(member, key)).toList(), key);
         boolean movesOffFullDisk = isDiskFull(partition.leader(), key) && availableIsr.stream().anyMatch(member -> hasSpace(member, key));
         if (availableIsr.contains(partition.leader()) && partition.leader() != uncleanBroker && isLeading(partition, key) && !movesOffFullDisk) {
-            return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(), availableIsr, completeReplicas);
+            return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(),
+                    availableIsr, completeReplicas);
         }
-        List<Integer> candidates = availableIsr.isEmpty() ? completeReplicas.stream().filter(member -> isAvailable(member, key)).toList() : availableIsr;
+        List<Integer> candidates = availableIsr.isEmpty()
+                ? completeReplicas.stream().filter(member -> isAvailable(member, key)).toList() : availableIsr;
         int leader = partition.replicas().stream().filter(member -> candidates.contains(member) && reports.containsKey(member))
                 .min(Comparator.comparing(member -> isDiskFull(member, key))).orElse(-1); // The first in assignment order; full disks come last.
         if (leader < 0) { // No candidate is available, or none has reported its replicas yet.

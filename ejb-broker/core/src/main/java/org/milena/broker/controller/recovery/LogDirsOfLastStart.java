@@ -67,7 +67,8 @@ public final class LogDirsOfLastStart {
     /** Stores the configured directories. Called after {@link #check}, when the start has reached the point where logs may be created in them. */
     public void save() {
         if (!configuredDirs.equals(previousDirs)) {
-            context.store().alterConfigs(RESOURCE_TYPE, brokerId, Map.of(KEY, String.join(",", configuredDirs.stream().map(Path::toString).toList())));
+            context.store().alterConfigs(RESOURCE_TYPE, brokerId,
+                    Map.of(KEY, String.join(",", configuredDirs.stream().map(Path::toString).toList())));
         }
     }
 

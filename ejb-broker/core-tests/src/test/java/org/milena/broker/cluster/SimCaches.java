@@ -39,7 +39,7 @@ final class SimCaches {
 
         @Override
         public Replication replicate(CacheLink link, Supplier<MetadataImage> metadata, LogManager logs) {
-            cache.replicate((topicId, partition) -> store);
+            cache.setStoreSelector((topicId, partition) -> store);
             return this;
         }
 

@@ -33,7 +33,7 @@ final class CachedReplica {
         alwaysCache = replicated;
         cache = new SegmentCache(() -> maxCacheBytes, () -> alwaysCache, store, this::submit, () -> deviceBytes);
         if (replicated) {
-            cache.replicate((topicId, partition) -> store);
+            cache.setStoreSelector((topicId, partition) -> store);
         }
         fixture = new LogFixture(new DelegatingDisk(new SimulatedDisk()) {
             @Override

@@ -277,7 +277,7 @@ class SegmentCacheTest {
         replica.append(200, "order", 0);
         replica.flushCache();
         MapStore next = new MapStore();
-        replica.cache.replicate((topicId, partition) -> next);
+        replica.cache.setStoreSelector((topicId, partition) -> next);
         replica.cache.rearrange();
         replica.runWorker();
         assertThat(replica.store.chunks()).isEmpty();

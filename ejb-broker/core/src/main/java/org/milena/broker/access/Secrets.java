@@ -40,11 +40,11 @@ final class Secrets {
 
     /** Whether the text has both the prefix and the length of a token. Use it where the text may be a password that begins with the prefix. */
     static boolean isWholeToken(String text) {
-        return isToken(text) && text.length() == TOKEN_LENGTH;
+        return hasTokenPrefix(text) && text.length() == TOKEN_LENGTH;
     }
 
     /** Checks only the prefix, and not whether the text is a complete or valid token. */
-    static boolean isToken(String text) {
+    static boolean hasTokenPrefix(String text) {
         return text.startsWith(TOKEN_PREFIX);
     }
 

@@ -20,7 +20,7 @@ public final class ServiceTokens {
 
     /** Whether the text has the form of a token of this product, as opposed to a JWT. */
     public static boolean isToken(String text) {
-        return Secrets.isToken(text);
+        return Secrets.hasTokenPrefix(text);
     }
 
     /** The login of the token's user, from memory; empty if the token is unknown, revoked or expired. */

@@ -87,7 +87,7 @@ public final class SegmentCache implements LogCache {
     /**
      * @param limit       the maximum bytes in all stores together, or 0 to disable the cache. Polled once a second
      * @param always      whether to fill and read the stores even while the page cache appears warm. Polled once a second
-     * @param local       the store for all chunks until {@link #replicate} is called
+     * @param local       the store for all chunks until {@link #setStoreSelector} is called
      * @param worker      must run one task at a time, in submission order
      * @param deviceBytes returns the bytes that this process has read from storage devices so far
      */
@@ -102,7 +102,7 @@ public final class SegmentCache implements LogCache {
     }
 
     /** Switches to cluster mode, in which {@code selector} selects the store of each chunk. */
-    public void replicate(StoreSelector selector) {
+    public void setStoreSelector(StoreSelector selector) {
         stores = selector;
     }
 

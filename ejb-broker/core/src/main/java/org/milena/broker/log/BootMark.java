@@ -32,11 +32,11 @@ public final class BootMark implements LastShutdown {
     private final IncarnationMarks incarnations;
     private volatile boolean intact;
 
-    private BootMark(Disk disk, List<Path> directories, String boot) {
+    private BootMark(Disk disk, List<Path> directories, String bootId) {
         this.disk = disk;
         this.directories = directories;
-        this.bootId = boot;
-        this.incarnations = new IncarnationMarks(disk, directories, boot);
+        this.bootId = bootId;
+        this.incarnations = new IncarnationMarks(disk, directories, bootId);
         this.intact = directories.stream().allMatch(this::isIntact);
     }
 
@@ -49,8 +49,7 @@ public final class BootMark implements LastShutdown {
     public static BootMark read(Disk disk, List<Path> directories, String boot) {
         BootMark mark = new BootMark(disk, directories, boot);
         if (!mark.intact) { // A broker that has always been standalone has no boot id file, and no controller to notify.
-            directories.stream().filter(directory -> disk.exists(directory.resolve(FILE_NAME)))
-            .forEach(directory -> mark.markUnreported(directory));
+            directories.stream().filter(directory -> disk.exists(directory.resolve(FILE_NAME))).forEach(mark::markUnreported);
         }
         return mark;
     }
@@ -86,7 +85,7 @@ public final class BootMark implements LastShutdown {
     @Override
     public void markReported() {
         intact = true;
-        directories.forEach(directory -> writeBootId(directory));
+        directories.forEach(this::writeBootId);
     }
 
     @Override

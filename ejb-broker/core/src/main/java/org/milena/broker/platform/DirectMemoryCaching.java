@@ -60,7 +60,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
         SegmentCache.LogLookup byId = (topicId, partition) -> Optional.ofNullable(metadata.get().topic(topicId))
                 .flatMap(topic -> logs.log(new TopicPartition(topic.name(), partition))).filter(log -> log.topicId().equals(topicId));
         ReplicaGroups groups = new ReplicaGroups(cache, local, link, metadata, byId, threads.factory("infinispan"));
-        cache.replicate(groups);
+        cache.setStoreSelector(groups);
         return new InfinispanReplication(groups);
     }
 
@@ -96,7 +96,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
         private void tick() {
             if (!disabled) {
                 sizeCheck.check(cache.limit());
-                groups.review();
+                groups.tick();
                 scheduler.schedule(TICK_MS, this::tick);
             }
         }

@@ -22,7 +22,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
  * Selects the store in which the {@link SegmentCache} keeps each partition's chunks of record batches. Chunks stay in this broker's local store until
  * their group's cache is ready, and always if their partition has only one replica.
  *
- * <p>Threading: {@link #review} and {@link #close} wait for other brokers, and run on one dedicated thread.
+ * <p>Threading: {@link #tick} and {@link #close} wait for other brokers, and run on one dedicated thread.
  */
 public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoCloseable {
 
@@ -33,7 +33,7 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
     /** Infinispan refuses a size that does not hold its own hash table, or that overflows. */
     private static final long MIN_GROUP_BYTES = 1 << 20;
     private static final long MAX_GROUP_BYTES = 1L << 40;
-    /** The number of calls to {@link #review} that are skipped after a failure. */
+    /** The number of calls to {@link #tick} that are skipped after a failure. */
     private static final int BACKOFF_TICKS = 20;
 
     private final SegmentCache cache;
@@ -82,7 +82,7 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
      * Must be called twice a second. Starts and stops caches as replica assignments change, and makes the segment cache take over the chunks that
      * other brokers have sent.
      */
-    public void review() {
+    public void tick() {
         if (ticksToSkip > 0) {
             ticksToSkip--;
             return;
@@ -177,7 +177,7 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
         return ready.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().memberCount()));
     }
 
-    /** Stops Infinispan; a later {@link #review} starts it again. */
+    /** Stops Infinispan; a later {@link #tick} starts it again. */
     @Override
     public void close() {
         ready.clear();

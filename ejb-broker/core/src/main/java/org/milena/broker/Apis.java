@@ -3,6 +3,7 @@ package org.milena.broker;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.milena.broker.access.AccessControl;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
@@ -16,6 +17,7 @@ import org.milena.broker.handler.fetch.FetchHandler;
 import org.milena.broker.handler.group.FindCoordinatorHandler;
 import org.milena.broker.handler.group.FindCoordinatorHandler.Kind;
 import org.milena.broker.handler.group.GroupApis;
+import org.milena.broker.handler.group.StreamsGroupApis;
 import org.milena.broker.handler.offsets.BacklogHandler;
 import org.milena.broker.handler.offsets.ListOffsetsHandler;
 import org.milena.broker.handler.offsets.OffsetForLeaderEpochHandler;
@@ -60,6 +62,7 @@ final class Apis {
                 context.metadata()::image).api());
         GroupApis.register(registry, groups, context.metadata()::image, transactions.admission());
         GroupStage.registerShareGroupApis(registry, context, partitions, groups);
+        StreamsGroupApis.register(registry, groups.streamsGroups(), partitions.topics().levelGate(LevelGate.RELEASE_0_4), context.clock());
         TransactionApis.register(registry, transactions.coordinator(), context.metadata()::image, groups::partitionFor,
                 transactions.markers(), topology.nameClaims(transactions.names()), context.clock(),
                 context.metrics());

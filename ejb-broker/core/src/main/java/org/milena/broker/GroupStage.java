@@ -3,6 +3,7 @@ package org.milena.broker;
 import java.util.concurrent.Executor;
 import org.milena.broker.config.CoordinatorConfig;
 import org.milena.broker.config.ShareKeys;
+import org.milena.broker.config.StreamsKeys;
 import org.milena.broker.coordinator.CoordinatorElections;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
@@ -35,6 +36,7 @@ record GroupStage(GroupCoordinator coordinator, Executor threads) {
                 context.clock(), ConsumerGroups.factory(regexes));
         context.resources().add(groups::shutdown);
         ShareKeys.upgradeWarning(context.config().get()).ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        StreamsKeys.upgradeWarning(context.config().get()).ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         context.observe(new CoordinatorElections(context.nodeId(), OffsetsTopic.NAME, groups::onElection, groups::onResignation));
         context.observe(groups::onMetadataChanged);
         GroupSummaries summaries = new GroupSummaries(groups, partitions.replicas(), partitions.topology().leaderOffsets(), context.clock(),

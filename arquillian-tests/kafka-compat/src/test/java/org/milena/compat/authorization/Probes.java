@@ -116,6 +116,8 @@ import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
@@ -175,6 +177,7 @@ final class Probes {
         groups();
         offsets();
         shareGroups();
+        streamsGroups();
         transactions();
         cluster();
         security();
@@ -345,6 +348,16 @@ final class Probes {
         add(ApiKeys.SHARE_GROUP_DESCRIBE, "", version -> new ShareGroupDescribeRequestData().setGroupIds(GROUPS));
         add(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, "", version -> new DescribeShareGroupOffsetsRequestData()
                 .setGroups(each(MISSING, name -> new DescribeShareGroupOffsetsRequestGroup().setGroupId(name).setTopics(null))));
+    }
+
+    private void streamsGroups() {
+        for (String group : List.of(GROUP + "-live", OTHER_GROUP + "-live")) {
+            // Without a rebalance timeout the join is invalid, so it is authorized but creates no group.
+            add(ApiKeys.STREAMS_GROUP_HEARTBEAT, group, version -> new StreamsGroupHeartbeatRequestData().setGroupId(group).setMemberId("m")
+                    .setTopology(new StreamsGroupHeartbeatRequestData.Topology().setSubtopologies(List.of(
+                            new StreamsGroupHeartbeatRequestData.Subtopology().setSubtopologyId("0").setSourceTopics(List.of(TOPIC))))));
+        }
+        add(ApiKeys.STREAMS_GROUP_DESCRIBE, "", version -> new StreamsGroupDescribeRequestData().setGroupIds(GROUPS));
     }
 
     private void transactions() {

@@ -38,6 +38,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -156,6 +157,7 @@ final class MatrixRequests {
         addBoth("group", name -> new DescribeGroupsRequestData().setGroups(List.of(name)));
         addBoth("group", name -> new ConsumerGroupDescribeRequestData().setGroupIds(List.of(name)));
         addBoth("group", name -> new ShareGroupDescribeRequestData().setGroupIds(List.of(name)));
+        addBoth("group", name -> new StreamsGroupDescribeRequestData().setGroupIds(List.of(name)));
         requests.put("TxnShareAcknowledge", new StructMessage(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
                 .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, OWN).set(TxnShareAcknowledgeSchemas.GROUP.name, OWN)));
         requests.put("ReportListener", ListenerReports.request(OWN, ListenerReports.RUNNING));

@@ -88,8 +88,9 @@ final class ReplicationSimulation {
                 "leader.replication.throttled.rate", rate, "follower.replication.throttled.rate", rate, "offsets.topic.num.partitions", "1",
                 "transaction.state.log.num.partitions", "1", "group.initial.rebalance.delay.ms", "0",
                 "group.consumer.heartbeat.interval.ms", "1000", "group.consumer.min.heartbeat.interval.ms", "1000"));
-        List.of("group.min.session.timeout.ms", "group.consumer.session.timeout.ms", "group.consumer.min.session.timeout.ms")
-                .forEach(key -> configs.put(key, String.valueOf(SimGroupMember.SESSION_TIMEOUT_MS)));
+        List.of("group.min.session.timeout.ms", "group.consumer.session.timeout.ms", "group.consumer.min.session.timeout.ms",
+                "group.streams.session.timeout.ms").forEach(key -> configs.put(key, String.valueOf(SimGroupMember.SESSION_TIMEOUT_MS)));
+        configs.put("group.streams.initial.rebalance.delay.ms", "0");
         configs.putAll(SimQueue.BROKER_CONFIG);
         return configs;
     }

@@ -47,10 +47,14 @@ final class SimWorkload {
         this.replacedLeaders = replacedLeaders;
         client = new SimClient(cluster, history);
         transactional = new SimTransactionalProducer(client, history, PARTITIONS, random);
-        boolean isClassic = random.nextBoolean();
+        int protocol = random.nextInt(3);
         for (TopicPartition partition : PARTITIONS) {
             producers.add(new SimProducer(1_000 + partition.partition()));
-            members.add(isClassic ? new SimClassicMember(client, history) : new SimConsumerMember(client, history, "member-" + members.size()));
+            members.add(switch (protocol) {
+                case 0 -> new SimClassicMember(client, history);
+                case 1 -> new SimConsumerMember(client, history, "member-" + members.size());
+                default -> new SimStreamsMember(client, history, "member-" + members.size());
+            });
             for (IsolationLevel isolation : IsolationLevel.values()) {
                 consumers.add(new SimConsumer(client, history, partition, isolation));
             }

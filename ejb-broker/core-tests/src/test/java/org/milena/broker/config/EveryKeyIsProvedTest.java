@@ -98,7 +98,7 @@ class EveryKeyIsProvedTest {
             String topic = broker.topic(java.util.Map.of());
             assertThatThrownBy(() -> broker.alter(Type.TOPIC, topic, "no.such.key", "true")).hasMessage("Unknown topic config name: no.such.key");
             assertThatThrownBy(() -> broker.alter(Type.BROKER, "", "background.threads", "3")).hasMessage("Unknown broker config name: background.threads");
-            assertThatThrownBy(() -> broker.alter(Type.GROUP, "g", "streams.session.timeout.ms", "3")).hasMessage("Unknown group config name: streams.session.timeout.ms");
+            assertThatThrownBy(() -> broker.alter(Type.GROUP, "g", "streams.assignor.name", "x")).hasMessage("Unknown group config name: streams.assignor.name");
             assertThatThrownBy(() -> broker.alter(ConfigResource.Type.BROKER, "1", "num.io.threads", "3"))
                     .hasMessageContaining("Cannot update these configs dynamically: [num.io.threads]");
         }

@@ -56,6 +56,7 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
@@ -191,6 +192,7 @@ final class MultiResourceRequests {
         add(ApiKeys.DESCRIBE_GROUPS, (version, names) -> new DescribeGroupsRequestData().setGroups(names));
         add(ApiKeys.CONSUMER_GROUP_DESCRIBE, (version, names) -> new ConsumerGroupDescribeRequestData().setGroupIds(names));
         add(ApiKeys.SHARE_GROUP_DESCRIBE, (version, names) -> new ShareGroupDescribeRequestData().setGroupIds(names));
+        add(ApiKeys.STREAMS_GROUP_DESCRIBE, (version, names) -> new StreamsGroupDescribeRequestData().setGroupIds(names));
         add(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, (version, names) -> new DescribeShareGroupOffsetsRequestData()
                 .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup().setGroupId(OWNER).setTopics(names.stream()
                         .map(name -> new DescribeShareGroupOffsetsRequestTopic().setTopicName(name).setPartitions(List.of(0))).toList()))));

@@ -51,6 +51,7 @@ public final class BrokerKeys {
         InterBrokerKeys.define(KEYS);
         OidcKeys.define(KEYS);
         ShareKeys.define(KEYS);
+        StreamsKeys.define(KEYS);
         SchemaRegistryKeys.define(KEYS);
         ExternalRegistryKeys.define(KEYS);
     }

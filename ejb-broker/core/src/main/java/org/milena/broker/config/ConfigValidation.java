@@ -7,6 +7,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.milena.broker.group.GroupConfig;
 import org.milena.common.config.ConfigKey;
 import org.milena.common.config.ConfigKeys;
 
@@ -47,6 +48,10 @@ public final class ConfigValidation {
         greater(settings, broker, GroupKeys.CONSUMER_SESSION_TIMEOUT_MS, GroupKeys.CONSUMER_HEARTBEAT_INTERVAL_MS);
         ShareKeys.BOUNDED.forEach(key -> within(settings, broker, key.name(), key.minKey(), key.maxKey()));
         greater(settings, broker, ShareKeys.SESSION_TIMEOUT_MS, ShareKeys.HEARTBEAT_INTERVAL_MS);
+        StreamsKeys.NUMERIC.forEach(key -> within(settings, broker, key.name(), key.minKey(), key.maxKey()));
+        if (settings.keySet().stream().anyMatch(StreamsKeys::isGroupKey)) {
+            greater(settings, broker, GroupConfig.Streams.SESSION_TIMEOUT_MS, GroupConfig.Streams.HEARTBEAT_INTERVAL_MS);
+        }
     }
 
     private static void greater(Map<String, String> settings, BrokerConfig broker, String larger, String smaller) {
@@ -66,17 +71,17 @@ public final class ConfigValidation {
             return;
         }
         int value = Integer.parseInt(text.trim());
-        if (value < broker.intValue(minimum)) {
+        if (minimum != null && value < broker.intValue(minimum)) {
             throw new InvalidConfigurationException(key + " must be greater than or equal to " + minimum + valueOf(minimum, broker));
         }
-        if (value > broker.intValue(maximum)) {
+        if (maximum != null && value > broker.intValue(maximum)) {
             throw new InvalidConfigurationException(key + " must be less than or equal to " + maximum + valueOf(maximum, broker));
         }
     }
 
     /** The messages for consumer groups stay exactly Kafka's. */
     private static String valueOf(String limit, BrokerConfig broker) {
-        return limit.startsWith("group.share.") ? ", which is " + broker.intValue(limit) : "";
+        return limit.startsWith("group.consumer.") ? "" : ", which is " + broker.intValue(limit);
     }
 
     /**

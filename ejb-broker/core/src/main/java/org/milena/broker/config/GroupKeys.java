@@ -5,7 +5,7 @@ import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKey.Unit;
 import org.milena.common.config.ConfigKeys;
 
-/** The keys of a consumer group (KIP-848) or a share group. */
+/** The keys of a consumer group (KIP-848), a share group or a Streams group. */
 public final class GroupKeys {
 
     public static final String CONSUMER_SESSION_TIMEOUT_MS = "consumer.session.timeout.ms";
@@ -28,6 +28,7 @@ public final class GroupKeys {
                 .add("With the consumer protocol, the minimum time between two assignment computations of this group. "
                         + "It must be between group.consumer.min.assignment.interval.ms and group.consumer.max.assignment.interval.ms.");
         ShareKeys.defineGroupKeys(KEYS);
+        StreamsKeys.defineGroupKeys(KEYS);
     }
 
     private GroupKeys() {

@@ -9,7 +9,7 @@ import org.milena.broker.group.record.GroupRecord;
 public interface Group {
 
     enum Type {
-        CLASSIC("classic"), CONSUMER("consumer"), SHARE("share");
+        CLASSIC("classic"), CONSUMER("consumer"), SHARE("share"), STREAMS("streams");
 
         private final String kafkaName;
 

@@ -8,7 +8,7 @@ import org.milena.common.config.ConfigValues;
 /**
  * The group coordinator's settings. Keys and defaults are Kafka's; times are milliseconds unless a name says otherwise.
  */
-public record GroupConfig(Classic classic, Consumer consumer, Share share, Offsets offsets) {
+public record GroupConfig(Classic classic, Consumer consumer, Share share, Streams streams, Offsets offsets) {
 
     /** {@code group.min.session.timeout.ms} and its kind. */
     public record Classic(int minSessionTimeoutMs, int maxSessionTimeoutMs, int initialRebalanceDelayMs, int maxSize) {
@@ -29,6 +29,26 @@ public record GroupConfig(Classic classic, Consumer consumer, Share share, Offse
         public static final String SESSION_TIMEOUT_MS = "share.session.timeout.ms";
         public static final String HEARTBEAT_INTERVAL_MS = "share.heartbeat.interval.ms";
         public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    }
+
+    /** {@code group.streams.*}. A group's own configs override all but the size. */
+    public record Streams(int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs, int initialRebalanceDelayMs, int standbyReplicas,
+                          List<String> rackAwareTags, int maxSize) {
+
+        /** The names of the group configs. The broker's default of each has the prefix {@code group.}. */
+        public static final String SESSION_TIMEOUT_MS = "streams.session.timeout.ms";
+        public static final String HEARTBEAT_INTERVAL_MS = "streams.heartbeat.interval.ms";
+        public static final String ASSIGNMENT_INTERVAL_MS = "streams.assignment.interval.ms";
+        public static final String INITIAL_REBALANCE_DELAY_MS = "streams.initial.rebalance.delay.ms";
+        public static final String NUM_STANDBY_REPLICAS = "streams.num.standby.replicas";
+        public static final String RACK_AWARE_ASSIGNMENT_TAGS = "streams.rack.aware.assignment.tags";
+
+        private static Streams of(ConfigValues c) {
+            return new Streams(c.getInt("group." + SESSION_TIMEOUT_MS), c.getInt("group." + HEARTBEAT_INTERVAL_MS),
+                    c.getInt("group." + ASSIGNMENT_INTERVAL_MS), c.getInt("group." + INITIAL_REBALANCE_DELAY_MS),
+                    c.getInt("group." + NUM_STANDBY_REPLICAS), List.copyOf(c.getList("group." + RACK_AWARE_ASSIGNMENT_TAGS)),
+                    c.getInt("group.streams.max.size"));
+        }
     }
 
     /** {@code group.consumer.migration.policy}. */
@@ -65,7 +85,7 @@ public record GroupConfig(Classic classic, Consumer consumer, Share share, Offse
         GroupConfig config = new GroupConfig(
                 new Classic(c.getInt("group.min.session.timeout.ms"), c.getInt("group.max.session.timeout.ms"),
                         c.getInt("group.initial.rebalance.delay.ms"), c.getInt("group.max.size")),
-                consumer(c), share(c), offsets(c));
+                consumer(c), share(c), Streams.of(c), offsets(c));
         config.validate();
         return config;
     }

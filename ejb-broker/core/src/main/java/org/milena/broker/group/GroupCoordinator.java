@@ -62,8 +62,8 @@ import org.milena.broker.transaction.TransactionAdmission;
 import org.milena.broker.transaction.TransactionMarkers;
 
 /**
- * The group coordinator of one broker: consumer groups of both protocols, share groups and committed offsets. Methods may be called from any
- * thread and never block; futures always complete with a response, errors inside, on a coordinator's thread. Topics of offset
+ * The group coordinator of one broker: consumer groups of both protocols, share groups, Streams groups and committed offsets.
+ * Methods may be called from any thread and never block; futures always complete with a response, errors inside, on a coordinator's thread. Topics of offset
  * requests are names here; the handlers translate ids.
  */
 public final class GroupCoordinator {
@@ -260,6 +260,12 @@ public final class GroupCoordinator {
     /** As {@link #summaries}, for the share groups, which that method omits. */
     public CompletableFuture<List<ShareProgress>> shareProgress(int partition) {
         return runtime.observe(partition, shard -> shard.shareOffsets().progress());
+    }
+
+    // ---- Streams groups (KIP-1071)
+
+    public StreamsGroupService streamsGroups() {
+        return new StreamsGroupService(runtime, this::partitionFor);
     }
 
     // ---- offsets

@@ -50,6 +50,7 @@ import org.milena.broker.group.share.ShareGroups;
 import org.milena.broker.group.share.ShareOffsets;
 import org.milena.broker.group.share.state.ShareStateRecord;
 import org.milena.broker.group.share.state.ShareStates;
+import org.milena.broker.group.streams.StreamsGroups;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.common.retry.Backoff;
@@ -77,6 +78,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     private final ShareGroups shareGroups;
     private final ShareStates shareStates;
     private final ShareOffsets shareOffsets;
+    private final StreamsGroups streamsGroups;
 
     public GroupCoordinatorShard(ShardContext context, ConsumerProtocol.Factory consumers, Supplier<String> uniqueIds) {
         this.context = context;
@@ -89,6 +91,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
                 id -> Optional.ofNullable(context.metadata().get().topic(id)).map(topic -> topic.partitions().size()).orElse(0), sealed::checkGrowth);
         this.shareOffsets = new ShareOffsets(context, shareStates);
         this.shareGroups = new ShareGroups(context, shareOffsets);
+        this.streamsGroups = new StreamsGroups(context, classic);
     }
 
     // ---- durable state
@@ -129,6 +132,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
             classic.replay(key, (GroupMetadataValue) record.value());
         } else if (record.key() instanceof GroupKey.ShareGroup || record.key() instanceof GroupKey.ShareGroupMember) {
             shareGroups.replay(record);
+        } else if (record.key() instanceof GroupKey.StreamsGroup || record.key() instanceof GroupKey.StreamsGroupMember) {
+            streamsGroups.replay(record, context.clock().monotonicMillisOf(timestampMs));
         } else {
             consumer.replay(record);
             if (record.value() != null && record.key() instanceof GroupKey.ConsumerGroupMetadata key) {
@@ -152,6 +157,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         classic.loaded();
         consumer.loaded();
         shareGroups.loaded();
+        streamsGroups.loaded();
         shareStates.loaded();
         if (sealed.loaded()) {
             askForPromised(FIRST_RETRY_MS);
@@ -185,7 +191,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     public Result<Void> join(RequestInfo info, JoinGroupRequestData request, CompletableFuture<JoinGroupResponseData> answer) {
         Group group = context.groups().get(request.groupId());
-        if (isShareGroup(group)) {
+        if (isShareGroup(group) || isStreamsGroup(group) && !group.isEmpty()) {
             throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception();
         }
         if (group != null && group.type() == Group.Type.CONSUMER && !group.isEmpty()) {
@@ -218,12 +224,15 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         if (group == null || isShareGroup(group)) {
             throw Errors.UNKNOWN_MEMBER_ID.exception();
         }
+        if (isStreamsGroup(group)) {
+            return streamsGroups.leave(request);
+        }
         return group instanceof ClassicGroup classicGroup ? classic.leave(classicGroup, request) : consumer.leaveGroup(info, request);
     }
 
     private Group member(String groupId) {
         Group group = context.groups().get(groupId);
-        if (group == null || group.isEmpty() || isShareGroup(group)) {
+        if (group == null || group.isEmpty() || isShareGroup(group) || isStreamsGroup(group)) {
             throw Errors.UNKNOWN_MEMBER_ID.exception();
         }
         return group;
@@ -231,6 +240,14 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     private static boolean isShareGroup(Group group) {
         return group != null && group.type() == Group.Type.SHARE;
+    }
+
+    private static boolean isStreamsGroup(Group group) {
+        return group != null && group.type() == Group.Type.STREAMS;
+    }
+
+    StreamsGroups streamsGroups() {
+        return streamsGroups;
     }
 
     ShareGroups shareGroups() {
@@ -284,7 +301,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         if (empty) {
             return Result.of(done, records);
         }
-        return (group instanceof ClassicGroup classicGroup ? classic.removeAll(classicGroup) : consumer.removeAll(reset.groupId()))
+        return (group instanceof ClassicGroup classicGroup ? classic.removeAll(classicGroup)
+                : isStreamsGroup(group) ? streamsGroups.removeAll(reset.groupId()) : consumer.removeAll(reset.groupId()))
                 .with(records).answering(done);
     }
 

@@ -52,7 +52,7 @@ class ShareGroupCodecTest {
         return new GroupKey.ShareGroupMember(type, "g", "m");
     }
 
-    private static void check(GroupKey key, GroupValue value, ApiMessage kafkaKey, ApiMessage kafkaValue) {
+    static void check(GroupKey key, GroupValue value, ApiMessage kafkaKey, ApiMessage kafkaValue) {
         ByteBuffer keyBytes = MessageUtil.toCoordinatorTypePrefixedByteBuffer(kafkaKey);
         ByteBuffer valueBytes = MessageUtil.toVersionPrefixedByteBuffer((short) 0, kafkaValue);
         assertThat(ByteBuffer.wrap(GroupRecordCodec.encodeKey(key))).isEqualTo(keyBytes);

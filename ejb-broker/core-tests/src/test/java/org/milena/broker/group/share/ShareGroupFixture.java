@@ -20,7 +20,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /** A simulated coordinator with the requests of share group {@code g}. Topic {@code t} has two partitions and {@code u} has one. */
-final class ShareGroupFixture {
+public final class ShareGroupFixture {
 
     static final RequestInfo INFO = new RequestInfo((short) 1, "client", "/127.0.0.1");
     static final int LEADER_EPOCH = 4;
@@ -35,7 +35,7 @@ final class ShareGroupFixture {
         return image(partitionCounts, Map.of());
     }
 
-    static MetadataImage image(Map<String, Integer> partitionCounts, Map<String, String> groupConfigs) {
+    public static MetadataImage image(Map<String, Integer> partitionCounts, Map<String, String> groupConfigs) {
         Map<String, TopicImage> byName = new HashMap<>();
         Map<Uuid, TopicImage> byId = new HashMap<>();
         partitionCounts.forEach((name, count) -> {

@@ -124,7 +124,7 @@ public final class ClassicGroups implements ClassicProtocol {
             context.groups().put(group);
             return result;
         }
-        // An empty consumer group gives way.
+        // An empty consumer group or Streams group gives way.
         List<GroupRecord> records = new ArrayList<>();
         existing.addTombstones(records);
         return Result.<Void>of(null, records).whenReplayed(() -> {

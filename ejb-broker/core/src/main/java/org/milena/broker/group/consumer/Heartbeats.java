@@ -127,7 +127,7 @@ final class Heartbeats {
         if (!join && found == null) { // GROUP_ID_NOT_FOUND, as Kafka says, ends a consumer; it was cut off for long, or a power cut took the group
             throw new UnknownMemberIdException("Consumer group " + groupId + " not found.");
         }
-        if (!join || found != null && found.type() == Group.Type.SHARE) {
+        if (!join || found != null && found.type() != Group.Type.CLASSIC) {
             throw new GroupIdNotFoundException("Group " + groupId + " is not a consumer group.");
         }
         ConsumerGroup group = new ConsumerGroup(groupId, ConsumerGroups.topicIds(context));

@@ -64,6 +64,14 @@ public sealed interface GroupKey {
     record ShareGroupMember(RecordType type, String groupId, String memberId) implements GroupKey {
     }
 
+    /** A key of a Streams group as a whole: its metadata, its topology, or the epoch of its target assignment. */
+    record StreamsGroup(RecordType type, String groupId) implements GroupKey {
+    }
+
+    /** A key of one member of a Streams group: its metadata, its target assignment or its current assignment. */
+    record StreamsGroupMember(RecordType type, String groupId, String memberId) implements GroupKey {
+    }
+
     record ConsumerGroupRegularExpression(String groupId, String regularExpression) implements GroupKey {
         @Override public RecordType type() {
             return RecordType.CONSUMER_GROUP_REGULAR_EXPRESSION;

@@ -37,6 +37,8 @@ public final class GroupRecordCodec {
             out.string(k.regularExpression());
         } else if (key instanceof GroupKey.ShareGroupMember k) {
             out.string(k.memberId());
+        } else if (key instanceof GroupKey.StreamsGroupMember k) {
+            out.string(k.memberId());
         }
         return out.toByteArray();
     }
@@ -63,6 +65,9 @@ public final class GroupRecordCodec {
             case SHARE_GROUP_METADATA, SHARE_GROUP_TARGET_ASSIGNMENT_METADATA -> new GroupKey.ShareGroup(type, groupId);
             case SHARE_GROUP_MEMBER_METADATA, SHARE_GROUP_TARGET_ASSIGNMENT_MEMBER, SHARE_GROUP_CURRENT_MEMBER_ASSIGNMENT ->
                     new GroupKey.ShareGroupMember(type, groupId, in.string());
+            case STREAMS_GROUP_METADATA, STREAMS_GROUP_TARGET_ASSIGNMENT_METADATA, STREAMS_GROUP_TOPOLOGY -> new GroupKey.StreamsGroup(type, groupId);
+            case STREAMS_GROUP_MEMBER_METADATA, STREAMS_GROUP_TARGET_ASSIGNMENT_MEMBER, STREAMS_GROUP_CURRENT_MEMBER_ASSIGNMENT ->
+                    new GroupKey.StreamsGroupMember(type, groupId, in.string());
         };
     }
 
@@ -94,6 +99,8 @@ public final class GroupRecordCodec {
             out.compactArray(v.topics(), out::compactString).int64(v.version()).int64(v.timestamp()).noTags();
         } else if (value instanceof ShareGroupValue v) {
             ShareGroupCodec.encode(out, v);
+        } else if (value instanceof StreamsGroupValue v) {
+            StreamsGroupCodec.encode(out, v);
         }
         return out.toByteArray();
     }
@@ -127,6 +134,9 @@ public final class GroupRecordCodec {
             return ClassicGroupCodec.decode(version, new RecordInput(bytes, version >= 4));
         }
         RecordInput in = new RecordInput(bytes, true);
+        if (key instanceof GroupKey.StreamsGroup || key instanceof GroupKey.StreamsGroupMember) {
+            return StreamsGroupCodec.decode(key.type(), in);
+        }
         return switch (key.type()) {
             case CONSUMER_GROUP_METADATA ->
                     new GroupValue.ConsumerGroupMetadata(in.int32(), orZero(in.tags(RecordInput::int64)));

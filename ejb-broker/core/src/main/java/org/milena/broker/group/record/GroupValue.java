@@ -4,8 +4,8 @@ import java.util.List;
 import org.apache.kafka.common.Uuid;
 
 /** Values of {@code __consumer_offsets}; field names are Kafka's. Immutable. */
-public sealed interface GroupValue permits GroupMetadataValue, ShareGroupValue, GroupValue.OffsetCommit, GroupValue.ConsumerGroupMetadata,
-        GroupValue.ConsumerGroupPartitionMetadata, GroupValue.ConsumerGroupMemberMetadata,
+public sealed interface GroupValue permits GroupMetadataValue, ShareGroupValue, StreamsGroupValue, GroupValue.OffsetCommit,
+        GroupValue.ConsumerGroupMetadata, GroupValue.ConsumerGroupPartitionMetadata, GroupValue.ConsumerGroupMemberMetadata,
         GroupValue.ConsumerGroupTargetAssignmentMetadata, GroupValue.ConsumerGroupTargetAssignmentMember,
         GroupValue.ConsumerGroupCurrentMemberAssignment, GroupValue.ConsumerGroupRegularExpression {
 

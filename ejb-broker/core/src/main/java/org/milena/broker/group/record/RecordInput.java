@@ -27,6 +27,10 @@ final class RecordInput {
         return in.get();
     }
 
+    short int16() {
+        return in.getShort();
+    }
+
     int int32() {
         return in.getInt();
     }

@@ -8,9 +8,11 @@ public enum RecordType {
     CONSUMER_GROUP_CURRENT_MEMBER_ASSIGNMENT(8),
     SHARE_GROUP_MEMBER_METADATA(10), SHARE_GROUP_METADATA(11), SHARE_GROUP_TARGET_ASSIGNMENT_METADATA(12),
     SHARE_GROUP_TARGET_ASSIGNMENT_MEMBER(13), SHARE_GROUP_CURRENT_MEMBER_ASSIGNMENT(14),
-    CONSUMER_GROUP_REGULAR_EXPRESSION(16);
+    CONSUMER_GROUP_REGULAR_EXPRESSION(16),
+    STREAMS_GROUP_METADATA(17), STREAMS_GROUP_MEMBER_METADATA(19), STREAMS_GROUP_TARGET_ASSIGNMENT_METADATA(20),
+    STREAMS_GROUP_TARGET_ASSIGNMENT_MEMBER(21), STREAMS_GROUP_CURRENT_MEMBER_ASSIGNMENT(22), STREAMS_GROUP_TOPOLOGY(23);
 
-    private static final RecordType[] BY_ID = new RecordType[17];
+    private static final RecordType[] BY_ID = new RecordType[24];
 
     static {
         for (RecordType type : values()) {
@@ -28,7 +30,7 @@ public enum RecordType {
         return id;
     }
 
-    /** Null for a kind that this broker doesn't know (streams groups, or a newer Kafka's). */
+    /** Null for a kind that this broker doesn't know (a newer Kafka's). */
     public static RecordType of(short id) {
         return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;
     }

@@ -23,9 +23,9 @@ import org.milena.broker.coordinator.Result;
 import org.milena.broker.group.GroupConfig;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.group.ShardContext;
+import org.milena.broker.group.TopicsHash;
 import org.milena.broker.group.record.ShareGroupValue;
 import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
  * Serves ShareGroupHeartbeat and removes members whose session has expired.
@@ -113,7 +113,7 @@ final class ShareHeartbeats {
         }
         MetadataImage image = context.metadata().get();
         Collection<String> topics = resubscribed ? subscribedTopics(membersWith(group, member)) : group.subscribedTopics();
-        long hash = hash(image, topics);
+        long hash = TopicsHash.of(image, topics);
         int epoch = resubscribed || hash != group.metadataHash() ? group.epoch() + 1 : group.epoch();
 
         // The records may be appended in parts. In this order, a coordinator that loads only some of them computes the assignment again.
@@ -183,22 +183,6 @@ final class ShareHeartbeats {
         SortedSet<String> topics = new TreeSet<>();
         members.forEach(member -> topics.addAll(member.topics()));
         return topics;
-    }
-
-    /** Changes when one of the topics is created, deleted or given more partitions. It is stored, so it must not depend on the JVM. */
-    private static long hash(MetadataImage image, Collection<String> sortedNames) {
-        long hash = 0;
-        for (String name : sortedNames) {
-            TopicImage topic = image.topic(name);
-            if (topic != null) {
-                hash = mix(mix(mix(hash, topic.id().getMostSignificantBits()), topic.id().getLeastSignificantBits()), topic.partitions().size());
-            }
-        }
-        return hash;
-    }
-
-    private static long mix(long hash, long value) {
-        return Long.rotateLeft((hash ^ value) * 0x9e3779b97f4a7c15L, 31);
     }
 
     /** Starts the member's session timeout again. */

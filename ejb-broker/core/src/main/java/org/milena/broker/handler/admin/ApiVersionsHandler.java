@@ -36,6 +36,7 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
     private static final short METADATA_VERSION_MIN = 7;
     private static final short GROUP_VERSION = 1;
     private static final short SHARE_VERSION = 1;
+    private static final short STREAMS_VERSION = 1;
     /** Every transaction has a producer epoch of its own, and begins with its first records (KIP-890). */
     private static final short TRANSACTION_VERSION = 2;
 
@@ -96,9 +97,10 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
                         "metadata.version", new SupportedVersionRange(METADATA_VERSION_MIN, METADATA_VERSION),
                         "group.version", new SupportedVersionRange((short) 0, GROUP_VERSION),
                         "share.version", new SupportedVersionRange((short) 0, SHARE_VERSION),
+                        "streams.version", new SupportedVersionRange((short) 0, STREAMS_VERSION),
                         "transaction.version", new SupportedVersionRange((short) 0, TRANSACTION_VERSION))))
                 .setFinalizedFeatures(Map.of("metadata.version", METADATA_VERSION, "group.version", GROUP_VERSION,
-                        "share.version", SHARE_VERSION, "transaction.version", TRANSACTION_VERSION))
+                        "share.version", SHARE_VERSION, "streams.version", STREAMS_VERSION, "transaction.version", TRANSACTION_VERSION))
                 .setFinalizedFeaturesEpoch(image.version())
                 .setZkMigrationEnabled(false)
                 .setAlterFeatureLevel0(version < 4)

@@ -7,13 +7,15 @@ import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.ShareKeys;
+import org.milena.broker.config.StreamsKeys;
 import org.milena.broker.controller.context.RegisteredBrokers;
 
-/** The conditions for setting a share group's configs that depend on the caller and the cluster rather than on the values. */
-final class ShareConfigGuard {
+/** The conditions for setting a group's configs that depend on the caller and the cluster rather than on the values. */
+final class GroupConfigGuard {
 
-    private ShareConfigGuard() {
+    private GroupConfigGuard() {
     }
 
     /**
@@ -21,9 +23,10 @@ final class ShareConfigGuard {
      * @throws org.apache.kafka.common.errors.ApiException if a rolling upgrade is not finished, or the caller may not write to the dead-letter topic
      */
     static void check(Map<String, String> changes, Authorization sender, RegisteredBrokers brokers) {
-        List<Integer> older = brokers.olderThan(FeatureLevel.LEVEL);
         changes.forEach((name, value) -> {
-            if (value != null && ShareKeys.isGroupKey(name) && !older.isEmpty()) {
+            List<Integer> older = ShareKeys.isGroupKey(name) ? brokers.olderThan(FeatureLevel.LEVEL)
+                    : StreamsKeys.isGroupKey(name) ? brokers.olderThan(LevelGate.RELEASE_0_4) : List.of();
+            if (value != null && !older.isEmpty()) {
                 throw new InvalidConfigurationException(name + " cannot be set yet: brokers " + older
                         + " run an earlier release that does not know it. Finish the rolling upgrade first");
             }

@@ -1,0 +1,120 @@
+package org.milena.broker.group.streams;
+
+import static java.lang.System.Logger.Level.INFO;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.apache.kafka.common.errors.FencedMemberEpochException;
+import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
+import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.milena.broker.coordinator.Result;
+import org.milena.broker.group.ShardContext;
+import org.milena.broker.group.record.GroupRecord;
+import org.milena.broker.group.record.StreamsGroupValue.Current;
+import org.milena.broker.group.record.StreamsGroupValue.Metadata;
+import org.milena.broker.group.record.Tasks;
+
+/** Admits, identifies and removes the members of Streams groups, and runs their session and revocation timeouts. */
+final class StreamsMembership {
+
+    private static final System.Logger LOG = System.getLogger(StreamsMembership.class.getName());
+
+    private final ShardContext context;
+
+    StreamsMembership(ShardContext context) {
+        this.context = context;
+    }
+
+    /** Returns the member whose place the sender takes: itself, the stopped instance of a static member, or a blank one. */
+    StreamsMember admit(StreamsGroup group, StreamsGroupHeartbeatRequestData request) {
+        StreamsMember known = group.member(request.memberId());
+        StreamsMember holder = request.instanceId() == null ? null : group.staticMember(request.instanceId());
+        if (holder != null && holder != known) {
+            if (holder.epoch() != StreamsMember.STATIC_LEAVE_EPOCH || known != null) {
+                throw new UnreleasedInstanceIdException("Instance id " + request.instanceId() + " is in use by member " + holder.memberId() + ".");
+            }
+            return holder;
+        }
+        int maxSize = context.config().get().streams().maxSize();
+        if (known == null && group.memberCount() >= maxSize) {
+            throw new GroupMaxSizeReachedException("Streams group " + group.groupId() + " already has " + maxSize
+                    + " members, the limit set by group.streams.max.size.");
+        }
+        return known == null ? StreamsMember.blank(request.memberId()) : known;
+    }
+
+    /** @param instanceId may be null */
+    static StreamsMember identify(StreamsGroup group, String memberId, String instanceId) {
+        StreamsMember holder = instanceId == null ? null : group.staticMember(instanceId);
+        if (instanceId != null && holder == null) {
+            throw new UnknownMemberIdException("Instance id " + instanceId + " is unknown in group " + group.groupId() + ".");
+        }
+        if (holder != null && !holder.memberId().equals(memberId)) {
+            throw new FencedInstanceIdException("Instance id " + instanceId + " belongs to member " + holder.memberId() + ".");
+        }
+        return group.existingMember(memberId);
+    }
+
+    /** The previous epoch is accepted from a member that runs only its own tasks, because the response with the current one may have been lost. */
+    static void checkEpoch(StreamsMember member, int epoch, Tasks owned) {
+        Current current = member.current();
+        boolean missedResponse = epoch == current.previousMemberEpoch() && current.memberEpoch() > 0 && owned != null
+                && owned.minus(current.assigned()).minus(current.revoking()).isEmpty();
+        if (epoch != current.memberEpoch() && !missedResponse) {
+            throw new FencedMemberEpochException("Member " + member.memberId() + " sent epoch " + epoch + ", but its epoch is "
+                    + current.memberEpoch() + ". The member must give up its tasks and rejoin.");
+        }
+    }
+
+    /** Removes members and starts a new group epoch. The next heartbeat of another member computes the assignment. */
+    Result<Void> remove(StreamsGroup group, Collection<StreamsMember> members, String reason) {
+        List<String> memberIds = members.stream().map(StreamsMember::memberId).toList();
+        List<GroupRecord> records = new ArrayList<>();
+        memberIds.forEach(memberId -> records.addAll(StreamsRecords.memberTombstones(group.groupId(), memberId)));
+        Metadata metadata = group.metadata();
+        records.add(StreamsRecords.metadata(group.groupId(),
+                new Metadata(metadata.epoch() + 1, metadata.metadataHash(), metadata.validatedTopologyEpoch())));
+        return Result.<Void>of(null, records).whenReplayed(() -> memberIds.forEach(memberId -> {
+            stopWatching(group.groupId(), memberId);
+            LOG.log(INFO, "Member {0} is removed from Streams group {1}: {2}", memberId, group.groupId(), reason);
+        }));
+    }
+
+    /** Starts the member's session timeout again. */
+    void watchSession(String groupId, String memberId) {
+        int timeoutMs = StreamsSettings.of(context, groupId).sessionTimeoutMs();
+        context.timer().schedule(key("session", groupId, memberId), timeoutMs,
+                () -> expire(groupId, memberId, "it has sent no heartbeat for " + timeoutMs + " ms"));
+    }
+
+    /** Starts or cancels the time in which the member must close the tasks that are being revoked. */
+    void watchRevocation(String groupId, StreamsMember member) {
+        String key = key("revocation", groupId, member.memberId());
+        int timeoutMs = member.metadata().rebalanceTimeoutMs();
+        if (member.current().revoking().isEmpty()) {
+            context.timer().cancel(key);
+        } else {
+            context.timer().schedule(key, timeoutMs,
+                    () -> expire(groupId, member.memberId(), "it has not closed its revoked tasks within " + timeoutMs + " ms"));
+        }
+    }
+
+    void stopWatching(String groupId, String memberId) {
+        context.timer().cancel(key("session", groupId, memberId));
+        context.timer().cancel(key("revocation", groupId, memberId));
+    }
+
+    private Result<Void> expire(String groupId, String memberId, String reason) {
+        return context.groups().get(groupId) instanceof StreamsGroup group && group.member(memberId) != null
+                ? remove(group, List.of(group.member(memberId)), reason) : Result.of(null);
+    }
+
+    /** The length keeps apart ids that contain the separator. */
+    private static String key(String timeout, String groupId, String memberId) {
+        return "streams-" + timeout + ":" + groupId.length() + ":" + groupId + ":" + memberId;
+    }
+}

@@ -25,6 +25,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.ShareGroupOperations;
+import org.milena.broker.api.operation.StreamsTask;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
@@ -98,6 +99,8 @@ public class GroupPage {
     private List<Hold> holds;
     private List<StallHint> stalls;
     private List<ListenerRow> listeners;
+    private List<TaskRow> tasks;
+    private int taskCount;
 
     public void load() {
         if (name == null || name.isEmpty()) {
@@ -111,6 +114,9 @@ public class GroupPage {
         LagHistory history = Await.result(historyFuture).get(0);
         listeners = Await.result(listenersFuture).stream().map(ListenerRow::new).toList();
         allPartitions = PartitionRow.of(description, progress);
+        List<StreamsTask> allTasks = description.type().equals("streams") ? Await.result(groups.tasks(me.caller(), name)) : List.of();
+        tasks = TaskRow.of(allTasks, allPartitions);
+        taskCount = allTasks.size();
         partitionPage = page();
         lag = LagSummary.of(progress, history, Instant.now());
         chart = LineChart.of(lag.timeline().stream().mapToLong(sample -> sample.at().toEpochMilli()).toArray(),
@@ -174,6 +180,15 @@ public class GroupPage {
 
     public List<ListenerRow> getListeners() {
         return listeners;
+    }
+
+    /** The tasks that are shown; empty unless this is a Streams group. */
+    public List<TaskRow> getTasks() {
+        return tasks;
+    }
+
+    public int getTaskCount() {
+        return taskCount;
     }
 
     public List<StallHint> getStalls() {

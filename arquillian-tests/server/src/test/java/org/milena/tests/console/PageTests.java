@@ -69,6 +69,7 @@ public final class PageTests {
                 OverviewPages::missedRecordsLinkToRetention);
         tests.put("a stuck group skips a record", GroupPages::aStuckGroupSkipsARecord);
         tests.put("a group is created, reset and deleted", GroupPages::aGroupIsCreatedResetAndDeleted);
+        tests.put("Streams groups: tasks are shown with their owners and lag", StreamsGroupPages::tasksAreShownWithTheirOwnersAndLag);
         tests.put("listeners appear on both group pages and in REST", ListenerPages::reportsAppearOnBothGroupPagesAndInRest);
         tests.put("share groups: one is created, fails on a record, and is reset and deleted", ShareGroupPages::aShareGroupIsOperated);
         tests.put("share groups: an acknowledgement in doubt is committed", ShareGroupPages::anAcknowledgementInDoubtIsCommitted);

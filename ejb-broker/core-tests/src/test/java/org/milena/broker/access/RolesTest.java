@@ -178,6 +178,7 @@ class RolesTest {
         all.add(new Operation(subject, "progress", Role.VIEWER, caller -> groups.progress(caller, GROUP)));
         all.add(new Operation(subject, "lagHistories", Role.VIEWER, caller -> groups.lagHistories(caller, List.of(GROUP))));
         all.add(new Operation(subject, "listeners", Role.VIEWER, caller -> groups.listeners(caller, GROUP)));
+        all.add(new Operation(subject, "tasks", Role.VIEWER, caller -> groups.tasks(caller, GROUP)));
         all.add(new Operation(subject, "planOffsets", Role.VIEWER,
                 caller -> groups.planOffsets(caller, GROUP, List.of(new PartitionName(TOPIC, 0)), new OffsetTarget.Earliest())));
         all.add(new Operation(subject, "setOffsets", Role.OPERATOR,

@@ -15,6 +15,11 @@ public interface FeatureLevel {
     /** The registered brokers that run an earlier release; empty on a standalone broker. */
     List<Integer> olderBrokers();
 
+    /** Whether all brokers also know Streams groups, which came with {@link LevelGate#RELEASE_0_4}. */
+    default boolean hasStreamsGroups() {
+        return olderBrokers().isEmpty();
+    }
+
     /**
      * @param action what is refused, as the subject of a sentence: "Joining a share group"
      * @throws InvalidRequestException while there are {@link #olderBrokers}

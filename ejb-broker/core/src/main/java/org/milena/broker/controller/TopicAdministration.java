@@ -268,7 +268,17 @@ public final class TopicAdministration {
     }
 
     public FeatureLevel featureLevel() {
-        return () -> registered.olderThan(FeatureLevel.LEVEL);
+        return new FeatureLevel() {
+            @Override
+            public List<Integer> olderBrokers() {
+                return registered.olderThan(FeatureLevel.LEVEL);
+            }
+
+            @Override
+            public boolean hasStreamsGroups() {
+                return registered.olderThan(LevelGate.RELEASE_0_4).isEmpty();
+            }
+        };
     }
 
     public LevelGate levelGate(int level) {

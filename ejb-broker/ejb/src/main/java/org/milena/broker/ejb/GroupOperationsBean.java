@@ -21,6 +21,7 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.StreamsTask;
 
 /** Exposes the operations on consumer groups to components in the same application server. */
 @Startup
@@ -74,6 +75,11 @@ public class GroupOperationsBean implements GroupOperations {
     @Override
     public CompletionStage<List<GroupListener>> listeners(Caller caller, String group) {
         return operations.listeners(caller, group);
+    }
+
+    @Override
+    public CompletionStage<List<StreamsTask>> tasks(Caller caller, String group) {
+        return operations.tasks(caller, group);
     }
 
     @Override

@@ -40,6 +40,11 @@ public interface GroupOperations {
         return CompletableFuture.completedStage(List.of());
     }
 
+    /** Returns the tasks of a Streams group, sorted by subtopology and partition. Fails if the group has another type. */
+    default CompletionStage<List<StreamsTask>> tasks(Caller caller, String group) {
+        return CompletableFuture.completedStage(List.of());
+    }
+
     /** Computes the offsets that a reset would commit, without changing anything. A group that does not exist is treated as having no offsets. */
     CompletionStage<List<PlannedOffset>> planOffsets(Caller caller, String group, List<PartitionName> partitions, OffsetTarget target);
 

@@ -14,16 +14,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.group.GroupFixture;
+import org.milena.broker.group.streams.Topologies;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.TestRequest;
 import org.milena.broker.testing.TestAuthorizers;
 
-/** Share groups are refused while a broker of an earlier release is registered. */
+/** Share groups and Streams groups are refused while a broker of an earlier release is registered. */
 class ShareGroupUpgradeTest {
 
     private static final String REFUSAL = "brokers [2] run an earlier release";
@@ -52,6 +54,24 @@ class ShareGroupUpgradeTest {
         assertThat(alter(broker, "share.auto.offset.reset", "earliest")).contains(REFUSAL);
         assertThat(alter(broker, "errors.deadletterqueue.topic.name", "failed")).contains(REFUSAL);
         assertThat(alter(broker, "consumer.session.timeout.ms", "50000")).isNull();
+    }
+
+    @Test
+    void streamsGroupsWaitForTheNextLevel(@TempDir Path dir) throws Exception {
+        AdminFixture broker = new AdminFixture(dir);
+        ((RegisteredBrokers) broker.admin.securityLevel()).update(new ClusterView(1, 1, 1, FeatureLevel.LEVEL,
+                List.of(member(1, LevelGate.RELEASE_0_4), member(2, FeatureLevel.LEVEL))), Map.of());
+        GroupFixture groups = new GroupFixture();
+        ApiRegistry registry = new ApiRegistry();
+        StreamsGroupApis.register(registry, groups.coordinator.streamsGroups(), broker.admin.levelGate(LevelGate.RELEASE_0_4), groups.world);
+        ApiMessage join = Topologies.join("g", "m", Topologies.reading("0", "t"));
+        TestRequest context = new TestRequest(registry.of(join).spec(), (short) 1, TestAuthorizers.UNRESTRICTED, -1);
+
+        new RequestProcessor(registry).process(context, join);
+
+        assertThat(context.await().toString()).contains(REFUSAL);
+        assertThat(alter(broker, "streams.num.standby.replicas", "1")).contains(REFUSAL);
+        assertThat(broker.admin.featureLevel().hasStreamsGroups()).isFalse();
     }
 
     private static Member member(int id, int level) {

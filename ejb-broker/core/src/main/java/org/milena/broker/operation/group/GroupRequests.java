@@ -37,6 +37,7 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.StreamsTask;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.group.Group;
 import org.milena.broker.operation.lag.LagHistories;
@@ -110,12 +111,26 @@ public final class GroupRequests implements GroupOperations {
 
     /**
      * Tries ConsumerGroupDescribe first. Its GROUP_ID_NOT_FOUND does not say whether a group of another type exists, so the group is then described
-     * as a share group or a classic group.
+     * as a share group, a classic group or a Streams group.
      */
     CompletableFuture<GroupDescription> describeAnyType(Caller caller, String group) {
         return coordinators.call(coordinator -> FutureUtils.recover(describeConsumer(coordinator, caller, group), GroupIdNotFoundException.class,
                 () -> offsets.isShareGroup(group).thenCompose(isShare -> isShare ? ShareGroupMessages.describe(coordinator, caller, group)
-                        : describeClassic(coordinator, caller, group))));
+                        : describeClassicOrStreams(coordinator, caller, group))));
+    }
+
+    private CompletableFuture<GroupDescription> describeClassicOrStreams(RequestTarget coordinator, Caller caller, String group) {
+        CompletableFuture<GroupDescription> classic = describeClassic(coordinator, caller, group);
+        return !router.mayHaveStreamsGroups() ? classic : FutureUtils.recover(classic, GroupIdNotFoundException.class,
+                () -> DescribedStreamsGroup.fetch(coordinator, caller, group, router.image()).thenApply(DescribedStreamsGroup::description));
+    }
+
+    @Override
+    public CompletionStage<List<StreamsTask>> tasks(Caller caller, String group) {
+        return Failures.wrap("The tasks of group " + group + " cannot be read", () -> !router.mayHaveStreamsGroups()
+                ? CompletableFuture.failedFuture(new GroupIdNotFoundException("Streams group " + group + " not found."))
+                : coordinators.call(coordinator -> DescribedStreamsGroup.fetch(coordinator, caller, group, router.image()))
+                        .thenApply(DescribedStreamsGroup::tasks));
     }
 
     private static CompletableFuture<GroupDescription> describeConsumer(RequestTarget coordinator, Caller caller, String group) {

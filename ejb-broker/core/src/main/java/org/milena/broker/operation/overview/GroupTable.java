@@ -16,7 +16,7 @@ import org.milena.broker.group.GroupLag;
 /** Sorts, searches and pages groups with their lag. */
 final class GroupTable {
 
-    private static final Set<String> REBALANCING = Set.of("PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling");
+    private static final Set<String> REBALANCING = Set.of("PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling", "NotReady");
 
     private GroupTable() {
     }

@@ -78,6 +78,11 @@ public final class RequestRouter implements RequestTarget {
         return image().topic(OffsetsTopic.NAME) != null && features.olderBrokers().isEmpty();
     }
 
+    /** If false, no Streams group exists, and a coordinator may run a release that does not support StreamsGroupDescribe. */
+    public boolean mayHaveStreamsGroups() {
+        return image().topic(OffsetsTopic.NAME) != null && features.hasStreamsGroups();
+    }
+
     /**
      * Returns a target for a request that affects all topics of a group but does not go to its coordinator. The target is this router behind a
      * {@link TopicLimitGuard}, which refuses the request if the group uses a topic that the caller may not see.

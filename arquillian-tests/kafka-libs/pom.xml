@@ -11,13 +11,16 @@
   <packaging>pom</packaging>
   <name>Milena :: tests :: jars of other Kafka releases, for JVMs and class loaders of their own</name>
   <description>
-    target/tools: Apache Kafka's tools, streams and broker of one release; target/clients-VERSION: an old client.
+    target/tools: Apache Kafka's tools, streams and broker of one release; target/clients-VERSION: an old client;
+    target/streams-suite, with -Plong: Kafka's Streams integration tests.
     They never share a class path with the tests, whose kafka-clients is the product's.
   </description>
 
   <properties>
     <!-- the newest release that is whole on Maven Central -->
     <version.kafka.tools>4.3.1</version.kafka.tools>
+    <!-- the newest release whose Streams integration tests could be downloaded -->
+    <version.kafka.suite>4.3.1</version.kafka.suite>
   </properties>
 
   <dependencyManagement>
@@ -81,4 +84,46 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>long</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>streams-suite</id>
+                <phase>generate-test-resources</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/streams-suite</outputDirectory>
+                  <artifactItems>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-integration-tests</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                    <artifactItem><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${version.junit}</version></artifactItem>
+                    <artifactItem><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-params</artifactId><version>${version.junit}</version></artifactItem>
+                    <artifactItem><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><version>${version.junit}</version></artifactItem>
+                    <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId><version>1.13.4</version></artifactItem>
+                    <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId><version>1.13.4</version></artifactItem>
+                    <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>1.13.4</version></artifactItem>
+                    <artifactItem><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId><version>1.3.0</version></artifactItem>
+                    <artifactItem><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>1.1.2</version></artifactItem>
+                    <artifactItem><groupId>org.hamcrest</groupId><artifactId>hamcrest</artifactId><version>3.0</version></artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -22,6 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.BrokerUnderTest;
@@ -96,6 +97,16 @@ class ExactlyOnceStreamsTest {
 
     @Test
     void everyWordIsCountedExactlyOnceByAnApplicationThatEndsAmidInput(@TempDir Path dir) throws Exception {
+        countThroughRestarts(dir, "classic");
+    }
+
+    @Test
+    @LongRun
+    void everyWordIsCountedExactlyOnceInAStreamsGroup(@TempDir Path dir) throws Exception {
+        countThroughRestarts(dir, "streams");
+    }
+
+    private void countThroughRestarts(Path dir, String protocol) throws Exception {
         String input = Cluster.topic("eos-lines", 2);
         String output = Cluster.topic("eos-counted", 2);
         String application = Cluster.name("eos-wordcount");
@@ -106,7 +117,7 @@ class ExactlyOnceStreamsTest {
             for (int life = 0; life < LIVES; life++) {
                 // The third comes without the local state and restores it from what is committed in the changelog.
                 Path state = Files.createDirectories(dir.resolve(life < 2 ? "first" : "second"));
-                try (ExternalProcess app = StreamsTest.start(application, state, input, output, "exactly_once_v2")) {
+                try (ExternalProcess app = StreamsTest.start(application, state, input, output, "exactly_once_v2", protocol)) {
                     await(app, reader, counted + 200);
                     if (life == LIVES - 1) {
                         stop(writer);

@@ -25,15 +25,15 @@ class StreamsTest {
     private static final Duration PATIENCE = ExternalProcess.PATIENCE;
 
     private static ExternalProcess start(String application, Path state, String input, String output) {
-        return start(application, state, input, output, "at_least_once");
+        return start(application, state, input, output, "at_least_once", "classic");
     }
 
-    static ExternalProcess start(String application, Path state, String input, String output, String guarantee) {
+    static ExternalProcess start(String application, Path state, String input, String output, String guarantee, String protocol) {
         return Jvm.start(Jvm.kafkaClassPath("tools", WordCount.class), WordCount.class.getName(),
-            List.of(BrokerUnderTest.bootstrap(), application, state.toString(), input, output, guarantee));
+            List.of(BrokerUnderTest.bootstrap(), application, state.toString(), input, output, guarantee, protocol));
     }
 
-    private static void write(String topic, String... lines) {
+    static void write(String topic, String... lines) {
         Cluster.produce(java.util.stream.Stream.of(lines).map(line -> new ProducerRecord<byte[], byte[]>(topic, Cluster.bytes(line))).toList());
     }
 
@@ -43,7 +43,7 @@ class StreamsTest {
         return last;
     }
 
-    private static void awaitCounts(ExternalProcess application, String output, Map<String, Long> expected) {
+    static void awaitCounts(ExternalProcess application, String output, Map<String, Long> expected) {
         Wait.until("the counts " + expected, PATIENCE, () -> counts(output).equals(expected),
             () -> application.describe("counted " + counts(output)));
     }

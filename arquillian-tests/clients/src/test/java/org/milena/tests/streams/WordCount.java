@@ -19,7 +19,8 @@ import org.apache.kafka.streams.state.ReadOnlyKeyValueStore;
 
 /**
  * A Streams application in a JVM of its own: lines of topic {@code input}, words repartitioned, counted in a store with a
- * changelog, to topic {@code output}. Arguments: bootstrap, application id, state directory, input, output, processing guarantee. Prints
+ * changelog, to topic {@code output}. Arguments: bootstrap, application id, state directory, input, output, processing guarantee,
+ * group protocol. Prints
  * {@code restored N} for each restored partition of the store and {@code running}; each line on its input asks for a
  * word's count out of the store. It stops when its input ends.
  */
@@ -40,6 +41,7 @@ public final class WordCount {
         config.put("application.id", args[1]);
         config.put("state.dir", args[2]);
         config.put("processing.guarantee", args[5]);
+        config.put("group.protocol", args[6]);
         config.put("commit.interval.ms", 100);
         config.put("consumer.session.timeout.ms", 6000); // a killed one's partitions move soon
         config.put("consumer.heartbeat.interval.ms", 1000);

@@ -13,7 +13,7 @@ public final class AccessCopy {
     private AccessCopy() {
     }
 
-    /** Returns whether the target database has no user. No broker has then completed a start with it, because the first start creates a user. */
+    /** Returns whether the target database has no users. If so, no broker has finished starting on it, because the first start creates a user. */
     public static boolean isNeeded(Database to) {
         return to.<Boolean>call(entities -> new AccessRepository(entities).users().isEmpty());
     }

@@ -11,8 +11,11 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
- * Reads and writes users, their credentials and tokens, shared secrets and the audit log, within the transaction of the entity manager. Counters and
- * secrets are created on first use by {@link ClusterRepository#begun}, which finds a row or else inserts it under a cluster-wide lock.
+ * Reads and writes users, their credentials and tokens, shared secrets and the audit log, within the transaction of the entity manager. A shared
+ * secret is a named value that all brokers read from the database.
+ *
+ * <p>Counters and secrets are created on first use. {@link ClusterRepository#begun} does that: it finds a row, or else inserts the row under a
+ * cluster-wide lock. {@link Counter#take} then reserves consecutive numbers from a counter, and returns the first of them.
  */
 public record AccessRepository(EntityManager entities) {
 
@@ -22,7 +25,10 @@ public record AccessRepository(EntityManager entities) {
     /** The name of the counter of changes to users and tokens. */
     public static final String USER_CHANGES = "user-changes";
 
-    /** Increments the counter of changes to users and tokens. Its lock serializes such changes, so call this before reading the rows to change. */
+    /**
+     * Increments the counter of changes to users and tokens. The counter's row stays locked until the transaction ends, which serializes such
+     * changes. Call this method before reading the rows to change.
+     */
     public void countUserChange() {
         disableBatching();
         Supplier<Counter> find = () -> entities.find(Counter.class, USER_CHANGES, LockModeType.PESSIMISTIC_WRITE);
@@ -42,6 +48,7 @@ public record AccessRepository(EntityManager entities) {
         return stored == null ? null : stored.getSecret();
     }
 
+    /** Returns the secrets whose names start with the prefix, by their full names. */
     public Map<String, String> secrets(String prefix) {
         return Rows.of(SharedSecret.class, entities).filter(stored -> stored.getName().startsWith(prefix))
             .collect(Collectors.toMap(SharedSecret::getName, SharedSecret::getSecret));
@@ -71,7 +78,7 @@ public record AccessRepository(EntityManager entities) {
         return entities.find(UserCredential.class, user);
     }
 
-    /** Adds or replaces the row. Its user must exist in this transaction. */
+    /** Adds or replaces a user's credential. The user must exist in this transaction. */
     public void save(UserCredential credential) {
         entities.flush();
         entities.merge(credential);
@@ -86,13 +93,13 @@ public record AccessRepository(EntityManager entities) {
         return entities.find(UserIdentity.class, user);
     }
 
-    /** Adds or replaces the row. Its user must exist in this transaction. */
+    /** Binds a user to an external identity, replacing any previous binding. The user must exist in this transaction. */
     public void bind(UserIdentity identity) {
         entities.flush();
         entities.merge(identity);
     }
 
-    /** Does nothing if the user is not bound. */
+    /** Removes the binding of a user to an external identity. Does nothing if the user is not bound. */
     public void unbind(String user) {
         UserIdentity stored = findIdentity(user);
         if (stored != null) {

@@ -15,7 +15,13 @@ public class AuditEntry {
     private static final int LONG_NAME_LENGTH = 4000;
     private static final int VALUE_LENGTH = 1_000_000;
 
-    /** The principal and the request behind a change. All entries of one request have the same author. {@code address} is the client's address. */
+    /**
+     * The principal and the request behind a change. All entries of one request have the same author.
+     *
+     * @param address   the client's address
+     * @param origin    {@code console}, {@code rest}, {@code application}, or the listener that a Kafka client connected to
+     * @param operation Kafka's name of the operation, such as {@code CreateTopics}
+     */
     public record Author(String user, String address, String origin, String operation) {
     }
 

@@ -77,10 +77,12 @@ public class ConsoleUser {
         return role;
     }
 
+    /** Returns the name prefixes of the topics that the user may access. */
     public List<String> getTopics() {
         return split(topics);
     }
 
+    /** Returns the name prefixes of the groups that the user may access. */
     public List<String> getGroups() {
         return split(groups);
     }
@@ -89,10 +91,12 @@ public class ConsoleUser {
         return lines.isEmpty() ? List.of() : List.of(lines.split(SEPARATOR));
     }
 
+    /** Whether the user logs in through single sign-on, that is, through a trusted proxy or an OIDC provider. */
     public boolean isCompany() {
         return company;
     }
 
+    /** Returns the hash of the password, or null if the user has no password. */
     public String getPassword() {
         return password;
     }

@@ -6,8 +6,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /**
- * The single row that holds the cluster's controller, its epoch and the number of metadata changes. Brokers lock this row to serialize their
- * changes; see {@link ClusterRepository#takeTurn}.
+ * The single row that holds the broker id of the cluster's controller, the controller epoch, the number of metadata changes, and the secret with
+ * which the brokers authenticate each other. Brokers serialize their changes by locking this row with {@link ClusterRepository#takeTurn}.
  */
 @Entity
 @Table(name = "milena_controller")
@@ -37,6 +37,7 @@ public class Controller {
     protected Controller() {
     }
 
+    /** Returns the broker id of the controller, or {@link #NONE}. */
     public int getBroker() {
         return broker;
     }
@@ -67,14 +68,15 @@ public class Controller {
     }
 
     /**
-     * Raises the count of changes and the epoch above the values that brokers saw before the database was rolled back, for example to a backup. This
-     * ends the current epoch.
+     * Raises the count of changes and the epoch above both their stored values and the given ones, which ends the current epoch. This is used after
+     * the database was rolled back, for example to a backup, when brokers have already seen higher values than the stored ones.
      */
     public void countAbove(long seenChanges, long seenEpoch) {
         changes = Math.max(changes, seenChanges) + 1;
         epoch = Math.max(epoch, seenEpoch) + 1;
     }
 
+    /** Leaves the cluster without a controller. The epoch stays the same until the next {@link #appoint}. */
     public void resign() {
         broker = NONE;
     }

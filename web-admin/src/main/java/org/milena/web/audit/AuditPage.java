@@ -14,7 +14,7 @@ import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.omnifaces.util.Faces;
 
-/** The audit log, newest entries first. */
+/** The page that searches the audit log and lists the matching entries, newest first. {@link AuditSearch} reads the search from the URL. */
 @Named
 @RequestScoped
 public class AuditPage {
@@ -32,7 +32,10 @@ public class AuditPage {
     private List<Entry> found;
     private String problem;
 
-    /** Called before rendering starts, so that a user who is not an administrator gets an error message instead of a partly rendered page. */
+    /**
+     * Runs the search. This method is called before rendering starts, so that a user who is not an administrator gets an error message instead of a
+     * partly rendered page.
+     */
     public void load() {
         try {
             search = AuditSearch.of(Faces::getRequestParameter);
@@ -52,7 +55,10 @@ public class AuditPage {
         return found.subList(0, Math.min(PAGE_SIZE, found.size()));
     }
 
-    /** The {@code before} parameter of the next page, which has older entries; null on the last page. */
+    /**
+     * Returns the id of the last entry on this page, or null if there are no older entries. The link to the next page passes this id as the
+     * parameter {@code before}.
+     */
     public Long getOlder() {
         return found.size() > PAGE_SIZE ? found.get(PAGE_SIZE - 1).id() : null;
     }
@@ -72,7 +78,10 @@ public class AuditPage {
         return entry.result().equals(DONE);
     }
 
-    /** The URL of the CSV download of all results. It contains the absolute times that this page has parsed from the user's input. */
+    /**
+     * Returns the URL that downloads all results as CSV. The URL contains the parsed times instead of the user's input, so that the download covers
+     * the same time range even if the user entered a relative time.
+     */
     public String getFile() {
         return CurrentUrl.of("audit.csv", "q", search.text(), "from", Objects.toString(getFrom(), ""), "until", Objects.toString(getUntil(), ""));
     }

@@ -89,19 +89,20 @@ public class BrokerSettings extends SettingsPage {
     }
 
     @Override
-    protected List<String> consequences(Setting before, String after) {
-        List<String> effects = effects(before.name(), after, isAlone());
-        if (!isAlone() && isPerBroker(before)) {
-            effects.add(Texts.of("Settings", "effect.hidden", broker, before.value()));
+    protected List<String> consequences(Setting current, String newValue) {
+        List<String> effects = effects(current.name(), newValue, isAlone());
+        if (!isAlone() && isPerBroker(current)) {
+            effects.add(Texts.of("Settings", "effect.hidden", broker, current.value()));
         }
         return effects;
     }
 
     @Override
-    protected List<String> resetConsequences(Setting before) {
-        List<String> effects = effects(before.name(), before.otherwise(), isPerBroker(before));
-        effects.add(0, before.otherwise() == null ? Texts.of("Settings", "reset.plain")
-                : Texts.of("Settings", "reset.effect", ConfigValues.describe(before.name(), before.otherwise())));
+    protected List<String> resetConsequences(Setting current) {
+        // otherwise() is the value that applies once the override is removed; it is null if there is none or the config is sensitive.
+        List<String> effects = effects(current.name(), current.otherwise(), isPerBroker(current));
+        effects.add(0, current.otherwise() == null ? Texts.of("Settings", "reset.plain")
+                : Texts.of("Settings", "reset.effect", ConfigValues.describe(current.name(), current.otherwise())));
         return effects;
     }
 
@@ -122,22 +123,22 @@ public class BrokerSettings extends SettingsPage {
     }
 
     @Override
-    protected void validate(Setting before, String after) {
-        Await.result(brokers.validateSettings(me.caller(), targetBroker(before, after), Collections.singletonMap(before.name(), after)));
+    protected void validate(Setting current, String newValue) {
+        Await.result(brokers.validateSettings(me.caller(), targetBroker(current, newValue), Collections.singletonMap(current.name(), newValue)));
     }
 
     @Override
-    protected void alter(Setting before, String after) {
-        Await.result(brokers.alterSettings(me.caller(), targetBroker(before, after), Collections.singletonMap(before.name(), after)));
+    protected void alter(Setting current, String newValue) {
+        Await.result(brokers.alterSettings(me.caller(), targetBroker(current, newValue), Collections.singletonMap(current.name(), newValue)));
     }
 
     /**
      * Returns the id of the broker to alter, or null for the cluster-wide default.
      *
-     * @param after the new value, or null for a reset, which removes the override at the level where it is set
+     * @param newValue the new value, or null for a reset, which removes the override at the level where it is set
      */
-    private Integer targetBroker(Setting before, String after) {
-        return (after == null ? isPerBroker(before) : isAlone()) ? Integer.valueOf(broker) : null;
+    private Integer targetBroker(Setting current, String newValue) {
+        return (newValue == null ? isPerBroker(current) : isAlone()) ? Integer.valueOf(broker) : null;
     }
 
     /** Includes the scope, so that choosing another scope after the preview leads to a new preview instead of a saved change. */
@@ -146,11 +147,13 @@ public class BrokerSettings extends SettingsPage {
         return super.input() + isAlone();
     }
 
+    /** Returns the URL of this page for the displayed broker, without the form that edits a config. */
     @Override
     public String getAddress() {
         return CurrentUrl.of("broker-settings", "broker", String.valueOf(getBroker()));
     }
 
+    /** Returns the sorted ids of the running brokers. */
     public List<Integer> getBrokerIds() {
         all(); // calls read() if the page has not been loaded yet
         return brokerIds;
@@ -161,12 +164,16 @@ public class BrokerSettings extends SettingsPage {
         return getBrokerIds().size() > 1;
     }
 
+    /** Returns the id of the broker whose configs are displayed. */
     public int getBroker() {
         all(); // calls read() if the page has not been loaded yet
         return broker;
     }
 
-    /** Whether the change applies only to the displayed broker. Unless the user has chosen a scope, the change has the scope of the current value. */
+    /**
+     * Whether the change applies only to the displayed broker, as opposed to all brokers. Until the user chooses a scope, this is true if the config
+     * that is being edited already has a per-broker override.
+     */
     public boolean isAlone() {
         return perBrokerChosen != null ? perBrokerChosen : getCurrent() != null && isPerBroker(getCurrent());
     }

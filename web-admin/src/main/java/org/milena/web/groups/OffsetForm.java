@@ -27,10 +27,12 @@ import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
 /**
- * The form that resets a group's offsets to a {@link Target}, such as the earliest offset or a time. The user can preview the new offsets first. If
- * the target has not changed since the preview, the reset commits the previewed offsets; otherwise it computes them again. A reset is rejected if it
- * would change nothing or omit a selected partition. It is also rejected if an offset had to be adjusted to the range of the log and the user has
- * not seen the adjusted offset yet.
+ * The form that resets a group's offsets to a {@link Target}, such as the earliest offset or a time. Each partition is an {@link OffsetRow}, with a
+ * checkbox and an input field for the new offset. A preview writes the computed offsets into those fields. If the target has not changed since the
+ * preview, the reset commits the offsets in the fields; otherwise it computes the offsets again.
+ *
+ * <p>A reset is rejected if no offset would change, or if a selected partition would be left out. A reset is also rejected if a new offset had to be
+ * moved into the range of the log. The form then shows the adjusted offset, and the user can submit it again.
  */
 @Named
 @RequestScoped
@@ -142,7 +144,10 @@ public class OffsetForm {
         plan(OffsetRow.parseSelection(parameter("chosen")), false);
     }
 
-    /** Commits the new offsets. Active members are removed from the group only if the page warned about that (parameter {@code rejoin}). */
+    /**
+     * Commits the new offsets. If the page warned that the group has active members, it submits {@code rejoin=true}; the members are then removed
+     * and rejoin automatically. Without that parameter, the reset fails unless the group is empty.
+     */
     public void reset() {
         List<OffsetRow> planned = plan(OffsetRow.parseSelection(parameter("chosen")), previewedSignature.equals(target.signature()));
         List<NewOffset> offsets = OffsetPlanner.offsets(planned);
@@ -191,6 +196,7 @@ public class OffsetForm {
         return topic.isEmpty();
     }
 
+    /** Returns the reset strategies that the form offers. A share group cannot skip a record. */
     public List<String> getStrategies() {
         return Target.STRATEGIES.stream().filter(strategy -> !strategy.equals(Target.SKIP) || !getKind().isShare()).toList();
     }

@@ -11,10 +11,12 @@ import org.milena.web.page.Texts;
 import org.milena.web.page.Times;
 
 /**
- * The target of an offset reset, as the user entered it in a form.
+ * The position to which a group's offsets are reset, as the unparsed text that the user entered in a form. {@link #resolve} parses the text.
  *
- * @param strategy one of {@link #STRATEGIES}; {@code time} uses the time, {@code offset} and {@code shift} use the number, and {@code group} copies
- *                 the offsets of the given group
+ * @param strategy one of {@link #STRATEGIES}, if the input is valid
+ * @param time     the time to reset to, for the strategy {@code time}
+ * @param number   the new offset for the strategy {@code offset}, or the signed distance to move for the strategy {@code shift}
+ * @param group    the group whose offsets are copied, for the strategy {@code group}
  */
 public record Target(String strategy, String time, String number, String group) {
 
@@ -28,7 +30,11 @@ public record Target(String strategy, String time, String number, String group) 
     /** Matches plain digits, or groups of three digits with one kind of separator. A point is not a separator, because {@code 1.000} is ambiguous. */
     private static final Pattern INTEGER = Pattern.compile("[+-]?(\\d{1,18}|[1-9]\\d{0,2}([,_'\\h])\\d{3}(\\2\\d{3}){0,4})");
 
-    /** @param parameters returns a request parameter, or null */
+    /**
+     * Reads the target from a submitted form, in which the parameter {@code to} holds the strategy. A missing parameter becomes "".
+     *
+     * @param parameters returns a request parameter by its name, or null
+     */
     static Target of(UnaryOperator<String> parameters) {
         UnaryOperator<String> field = name -> Objects.requireNonNullElse(parameters.apply(name), "").strip();
         return new Target(field.apply("to"), field.apply("time"), field.apply("number"), field.apply("group"));

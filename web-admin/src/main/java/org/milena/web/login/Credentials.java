@@ -39,7 +39,10 @@ record Credentials(String scheme, String value) {
         };
     }
 
-    /** Like {@link #login}, but for the schema registry. Unlike the REST API, the registry also admits users without a role. */
+    /**
+     * Authenticates the credentials of a schema registry client. Returns empty if the request has none. Unlike {@link #login}, this method also
+     * admits users without a role.
+     */
     Optional<User> loginClient(Users users, String address) throws LoginRefusedException {
         return switch (scheme) {
             case "" -> Optional.empty();

@@ -21,11 +21,13 @@ record Refusal(int status, String title, String reason, Duration delay) {
 
     private static final int TOO_MANY_REQUESTS = 429;
 
+    /** Returns a refusal with status 401, or with status 429 if the client must wait before its next login attempt. */
     static Refusal of(LoginRefusedException e) {
         return e.getWait().isZero() ? new Refusal(HttpServletResponse.SC_UNAUTHORIZED, "Unauthorized", e.getMessage(), Duration.ZERO)
                 : new Refusal(TOO_MANY_REQUESTS, "Too Many Requests", e.getMessage(), e.getWait());
     }
 
+    /** Responds with a JSON body if {@code api} is true, and otherwise with the error page. */
     void send(HttpServletResponse response, boolean api) throws IOException {
         setRetryAfter(response);
         if (!api) {

@@ -4,7 +4,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.Set;
 
-/** Detects cross-site requests by the headers {@code Sec-Fetch-Site} and {@code Origin}. Browsers set these headers, and a page cannot forge them. */
+/**
+ * Protects against cross-site request forgery. A request from a page of another origin is recognized by the headers {@code Sec-Fetch-Site} and
+ * {@code Origin}, which browsers set and a page cannot forge. This check is independent of the {@code SameSite} attribute of the session cookie.
+ */
 final class SameSite {
 
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
@@ -13,8 +16,11 @@ final class SameSite {
     }
 
     /**
-     * Returns false for a cross-site request that can modify something or that opens a WebSocket. Browsers send at least one of the two headers with
-     * such requests. A request with neither is accepted: it comes from a client such as curl, which does not have a browser's session cookie.
+     * Returns whether the request may proceed. GET, HEAD and OPTIONS requests always may, unless they upgrade the connection, as for a WebSocket.
+     * Any other request must come from the console's own origin, or directly from the user ({@code Sec-Fetch-Site: none}).
+     *
+     * <p>Browsers send at least one of the two headers with those other requests. A request with neither header is therefore accepted: it comes from
+     * a client such as curl, which does not have a browser's session cookie.
      */
     static boolean accepts(HttpServletRequest request) {
         if (SAFE_METHODS.contains(request.getMethod()) && request.getHeader("Upgrade") == null) {

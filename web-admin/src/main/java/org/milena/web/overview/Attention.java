@@ -33,7 +33,11 @@ import org.milena.web.service.Service;
 import org.milena.web.service.ServiceReports;
 import org.milena.web.transactions.TransactionList;
 
-/** The section of the overview page that lists the problems that need an operator. Each problem links to the page that helps to fix it. */
+/**
+ * The section of the overview page that lists the problems that need an operator's attention. Each problem is a {@link Point} of that list, and links
+ * to the page that helps to fix it. Separate classes find the problems of replication ({@link ReplicationPoints}), of certificates
+ * ({@link CertificatePoints}) and of each {@link Service} ({@link ServicePoints}).
+ */
 @Named
 @RequestScoped
 public class Attention {
@@ -151,6 +155,7 @@ public class Attention {
         }
     }
 
+    /** Reports the topics that have replication factor 1 although the cluster has more than one broker. */
     private void addUnreplicatedTopics(List<Point> problems) {
         List<String> unreplicated = monitoring.singleCopies().stream().filter(me.limits().topics()).toList();
         if (!unreplicated.isEmpty()) {

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 
 /**
  * Parses durations, sizes and numbers as people type them, in English or Korean: {@code 7 days}, {@code 1d12h}, {@code 1,5 GB}, {@code 1,000}.
- * Ambiguous input is rejected, such as {@code 6M} (minutes or months) and {@code 10G} (GB or GiB). Every parser returns a non-negative value or
- * throws an {@link InputException} that names the cause.
+ * Ambiguous input is rejected, such as {@code 6M} (minutes or months) and {@code 10G} (GB or GiB). Every parse method returns a non-negative value or
+ * throws an {@link InputException} that names the cause. The format methods do the reverse: they write a duration or size as text that parses back
+ * to exactly the same value.
  */
 public final class Amounts {
 
@@ -141,7 +142,7 @@ public final class Amounts {
         return number(digits, false, input).movePointLeft(text.endsWith("%") ? 2 : 0);
     }
 
-    /** Whether the text is a word for no limit, such as {@code forever}. The value that stands for it depends on the config. */
+    /** Whether the input is a word for no limit, such as {@code forever}. The caller chooses the number that means "no limit" for its config. */
     public static boolean isUnlimited(String input) {
         return UNLIMITED.contains(normalized(input).toLowerCase(Locale.ROOT));
     }
@@ -203,20 +204,20 @@ public final class Amounts {
     /**
      * Parses a number whose point or comma may be a decimal mark or a thousands separator.
      *
-     * @param whole whether the number must be an integer. If so, {@code 1,500} is 1500; otherwise it is rejected as ambiguous
-     * @param input the user's complete input, for error messages
+     * @param mustBeInteger if true, {@code 1,500} is 1500; if false, it is rejected as ambiguous
+     * @param input         the user's complete input, for error messages
      */
-    private static BigDecimal number(String digits, boolean whole, String input) {
+    private static BigDecimal number(String digits, boolean mustBeInteger, String input) {
         if (digits.matches("\\d+")) {
             return new BigDecimal(digits);
         }
         boolean grouped = GROUPED.matcher(digits).matches();
         boolean fraction = digits.matches("\\d*[.,]\\d+");
-        if (grouped && (!fraction || whole && digits.contains(","))) {
+        if (grouped && (!fraction || mustBeInteger && digits.contains(","))) {
             return new BigDecimal(digits.replaceAll("\\D", ""));
         }
-        if (whole || !fraction) {
-            throw invalidInput(whole ? "wrong.count" : "wrong.number", input);
+        if (mustBeInteger || !fraction) {
+            throw invalidInput(mustBeInteger ? "wrong.count" : "wrong.number", input);
         }
         if (grouped && digits.contains(",")) {
             throw new InputException(Texts.of("Settings", "wrong.comma", input.strip(), digits.replace(",", ""), digits.replace(',', '.')));

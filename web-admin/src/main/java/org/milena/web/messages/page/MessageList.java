@@ -31,9 +31,9 @@ import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
 /**
- * The results of the search in {@link SearchForm}. A slow search continues in the background, and its URL shows the results so far. A fast search is
- * run again for each page load, so that reloading the page shows new messages. In live mode there is no search; a {@link Tail} supplies the messages
- * as they arrive.
+ * The message browser's list of messages, which are the results of the search that {@link SearchForm} describes. A slow search continues in the
+ * background, and reloading the page shows its results so far. A fast search is run again for each page load, so that reloading the page shows new
+ * messages. In live mode there is no search; a {@link Tail} supplies the messages as they arrive.
  *
  * <p>Paging has two levels. A search returns a limited number of messages, which the parameter {@code page} divides into pages. Paging beyond those
  * messages runs another search, which begins at the offsets in a {@link PageStart}.
@@ -117,8 +117,12 @@ public class MessageList {
     }
 
     /**
-     * Returns the cached search or starts a new one. The cached search is used while it is running, for an automatic refresh, for paging, and for
-     * opening one of its messages. A slow or cancelled search is used until the user requests a new run (see {@link #getAgain}).
+     * Returns the user's cached search for this query, or starts a new search. The cached search is used if any of the following holds:
+     * <ul>
+     * <li>The search has not finished.</li>
+     * <li>The request is an automatic refresh, selects a page of the results, or opens one of their messages.</li>
+     * <li>The search was slow or cancelled, and the user has not requested a new run by submitting its id as the parameter {@code again}.</li>
+     * </ul>
      */
     private Search search(SearchQuery query) throws ExpressionException, InterruptedException {
         Search cached = services.searches().find(me.getName(), query).orElse(null);
@@ -246,7 +250,10 @@ public class MessageList {
         return search == null || search.query().isNewestFirst();
     }
 
-    /** Returns the URL of the previous page, in the same search result or else at the end of the adjacent result; null if there is none. */
+    /**
+     * Returns the URL of the previous page, or null if there is none. On the first page of a search's results, the URL runs the search for the
+     * preceding messages and shows the last page of those.
+     */
     public String getPrevious() {
         if (page > 1) {
             return form.link("page", String.valueOf(page - 1), "show", "");
@@ -279,7 +286,10 @@ public class MessageList {
                 : Texts.of(TEXTS, "paging.range", Format.count(first + 1L), Format.count((long) first + rows.size()), Format.count(total));
     }
 
-    /** Returns the id of a finished search that a reload would reuse, otherwise "". The form submits this id to have the search run again. */
+    /**
+     * Returns the value for the form's parameter {@code again}, which forces a new run of a search whose results would otherwise be reused. The value
+     * is the id of the search if it has finished and was slow or cancelled; otherwise "".
+     */
     public String getAgain() {
         return search != null && search.state().isTerminal() && isReusable(search) ? search.id() : "";
     }
@@ -305,6 +315,7 @@ public class MessageList {
         return line + "\n" + " ".repeat(Math.min(line.length(), expressionError.column() - 1)) + "^";
     }
 
+    /** Cancels the search, if there is one, and redirects back to the list. */
     public void cancel() {
         if (search != null) {
             search.cancel();

@@ -57,6 +57,7 @@ public class MessageServices {
         return tails;
     }
 
+    /** Returns the reader that decodes the keys and values of a topic. */
     public ContentReader reader(String topic) {
         return reader.forTopic(topic);
     }

@@ -25,6 +25,7 @@ public class ApiReference {
         }
     }
 
+    /** Returns the sections of the reference, one for each OpenAPI tag. */
     public List<Subject> getSubjects() {
         return subjects;
     }
@@ -34,6 +35,7 @@ public class ApiReference {
         return PublicAddress.consoleUrl(Faces.getRequest()) + "/api/v1";
     }
 
+    /** Returns a shell command that creates an API token for the user and stores it in {@code $TOKEN}. */
     public String tokenCommand(String user) {
         return tokenCommand(user, getAddress());
     }

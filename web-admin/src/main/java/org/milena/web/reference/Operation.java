@@ -8,6 +8,7 @@ import org.milena.broker.api.access.Role;
  *
  * @param description empty if there is only a summary
  * @param role        the role that the caller needs
+ * @param parameters  the query parameters
  * @param body        the fields of the request body
  * @param answer      the fields of the response body
  * @param example     an example path, with its query parameters

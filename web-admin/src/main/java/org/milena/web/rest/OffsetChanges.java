@@ -24,6 +24,7 @@ import org.milena.web.rest.view.OffsetsView;
 /** Plans and applies a reset of a group's committed offsets. */
 record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller caller, String group) {
 
+    /** Computes the new offset of each selected partition. Commits nothing. */
     CompletionStage<List<PlannedOffset>> plan(NewOffsetsInput input) {
         OffsetTarget target = input.target();
         return target == null ? planExplicitOffsets(input) : partitions(input)
@@ -60,7 +61,11 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
         return apply(plan, offsets -> groups.setOffsets(caller, group, offsets, members));
     }
 
-    /** @param change sets the offsets, and returns the number of members that it removed */
+    /**
+     * Like {@link #apply(List, Members)}, but the caller supplies the operation that commits the offsets.
+     *
+     * @param change commits the offsets, and returns the number of members that had to be removed from the group
+     */
     static CompletionStage<OffsetsView> apply(List<PlannedOffset> plan, Function<List<NewOffset>, CompletionStage<Integer>> change) {
         plan.stream().filter(planned -> planned.remark() == Remark.NOT_AVAILABLE).findFirst().ifPresent(missing -> {
             throw new ProblemException(Problem.of(503, "No offsets were changed: partition " + missing.topic() + "-" + missing.partition()

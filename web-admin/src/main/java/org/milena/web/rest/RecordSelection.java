@@ -67,7 +67,11 @@ public class RecordSelection {
         return text == null ? null : (Integer) Parameters.number("partition", text, 0, 0, Integer.MAX_VALUE);
     }
 
-    /** @param selected a single partition, or null for all partitions of the topic */
+    /**
+     * Returns the partitions that a request covers. Fails with status 400 if there are more than {@value #MAX_PARTITIONS}.
+     *
+     * @param selected a single partition, or null for all partitions of the topic
+     */
     static CompletionStage<List<Integer>> partitions(TopicReader reader, Integer selected) {
         return selected != null ? CompletableFuture.completedStage(List.of(selected)) : reader.partitions().thenApply(all -> {
             if (all.size() > MAX_PARTITIONS) {
@@ -78,6 +82,7 @@ public class RecordSelection {
         });
     }
 
+    /** Fetches the selected records. Throws {@link InvalidFieldException} if a parameter is invalid or conflicts with another one. */
     CompletionStage<Records> read(TopicReader reader, Executor executor) {
         if (Stream.of(offset, time, last, positions).filter(Objects::nonNull).count() > 1) {
             throw new InvalidFieldException("offset", "cannot be combined with time, last or positions: specify only one of them");

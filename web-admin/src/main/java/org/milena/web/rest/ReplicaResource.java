@@ -15,7 +15,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.MoreReplicasInput;
 import org.milena.web.rest.view.ReplicaPlanView;
 
-/** Increases the replication factor of topics that were created when the cluster had fewer brokers. */
+/** Raises the replication factor of topics to the cluster's default. This is meant for topics created when the cluster had fewer brokers. */
 @Path("replicas")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -31,7 +31,11 @@ public class ReplicaResource {
     @Inject
     private Replies replies;
 
-    /** @param dryRun if true, only returns the plan */
+    /**
+     * Starts the reassignments that add the missing replicas, and returns their plan without waiting for the data to be copied.
+     *
+     * @param dryRun if true, only returns the plan
+     */
     @POST
     public CompletionStage<ReplicaPlanView> add(@QueryParam("dryRun") String dryRun, MoreReplicasInput input) {
         boolean isDryRun = Parameters.bool("dryRun", dryRun, false);

@@ -36,7 +36,7 @@ final class Statuses {
         }
     }
 
-    /** An error without a mapping results in 503 if it is retriable, and otherwise in 500. */
+    /** Returns the HTTP status code for the failure. An error without a mapping results in 503 if it is retriable, and otherwise in 500. */
     static int of(OperationException failure) {
         Status status = BY_ERROR.get(failure.error());
         return (status != null ? status : failure.retriable() ? Status.SERVICE_UNAVAILABLE : Status.INTERNAL_SERVER_ERROR).getStatusCode();

@@ -117,6 +117,7 @@ public class UserResource {
         users.setPassword(me.caller(), name, input.password(), me.loginExpiry());
     }
 
+    /** Replaces the user's password with a generated one, and returns the new password. */
     @POST
     @Path("{name}/password")
     @Consumes(MediaType.WILDCARD)
@@ -132,6 +133,7 @@ public class UserResource {
         users.setLinked(me.caller(), name, true);
     }
 
+    /** Reverts {@link #link}. */
     @DELETE
     @Path("{name}/link")
     public void unlink(@PathParam("name") String name) {
@@ -145,6 +147,7 @@ public class UserResource {
         users.setOidcIdentity(me.caller(), name, new OidcIdentity(input.issuer(), input.subject()), me.loginExpiry());
     }
 
+    /** Removes the user's single sign-on identity. */
     @DELETE
     @Path("{name}/identity")
     public void unbind(@PathParam("name") String name) {

@@ -43,12 +43,18 @@ public abstract class SettingsPage {
 
     // ---- what differs between topics and brokers
 
+    /** Fetches all configs of the topic or broker, with their current values. */
     protected abstract List<Setting> read();
 
     /** Throws the error that {@link #alter} would throw for this change, but changes nothing. */
     protected abstract void validate(Setting before, String after);
 
-    /** @param after null to remove the override */
+    /**
+     * Changes one config on the broker.
+     *
+     * @param before the config with its current value
+     * @param after  the new value, or null to remove the override
+     */
     protected abstract void alter(Setting before, String after);
 
     /** Returns sentences for the preview that explain the consequences of a change. */
@@ -67,12 +73,13 @@ public abstract class SettingsPage {
     public abstract boolean isResettable(Setting config);
 
     /**
-     * Returns a string that represents the form's input. If it has changed since the preview, {@link #save} shows a new preview and saves nothing.
+     * Returns the form's input as one string. If the string differs from the previewed one, {@link #save} shows a new preview and saves nothing.
      */
     protected String input() {
         return value;
     }
 
+    /** Whether the list shows the config. By default, every config is shown. */
     protected boolean isListed(Setting config) {
         return true;
     }
@@ -84,6 +91,7 @@ public abstract class SettingsPage {
 
     // ---- the list
 
+    /** Fetches the configs again. */
     public void load() {
         all = List.of(); // if the read fails, the page still renders the error
         all = read();
@@ -109,6 +117,7 @@ public abstract class SettingsPage {
         return groups;
     }
 
+    /** Splits the configs into a section of the common ones and a section of the others. An empty section is omitted. */
     static List<Group> grouped(List<Setting> found, List<String> common) {
         List<Setting> first = found.stream().filter(config -> common.contains(config.name()))
                 .sorted(Comparator.comparing(config -> common.indexOf(config.name()))).toList();
@@ -125,6 +134,7 @@ public abstract class SettingsPage {
         return !config.source().equals("DEFAULT_CONFIG");
     }
 
+    /** Returns display text that says where the value of the config comes from. */
     public String source(Setting config) {
         return Texts.of("Settings", "source." + config.source());
     }
@@ -171,6 +181,7 @@ public abstract class SettingsPage {
         return unit == Unit.NONE ? "" : Texts.of("Settings", unit == Unit.MILLISECONDS ? "help.ms" : unit.isTime() ? "help.time" : "help.size");
     }
 
+    /** Validates the entered value, and describes the change in {@link #getEffect}. Changes no config. */
     public void preview() {
         Setting before = current();
         String after = ConfigValues.parse(before.name(), before.type(), value);
@@ -184,6 +195,7 @@ public abstract class SettingsPage {
         shown = input();
     }
 
+    /** Applies the previewed change and redirects to the list. If the input has changed since the preview, shows a new preview instead. */
     public void save() {
         if (!input().equals(shown)) {
             preview();
@@ -207,6 +219,7 @@ public abstract class SettingsPage {
         resetEffect = resetConsequences(before);
     }
 
+    /** Removes the override of the config and redirects to the list. */
     public void reset() {
         Setting before = current();
         alter(before, null);
@@ -228,19 +241,20 @@ public abstract class SettingsPage {
         return isOffered("change:save", effect);
     }
 
-    /** Whether the form offers the reset instead of its preview. */
+    /** Whether the form shows the button that confirms the reset, instead of the button that previews the reset. */
     public boolean isResetPreviewed() {
         return isOffered("change:reset-confirm", resetEffect);
     }
 
     /**
-     * Returns whether a button that follows a preview is part of the page. During rendering, it is if this request has produced a preview. In the
-     * earlier phases, it is if the user has pressed it, because Faces ignores a pressed button that is not part of the page at that point.
+     * Returns whether the button that confirms a preview counts as rendered. In the render phase, this requires that the request has produced a
+     * preview. In the earlier phases, the button counts as rendered if the user has pressed it, because Faces would otherwise ignore the press.
      */
     private static boolean isOffered(String button, List<String> preview) {
         return Faces.getCurrentPhaseId() == PhaseId.RENDER_RESPONSE ? !preview.isEmpty() : Faces.getRequestParameter(button) != null;
     }
 
+    /** Returns the value that the user has entered, or the config's current value if the form has not been submitted. */
     public String getValue() {
         return value == null && getCurrent() != null ? getCurrent().value() : value;
     }

@@ -19,8 +19,8 @@ import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
 /**
- * The page that adds replicas to topics, to raise their replication factor to the one that new topics get. It first previews how much data must be
- * copied.
+ * The page that raises the replication factor of existing topics to the cluster's default, by adding replicas ("copies"). The page first previews
+ * how much data must be copied.
  */
 @Named
 @RequestScoped
@@ -40,11 +40,12 @@ public class MoreCopies {
 
     private ReplicaPlan plan;
 
-    /** Whether the cluster has several brokers, and the user can see a topic with replication factor 1. */
+    /** Whether the topic list links to this page: the cluster has several brokers, and the user can see a topic with replication factor 1. */
     public boolean isNeeded() {
         return monitoring.singleCopies().stream().anyMatch(me.limits().topics());
     }
 
+    /** Computes the preview: the topics that would gain replicas, and the amount of data to copy. Changes nothing. */
     public void load() {
         plan = Await.result(topics.planReplicas(me.caller(), List.of())); // an empty list selects all topics that the user may access
     }
@@ -61,7 +62,7 @@ public class MoreCopies {
         return getPlan().topics().stream().map(GrowingTopic::name).collect(Collectors.joining(" "));
     }
 
-    /** Reassigns only the topics that the preview listed. */
+    /** Starts to add the replicas, only to the topics that the preview listed, and redirects to the topic list. */
     public void start() {
         List<String> previewed = List.of(Objects.requireNonNullElse(Faces.getRequestParameter("more:topics"), "").split(" "));
         ReplicaPlan started = Await.result(topics.addReplicas(me.caller(), previewed));

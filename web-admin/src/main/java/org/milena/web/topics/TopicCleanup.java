@@ -107,6 +107,7 @@ public class TopicCleanup {
         return Objects.requireNonNullElse(Faces.getRequestParameter(name), "");
     }
 
+    /** Deletes the previewed offsets, which the form submits in the field {@code records:cuts} (see {@link #getEncodedPlan}). */
     public void deleteMessages() {
         load();
         List<Cut> cuts = CUT.matcher(parameter("records:cuts")).results()
@@ -117,6 +118,7 @@ public class TopicCleanup {
                 CurrentUrl.of("topic", "name", getTopic()));
     }
 
+    /** Deletes the topic. The user must have typed the topic's name as a confirmation. */
     public void deleteTopic() {
         load();
         if (!getTopic().equals(Amounts.normalized(confirmation))) {

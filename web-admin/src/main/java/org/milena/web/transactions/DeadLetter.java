@@ -11,12 +11,13 @@ import org.milena.records.content.Content;
 
 /**
  * A record of a dead-letter topic. Information that is missing from the record's headers is null or -1. To "replay" a dead letter is to produce it to
- * its original topic again. "The connector" is Milena's Jakarta Connectors resource adapter, unless Kafka Connect is named.
+ * its original topic again. The format {@link DeadLetterFormat#CONNECTOR} is that of Milena's Jakarta Connectors resource adapter, not Kafka Connect.
  *
  * @param partition the partition of the dead-letter topic
  * @param format    the framework that wrote the dead letter, which determines the names of its headers
- * @param topic     the original topic; {@code origin} and {@code originOffset} are the original partition and offset
- * @param consumer  the consumer group that failed; for Kafka Connect, the connector
+ * @param topic     the original topic
+ * @param origin    the original partition, in which the record had the offset {@code originOffset}
+ * @param consumer  the consumer group that failed; for Kafka Connect, the name of the connector
  * @param attempts  the number of deliveries; 0 if the record could not be deserialized
  * @param cause     the class of the last exception
  * @param message   the message of that exception
@@ -24,7 +25,7 @@ import org.milena.records.content.Content;
 public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat format, String topic, int origin, long originOffset, String consumer,
                          long attempts, String cause, String message, boolean replayed) {
 
-    // These header names are copied from the connector's own class DeadLetter, because the connector is a separate library for applications.
+    // These header names are copied from the resource adapter's own class DeadLetter, because the adapter is a separate library for applications.
     static final String PREFIX = "milena.dead-letter.";
     static final String TOPIC = PREFIX + "topic";
     static final String PARTITION = PREFIX + "partition";
@@ -94,13 +95,14 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         return Content.ofKey(record).isTruncated() || Content.ofValue(record).isTruncated();
     }
 
+    /** Returns a header that the resource adapter wrote; null if it is missing or the dead letter has another format. */
     private String connectorHeader(String name) {
         return format == DeadLetterFormat.CONNECTOR ? DeadLetterFormat.text(record.headers(), List.of(name)) : null;
     }
 
     /**
      * Returns the original record for a replay. The record gets the time of the replay as its timestamp, because with the old timestamp retention
-     * could delete it unread. For a dead letter from the connector, the old timestamp is preserved in the header {@value #TIMESTAMP}.
+     * could delete it unread. For a dead letter from the resource adapter, the old timestamp is preserved in the header {@value #TIMESTAMP}.
      *
      * @param partitions the partition count of the original topic; if the original partition no longer exists, the partitioner chooses by key
      */

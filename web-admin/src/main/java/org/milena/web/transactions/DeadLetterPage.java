@@ -69,7 +69,7 @@ public class DeadLetterPage {
     public record Readers(boolean alone, String sentence) {
     }
 
-    /** Faces evaluates the page's forms before it sets view parameters, so the parameters are read from the URL, which the forms preserve. */
+    /** Reads the parameters from the URL, which the forms preserve. View parameters would be set too late: after Faces has evaluated the forms. */
     @PostConstruct
     void readRequest() {
         reader = new DeadLetterReader(topics, records, groups);
@@ -165,6 +165,7 @@ public class DeadLetterPage {
         Faces.redirect(CurrentUrl.of("dead-letter-topic", "name", name));
     }
 
+    /** Stops the topic's running replay, if there is one, and reloads the page. */
     public void stop() {
         Replay replay = replays.latest(name);
         if (replay != null) {
@@ -174,6 +175,7 @@ public class DeadLetterPage {
         Faces.redirect(CurrentUrl.of("dead-letter-topic", "name", name));
     }
 
+    /** Returns the name of the dead-letter topic. */
     public String getName() {
         return name;
     }

@@ -16,7 +16,7 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** Lists, creates and revokes tokens. Users manage their own tokens, and administrators those of any user. */
+/** Lists, creates and revokes API tokens. Users manage their own tokens, and administrators those of any user. */
 @Named
 @RequestScoped
 public class TokenForm {

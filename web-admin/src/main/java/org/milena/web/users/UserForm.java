@@ -87,6 +87,7 @@ public class UserForm {
         notifySaved("created", user);
     }
 
+    /** Saves the role and the prefixes of an existing user. The role of a single sign-on user stays unchanged. */
     public void save() {
         User stored = storedUser();
         if (stored.company()) {
@@ -98,7 +99,8 @@ public class UserForm {
     }
 
     /**
-     * Builds a user from the form. For a local user with no role or the administrator role, the form hides the prefixes, and the stored ones stay.
+     * Builds a user from the form. If a user without single sign-on has no role or the administrator role, the form hides the prefix fields, so the
+     * stored prefixes are kept.
      */
     private User userFromForm(User stored) {
         if (!stored.company() && (role == Role.NONE || role == Role.ADMINISTRATOR)) {
@@ -119,6 +121,7 @@ public class UserForm {
                 : Texts.of(TEXTS, kind + ".understood", prefixes.stream().collect(Collectors.joining("\", \"", "\"", "\""))));
     }
 
+    /** The form action that changes the user's password to the entered one. Users who change their own password stay logged in. */
     public void setNewPassword() {
         users.setPassword(me.caller(), name, password);
         if (name.equals(me.getName())) {
@@ -127,6 +130,7 @@ public class UserForm {
         notices.done(Texts.of(TEXTS, "password.set", name), CurrentUrl.of("user", "name", name));
     }
 
+    /** Deletes the user. The user's name must have been typed into the confirmation field. */
     public void delete() {
         if (!name.equals(confirmation)) {
             throw new InputException(Texts.of(TEXTS, "delete.wrong", name));
@@ -155,6 +159,7 @@ public class UserForm {
         this.role = role;
     }
 
+    /** Returns the prefixes of the topics that the user may access, one per line. */
     public String getTopics() {
         return topics;
     }
@@ -163,6 +168,7 @@ public class UserForm {
         this.topics = topics;
     }
 
+    /** Returns the prefixes of the consumer groups that the user may access, one per line. */
     public String getGroups() {
         return groups;
     }

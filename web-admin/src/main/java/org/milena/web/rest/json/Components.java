@@ -40,6 +40,7 @@ final class Components {
         return all.stream().anyMatch(component -> component.getName().equals(name));
     }
 
+    /** Returns the value that the component has in the record instance {@code holder}. */
     static Object value(RecordComponent component, Object holder) {
         try {
             return component.getAccessor().invoke(holder);
@@ -48,7 +49,11 @@ final class Components {
         }
     }
 
-    /** @throws InvalidFieldException if the record's constructor rejects a value */
+    /**
+     * Creates a record instance from its component values, given in declaration order.
+     *
+     * @throws InvalidFieldException if the record's constructor rejects a value
+     */
     Object create(Object... values) {
         try {
             return constructor.newInstance(values);

@@ -38,6 +38,7 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
             }
         }
 
+        /** Converts this header for producing. {@code field} is its path in the request body, for error messages. */
         Header header(String field) {
             return new Header(name, value == null ? NewRecordInput.bytes(field, null, valueBase64, ContentFormat.TEXT)
                     : ContentFormat.TEXT.toBytes(field, ContentFormat.string(value)));
@@ -67,7 +68,13 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
         return content != null && content.getValueType() != ValueType.NULL;
     }
 
-    /** @param field this record's path in the request body, for error messages */
+    /**
+     * Encodes the key, the value and the headers to the bytes that are produced.
+     *
+     * @param field  this record's path in the request body, for error messages
+     * @param keys   the format of {@code key}
+     * @param values the format of {@code value}
+     */
     public NewRecord record(String field, ContentFormat keys, ContentFormat values, SchemaEncoder encoder) {
         byte[] keyBytes = bytes(field + ".key", key, keyBase64, keys);
         byte[] valueBytes = bytes(field + ".value", value, valueBase64, values);
@@ -83,7 +90,7 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
         return new NewRecord(partition == null ? -1 : partition, timestamp, keyBytes, valueBytes, sentHeaders);
     }
 
-    /** Removes the header that identifies a schema. If the client copied it from a fetched record, it would override the newly encoded schema id. */
+    /** Removes the header that identifies a schema. A header copied from a fetched record would override the newly encoded schema id. */
     private static void removeSchemaHeader(List<Header> headers, RecordPart part) {
         headers.removeIf(header -> header.name().equals(part.headerName()));
     }
@@ -95,6 +102,7 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
         return format == ContentFormat.SCHEMA && isGiven(content);
     }
 
+    /** Encodes {@code content} in the format if it is given, and otherwise decodes {@code base64}. Returns null if both are missing. */
     private static byte[] bytes(String field, JsonValue content, String base64, ContentFormat format) {
         return isGiven(content) ? format.toBytes(field, content) : base64 == null ? null : ContentFormat.decodeBase64(field + "Base64", base64);
     }

@@ -8,7 +8,9 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.time.Timer;
 
-/** Delegates every call to another context. Subclasses intercept the response. */
+/**
+ * Wraps a {@link RequestContext} and delegates every call to it, so that a subclass can intercept the response. Nothing is sent to another broker.
+ */
 public abstract class ForwardingContext implements RequestContext {
 
     private final RequestContext context;

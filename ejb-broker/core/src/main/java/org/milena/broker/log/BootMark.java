@@ -16,8 +16,8 @@ public final class BootMark implements LastShutdown {
     static final String FILE_NAME = "boot-id";
 
     /**
-     * Replaces the boot id from the time that a start detects possible data loss until a controller has learned of it. Otherwise a clean shutdown in
-     * between would hide the loss.
+     * Stored in place of the boot id after a start has detected possible data loss, until a controller has learned of the loss. Otherwise a clean
+     * shutdown in between would hide the loss.
      */
     private static final String UNREPORTED = "unreported";
 
@@ -40,7 +40,10 @@ public final class BootMark implements LastShutdown {
         this.intact = directories.stream().allMatch(this::isIntact);
     }
 
-    /** Must be called before the logs are opened, because opening them removes the clean shutdown file. */
+    /**
+     * Determines from the log directories whether records may have been lost. If so, it overwrites the existing boot id files, so that the loss is
+     * remembered until {@link #markReported}. Must be called before the logs are opened, because opening them removes the clean shutdown file.
+     */
     public static BootMark read(Disk disk, List<Path> directories) {
         return read(disk, directories, readBootId());
     }
@@ -62,7 +65,10 @@ public final class BootMark implements LastShutdown {
         }
     }
 
-    /** An unreadable directory counts as intact, because that failure is reported separately. */
+    /**
+     * Whether the directory cannot have lost records: it has no partition, or it has no unreported loss and either was shut down cleanly or was last
+     * used in the current boot. An unreadable directory counts as intact, because that failure is reported separately.
+     */
     private boolean isIntact(Path directory) {
         try {
             if (!disk.exists(directory) || disk.list(directory).stream().allMatch(path -> LogNames.partition(path).isEmpty())) {

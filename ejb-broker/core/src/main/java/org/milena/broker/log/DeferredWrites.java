@@ -38,9 +38,9 @@ final class DeferredWrites {
                 write.run();
             } catch (Disk.FullException e) {
                 pending.put(description, write);
-                throw directory.failed(description, e);
+                throw directory.failed(description, e); // releases the reserved disk space; the directory stays online
             } catch (IOException e) {
-                throw directory.fail(description, e);
+                throw directory.fail(description, e); // takes the directory offline
             }
         }
     }

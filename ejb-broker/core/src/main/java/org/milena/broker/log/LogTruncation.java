@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Truncates a log's tail or the whole log, as a follower does with records that its leader does not have. Each operation holds both locks of the
- * {@link SegmentedLog}, and takes the maintenance lock first.
+ * Truncates a log's tail or the whole log, as a follower does with records that its leader does not have. Each operation takes the maintenance lock
+ * of the {@link SegmentedLog} first, and then the log's main lock. An I/O error takes the log directory offline.
  */
 final class LogTruncation {
 
@@ -27,6 +27,10 @@ final class LogTruncation {
         this.lock = lock;
     }
 
+    /**
+     * Removes all records from {@code offset} on; does nothing if the log ends at or before it. If the offset is inside a batch, the whole batch is
+     * removed. If the offset is below the log start offset, the log becomes empty and starts at that offset.
+     */
     void truncateTo(long offset) {
         synchronized (maintenanceLock) {
             synchronized (lock) {
@@ -46,8 +50,8 @@ final class LogTruncation {
     }
 
     /**
-     * Returns the log end offset after a truncation, which is below {@code offset} if that is inside a batch or a gap. A log end offset beyond the
-     * end of the files would look like corruption after a crash.
+     * Returns the log end offset after a truncation to {@code offset}. The result is below {@code offset} if that offset is inside a batch, or in a
+     * gap between the offsets of two batches. A log end offset beyond the last stored batch would look like corruption after a crash.
      */
     private long endAfterTruncation(long offset) {
         Long floor = segments.lowerKey(offset);
@@ -71,16 +75,17 @@ final class LogTruncation {
     /** @param retainedEnd the offset below which records are kept, or 0 if none are. The recovery point and cleaner checkpoint are lowered to it */
     private void runTruncation(long retainedEnd, Step step) {
         FileLogDirectory directory = log.directory();
-        log.flushes().truncating(retainedEnd);
+        log.flushes().truncating(retainedEnd); // lowers the recovery point in memory
         directory.checkpoints().lowerRecoveryPoint(log); // must come first, or the next start would find records missing below the recovery point
         try {
             step.run();
-            directory.truncated(log.topicPartition(), retainedEnd);
+            directory.truncated(log.topicPartition(), retainedEnd); // lowers the cleaner checkpoint
         } catch (IOException e) {
             throw directory.fail("a truncation of " + log.topicPartition(), e);
         }
     }
 
+    /** Removes the records from {@code offset} on, and sets the log end offset to {@code end}, the result of {@link #endAfterTruncation}. */
     private void truncate(long offset, long end) throws IOException {
         Long floor = segments.lowerKey(offset);
         if (floor == null) {
@@ -101,8 +106,8 @@ final class LogTruncation {
         for (long snapshot : ProducerLoader.snapshots(disk, log.path())) {
             disk.delete(ProducerSnapshots.file(log.path(), snapshot));
         }
-        log.endAt(offset, offset);
-        log.gaps().restarted();
+        log.endAt(offset, offset); // sets the log start offset and the log end offset
+        log.gaps().restarted(); // tells the tracker of offset gaps that the log is empty
     }
 
     /** Replaces all segments with one empty segment that starts at {@code offset}. */

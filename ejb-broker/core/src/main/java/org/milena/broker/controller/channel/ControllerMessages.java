@@ -51,7 +51,10 @@ import org.milena.broker.replication.HeldReplica;
 import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.replication.PartitionReports.Opened;
 
-/** Converts the messages between brokers and their controller, which are Milena's own and not part of Kafka's protocol, to and from structs. */
+/**
+ * Converts the messages between brokers and their controller to and from structs. These messages are Milena's own, and not part of Kafka's protocol.
+ * Each {@code write} method builds a request, and each {@code read} method parses one. All requests share one response format: a list of errors.
+ */
 public final class ControllerMessages {
 
     private ControllerMessages() {
@@ -62,7 +65,7 @@ public final class ControllerMessages {
      *
      * @param incarnation    identifies this start of the broker, like Kafka's broker epoch
      * @param lastReadChange the number of the last metadata change that the broker has read; the metadata store numbers its changes in order
-     * @param intact         true if the broker lost no acknowledged record when it last stopped
+     * @param intact         false if the broker may have lost acknowledged records when it last stopped, because its machine crashed
      * @param allOnline      whether all log directories of the broker are online
      */
     public record ReplicaReport(int broker, long incarnation, long lastReadChange, boolean intact, boolean allOnline, List<HeldReplica> logs) {
@@ -86,11 +89,13 @@ public final class ControllerMessages {
                 .set(CONTROLLER_EPOCH.name, stamp.controllerEpoch()).set(NUMBER.name, stamp.number());
     }
 
+    /** Reads the stamp that orders the ReportReplicas and AlterIsr requests of one broker; see {@link RequestOrder}. */
     public static Stamp readStamp(Struct request) {
         return new Stamp(request.getInt(BROKER.name), request.getLong(INCARNATION.name), request.getLong(CONTROLLER_EPOCH.name),
                 request.getLong(NUMBER.name));
     }
 
+    /** Builds a ReportLogSize request. */
     public static Struct write(LogSizeReport size) {
         return new Struct(SIZE_REQUEST).set(BROKER.name, size.broker).set(BYTES.name, size.bytes);
     }
@@ -99,6 +104,10 @@ public final class ControllerMessages {
         return new LogSizeReport(request.getInt(BROKER.name), request.getLong(BYTES.name));
     }
 
+    /**
+     * Builds a ReportReplicas request. On the wire, {@code SEEN} is the last metadata change that the broker has read, {@code LED_EPOCH} is the
+     * leader epoch in which the broker leads the partition, and {@code COPIES} is whether the replica can replicate from its leader.
+     */
     public static Struct write(Stamp stamp, ReplicaReport report) {
         Struct request = stamped(REPLICAS_REQUEST, stamp).set(SEEN.name, report.lastReadChange).set(INTACT.name, report.intact)
                 .set(ALL_ONLINE.name, report.allOnline);
@@ -127,12 +136,14 @@ public final class ControllerMessages {
                 .set(COMPLETE.name, topic.complete()).set(ERROR.name, topic.failure())).toArray());
     }
 
+    /** Reads the opened logs of a ReportLogs request. A log that could not be opened has a {@link KafkaStorageException} as its failure. */
     public static List<Opened> readOpened(Struct request) {
         return array(request, OPENED).map(log ->
                 new Opened(log.getInt(BROKER.name), (Uuid) log.get(TOPIC.name), log.getInt(PARTITION.name), log.getInt(LATEST_EPOCH.name),
                 failure(log))).toList();
     }
 
+    /** Reads from a ReportLogs request the deleted topics whose logs the sender has removed. */
     public static List<RemovedLogs> readRemoved(Struct request) {
         return array(request, REMOVED)
                 .map(topic -> new RemovedLogs(topic.getInt(BROKER.name), (Uuid) topic.get(TOPIC.name), (Boolean) topic.get(COMPLETE.name),
@@ -144,6 +155,7 @@ public final class ControllerMessages {
         return log.getString(ERROR.name) == null ? null : new KafkaStorageException(log.getString(ERROR.name));
     }
 
+    /** Builds an AlterIsr request. */
     static Struct write(Stamp stamp, Collection<IsrProposal> changes) {
         Struct request = stamped(ISR_REQUEST, stamp);
         return request.set(CHANGES.name, changes.stream().map(change -> {
@@ -169,6 +181,9 @@ public final class ControllerMessages {
         return new Struct(SENDER_REQUEST).set(BROKER.name, sender);
     }
 
+    /**
+     * Builds the response to any of these requests. An executed AlterIsr request gets one error, or NONE, for each change; other requests get one.
+     */
     public static Struct response(Collection<Errors> errors) {
         return new Struct(RESPONSE).set(ERRORS.name, errors.stream().map(Errors::code).toArray());
     }

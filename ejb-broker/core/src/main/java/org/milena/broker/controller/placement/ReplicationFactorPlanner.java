@@ -26,6 +26,7 @@ public final class ReplicationFactorPlanner {
      */
     public ReplicationFactorPlanner(MetadataImage image, List<BrokerImage> registered) {
         placement = new Placement(image, registered, broker -> 0); // The sizes of the brokers' logs are ignored.
+        // led() counts, for each broker, the partitions whose preferred leader it is.
         leaderCounts = new HashMap<>(placement.led());
     }
 
@@ -43,6 +44,7 @@ public final class ReplicationFactorPlanner {
         topic.partitions().forEach(partition -> {
             List<Integer> replicas = partition.reassignment().targetReplicas(partition.replicas());
             if (replicas.size() < factor) {
+                // more() adds replicas up to the factor. It may also choose another preferred leader, so that new brokers get their share of leaders.
                 List<Integer> extended = placement.more(replicas, factor, leaderCounts);
                 leaderCounts.merge(replicas.get(0), -1, Integer::sum);
                 leaderCounts.merge(extended.get(0), 1, Integer::sum);

@@ -17,6 +17,7 @@ import org.milena.broker.metadata.MetadataStore.Snapshot;
  */
 public final class LogDirsOfLastStart {
 
+    /** The directories are stored like a config: under this resource type, with the broker id as the resource name. */
     private static final String RESOURCE_TYPE = "node";
     private static final String KEY = "log.dirs";
 
@@ -42,6 +43,7 @@ public final class LogDirsOfLastStart {
         previousDirs = stored == null ? List.of() : Arrays.stream(stored.split(",")).map(Path::of).toList();
         List<Path> removed = without(previousDirs, configuredDirs);
         List<Path> added = without(configuredDirs, previousDirs);
+        // allOnline() is false if a log directory of this broker is offline; that directory may hold the partitions.
         if (removed.isEmpty() || added.isEmpty() || !context.allOnline()) {
             return;
         }

@@ -27,11 +27,13 @@ public final class RestoredMetadata {
     }
 
     /**
-     * Takes every partition that has had a leader offline. The stored leader, ISR and eligible replicas may be outdated, so they are cleared. The
-     * leader epoch is raised by a large constant, because clients may remember epochs that neither the store nor any log contains.
-     * {@link Failover} elects a leader once every replica's broker has reported its logs to the controller.
+     * Takes all partitions offline, except those that have never had a leader. The stored leader, ISR and eligible replicas may be outdated, so they
+     * are cleared. The leader epoch is raised by {@link StartupReconciliation#EPOCHS_WITHOUT_RECORDS}, because an epoch in which no record was
+     * written leaves no trace in any log, but clients may remember it. {@link Failover} elects a leader once every replica's broker has reported its
+     * logs to the controller.
      *
-     * @param maxLostChange the store gives each metadata change an increasing number; this is an upper bound of the numbers of the lost changes
+     * @param stored        the content of the restored metadata store
+     * @param maxLostChange the store gives each metadata change an increasing number; no lost change has a number above this one
      */
     public static void resetPartitions(AdminContext context, Snapshot stored, long maxLostChange) {
         List<PartitionUpdate> updates = new ArrayList<>();

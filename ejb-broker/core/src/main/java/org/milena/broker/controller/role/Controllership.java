@@ -99,7 +99,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         return reporter;
     }
 
-    /** A log directory has failed, is full or has space again, so the controller needs a new report of this broker's replicas. */
+    /** Called when a log directory has failed, is full or has space again. The controller then needs a new report of this broker's replicas. */
     public void onLogDirChanged() {
         reporter.onLogDirChanged();
     }
@@ -118,7 +118,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     @Override
     public void onHeartbeat(ClusterView view, Map<Integer, Member> live, long ownEpoch) {
-        brokerStart.restoredLogs().heartbeat(view);
+        brokerStart.restoredLogs().heartbeat(view); // Records the heartbeat in the log directories, to detect later that they were restored.
         if (pendingHeartbeat.getAndSet(new HeartbeatResult(view, live, ownEpoch)) == null) {
             context.executeUnlessStopping(() -> process(pendingHeartbeat.getAndSet(null)));
         }
@@ -151,6 +151,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         }
     }
 
+    /** Takes the role that the heartbeat calls for: recovering from a rollback of the store, being the controller, or following the controller. */
     private void advance(HeartbeatResult heartbeat) {
         if (stateMachine.isActive() && !heartbeat.isElected()) {
             stateMachine.resign("it no longer holds the controller epoch");
@@ -201,6 +202,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         }
     }
 
+    /** Handles a heartbeat while the store lacks changes that this broker has seen. Once this broker is elected, it may write those changes back. */
     private void recover(HeartbeatResult heartbeat) {
         if (!stateMachine.isRecovering()) {
             stateMachine.rollbackDetected(isImageComplete -> new RollbackRecovery(context, brokerStart, metadata, isImageComplete));
@@ -225,7 +227,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
             stateMachine.writeFailed(cause);
         }
         endedEpoch = lastHeartbeat.ownEpoch();
-        metadata.rewind();
+        metadata.rewind(); // The next read reloads all metadata.
         stopWriting();
     }
 
@@ -268,6 +270,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     @Override
     public void onProcessRolledBack() {
+        // The running process was restored from a snapshot together with its disks, so its logs are marked as outdated.
         brokerStart.restoredLogs().rolledBack();
     }
 
@@ -303,12 +306,20 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     // ---- admin requests
 
-    /** Called on the serial executor; throws {@link NotControllerException} unless this broker is the active controller. */
+    /**
+     * Elects leaders for the requested partitions, and returns those whose leader has changed. Must be called on the serial executor.
+     *
+     * @throws NotControllerException if this broker is not the active controller
+     */
     public Set<TopicPartition> electLeaders(ElectionType type, Predicate<TopicPartition> requested) {
         return asActiveController(controller -> controller.electLeaders(type, requested));
     }
 
-    /** Called on the serial executor; throws {@link NotControllerException} unless this broker is the active controller. */
+    /**
+     * Starts or cancels partition reassignments. Must be called on the serial executor.
+     *
+     * @throws NotControllerException if this broker is not the active controller
+     */
     public AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
         return asActiveController(controller -> controller.reassign(request));
     }

@@ -1,12 +1,14 @@
 package org.milena.broker.handler.audit;
 
 /**
- * Describes, for the audit log, the change that a request asks for on one resource.
+ * Describes, for auditing, the change that a request asks for on one resource. An audited change is written in two forms: as a log line, and as an
+ * entry of the stored and searchable audit trail.
  *
- * @param logSuffix     the text after the resource's name in the log line; empty if the operation's name is sufficient
+ * @param logSuffix     the text after the resource's name in the log line, such as {@code " to 42 of group g"}; empty if the operation's name says
+ *     enough
  * @param subjectSuffix the text after the resource's name in the audit trail, such as {@code " of group g"}; empty if the name is sufficient
  * @param newValue      the requested value, for the audit trail; null if there is none. Must not contain a secret
- * @param topic         the affected topic, or null
+ * @param topic         the affected topic, or null. The topic and the group decide which users may see the entry
  * @param group         the affected group, or null
  */
 public record Intent(String logSuffix, String subjectSuffix, String newValue, String topic, String group) {

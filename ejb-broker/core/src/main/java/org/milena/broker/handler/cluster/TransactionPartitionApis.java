@@ -25,6 +25,15 @@ public final class TransactionPartitionApis {
     }
 
     /**
+     * Registers four APIs:
+     *
+     * <ul>
+     * <li>FlushReplica flushes this broker's replica of a partition to disk.
+     * <li>SecureTransaction closes a transaction to further records in one partition, and flushes the records that it has written there.
+     * <li>CoordinateTransactions carries the requests of another broker's transaction coordinator to this broker's coordinator.
+     * <li>FindResourceManager reports whether an XA name is in use on this broker; see {@link RemoteNameLookup}.
+     * </ul>
+     *
      * @param durability makes transactions durable in the partitions that this broker leads
      * @param names      tracks which application server process uses each XA resource manager name on this broker
      * @param serverName the XA node name of the application server that hosts this broker, or null

@@ -8,10 +8,15 @@ import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.time.Timer;
 
 /**
- * Reads those partitions of a fetch whose records must be copied to the heap. The connection's event loop may block only on its own log directory,
- * so a partition in any other directory is read and copied by that directory's threads. A partition in the connection's own directory is copied only
- * while file descriptors are scarce. If a directory does not finish in time, the response is sent without its records, so that a slow disk does not
- * delay the others.
+ * Reads those partitions of a fetch whose records must be copied to the heap, instead of being sent straight from the segment file. Each log
+ * directory has its own threads, and a connection's event loop belongs to one directory: it may block only on that directory's disk. Records are
+ * copied in two cases:
+ *
+ * <ul>
+ * <li>The partition is in another directory. A thread of that directory reads and copies the records. If it does not finish in time, the response is
+ * sent without them, so that a slow disk does not delay the others.
+ * <li>The partition is in the connection's own directory, but file descriptors are scarce, so the response must not keep a file open.
+ * </ul>
  *
  * <p>Threading: runs on the connection's event loop, except for the reads in other directories.
  */
@@ -31,6 +36,7 @@ final class DirectoryReads {
     private final RequestContext context;
     private final PartitionReads reads;
     private final FetchWait wait;
+    /** Limits the heap that the copied records of all unsent responses occupy. */
     private final CopyBudget budget;
     /** Signals the fetch to read again when the exhausted {@link CopyBudget} has room. */
     private final Runnable retry;
@@ -69,6 +75,7 @@ final class DirectoryReads {
             ReadableReplica partition = reads.partition(i);
             int limit = Math.max(0, Math.min(Math.min(requested.maxBytes(), remaining),
                     Math.max(MIN_PARTITION_BYTES, remaining / (indexes.size() - n))));
+            // Null if the budget is exhausted; the budget then calls retry once it may have room.
             CopyBudget.Share reservation = (limit > 0 || minOneBatch) ? budget.take(context, limit, retry) : null;
             if (reservation == null) {
                 reads.skip(i);
@@ -126,6 +133,7 @@ final class DirectoryReads {
         }
     }
 
+    /** Counts one partition read, or the loop in {@link #start}, as finished. The last one completes the read of the fetch. */
     private void completePart() {
         if (--outstanding == 0 && !closed) {
             onComplete.run();
@@ -142,7 +150,7 @@ final class DirectoryReads {
             if (reads.result(i) == null) {
                 reservations[i].release();
                 reads.requestedPartition(i).setLate(true); // later fetches of the session skip the partition until this read ends
-                reads.setResult(i, PartitionReader.nothing(reads.partition(i)));
+                reads.setResult(i, PartitionReader.nothing(reads.partition(i))); // a result without records
             }
         }
         outstanding = 0;
@@ -153,7 +161,7 @@ final class DirectoryReads {
     /** Abandons the reads that are still in progress, and releases their budget. */
     void close() {
         closed = true;
-        budget.forget(retry);
+        budget.forget(retry); // stops waiting for room in the budget
         if (timeoutTask != null) {
             timeoutTask.cancel();
         }

@@ -30,7 +30,8 @@ record FetchResponseBuilder(FetchSessionCache sessions, FetchSession session, bo
         for (int i = 0; i < reads.size(); i++) {
             FetchPartition requested = reads.requestedPartition(i);
             PartitionResult result = reads.take(i);
-            // remember() records what is sent and returns whether it has changed. It must be called for a full response too.
+            // remember() records the result in the session, and returns whether an incremental response must include the partition.
+            // The operator | does not short-circuit: a full response must be recorded too.
             boolean include = session == null || session.remember(requested, result, reads.isFavoured(i)) | full;
             if (!include) {
                 if (reads.partition(i) instanceof Partition leader && result.highWatermark() == requested.fetchOffset()) {
@@ -51,9 +52,10 @@ record FetchResponseBuilder(FetchSessionCache sessions, FetchSession session, bo
                 leaders.reportLeader(key.topic(), key.topicId(), key.index(),
                         (broker, epoch) -> data.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch));
             }
+            // follows() is true if the fetch is from a follower rather than a consumer.
             recordMetrics(reads.partition(i), result, reads.reader().follows());
             if (reads.reader().follows() && result.bytes() > 0 && reads.partition(i) instanceof Partition leader) {
-                leader.copied(requested.fetchOffset(), result.bytes()); // charges the replication quota
+                leader.copied(requested.fetchOffset(), result.bytes()); // charges the bytes sent to the follower to the replication quota
             }
         }
         if (leaders != null) {

@@ -91,6 +91,7 @@ final class FetchWait implements ReadableReplica.Waiter {
         return expired;
     }
 
+    /** Ends the wait, so that the current read is the last one. */
     void expire() {
         expired = true;
     }
@@ -105,7 +106,7 @@ final class FetchWait implements ReadableReplica.Waiter {
      * next.
      */
     void register(ReadableReplica[] partitions) {
-        metrics.fetchWaits();
+        metrics.fetchWaits(); // counts this fetch as waiting, until close()
         for (ReadableReplica partition : partitions) {
             watch(partition);
         }
@@ -118,6 +119,7 @@ final class FetchWait implements ReadableReplica.Waiter {
         });
     }
 
+    /** Runs another read immediately, on the calling thread. */
     void readAgain() {
         readState.set(ReadState.SCHEDULED);
         read.run();
@@ -133,7 +135,7 @@ final class FetchWait implements ReadableReplica.Waiter {
 
     private void watch(ReadableReplica partition) {
         if (fromFollower && partition instanceof Partition leader) {
-            leader.addFollower(this);
+            leader.addFollower(this); // woken by every append, committed or not
         } else {
             partition.addWaiter(this);
         }
@@ -156,6 +158,7 @@ final class FetchWait implements ReadableReplica.Waiter {
         }
     }
 
+    /** Stops watching the partitions, cancels the timeout, and reports the waiting time to the context. Does nothing if the fetch never waited. */
     void close(ReadableReplica[] partitions) {
         if (registered()) {
             metrics.fetchWaitEnded();

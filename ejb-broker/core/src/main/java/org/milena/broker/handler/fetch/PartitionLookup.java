@@ -25,7 +25,11 @@ record PartitionLookup(ReplicaManager replicas, RequestContext context, String r
 
     private static final int ZSTD_SINCE = 10;
 
-    /** @throws ApiException the error to return for this partition */
+    /**
+     * Returns the local replica to read from: the leader or, for a consumer with a rack, a follower that can serve the fetch offset.
+     *
+     * @throws ApiException the error to return for this partition
+     */
     ReadableReplica find(FetchPartition requested) {
         boolean byName = context.apiVersion() < FetchHandler.TOPIC_IDS_SINCE;
         if (authorization.isRestricted()) {
@@ -58,6 +62,7 @@ record PartitionLookup(ReplicaManager replicas, RequestContext context, String r
         }
         List<Integer> brokersInRack = new AdvertisedBrokers(context, replicas.metadata()).live().stream()
                 .filter(broker -> rack.equals(broker.rack())).map(BrokerImage::id).toList();
+        // replicas.broker() is this broker's id. followersAt() lists the in-sync followers that can serve the offset, least lag first.
         return brokersInRack.isEmpty() || brokersInRack.contains(replicas.broker()) ? -1
                 : leader.followersAt(requested.fetchOffset()).stream().filter(brokersInRack::contains).findFirst().orElse(-1);
     }

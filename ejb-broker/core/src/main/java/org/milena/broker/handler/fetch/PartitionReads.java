@@ -23,6 +23,7 @@ final class PartitionReads {
     private final ReadableReplica[] partitions;
     /** An element is null while a thread of the partition's log directory is still reading the partition. */
     private final PartitionResult[] results;
+    /** The index of the partition marked by {@link #favour} in the current read, or -1. */
     private int favouredIndex;
     private boolean anySkipped;
 
@@ -63,9 +64,9 @@ final class PartitionReads {
             partitions[i] = partition;
             int preferredReplica = lookup.preferredReadReplica(partition, fetchPartition);
             if (preferredReplica >= 0) {
-                results[i] = PartitionReader.elsewhere(partition, preferredReplica);
+                results[i] = PartitionReader.elsewhere(partition, preferredReplica); // no records; redirects the consumer to that replica
             } else if (fetchPartition.late()) { // a read for an earlier fetch has timed out and is still running
-                results[i] = PartitionReader.nothing(partition);
+                results[i] = PartitionReader.nothing(partition); // a result without records
             } else if (!reader.touchesDisk(partition, fetchPartition) || partition.inContext() && !partition.log().directory().filesScarce()) {
                 // No disk access is needed, or this thread may block on the partition's disk and a file descriptor can be spared.
                 results[i] = reader.read(partition, fetchPartition, Math.max(0, Math.min(fetchPartition.maxBytes(), remaining)), minOneBatch);
@@ -79,6 +80,7 @@ final class PartitionReads {
         return toCopy;
     }
 
+    /** Returns the number of partitions. The parameter {@code i} of the other methods is an index into the list of requested partitions. */
     int size() {
         return results.length;
     }
@@ -109,8 +111,8 @@ final class PartitionReads {
     }
 
     /**
-     * Returns no records for this partition although it has some. A later fetch serves it, because a session moves the partitions that were served to
-     * the end of its order.
+     * Gives this partition a result without records, although it has some. A later fetch serves the partition, because a session moves the partitions
+     * that were served to the end of its order.
      */
     void skip(int i) {
         results[i] = PartitionReader.nothing(partitions[i]);
@@ -118,8 +120,8 @@ final class PartitionReads {
     }
 
     /**
-     * Marks the partition, in another log directory, that may return one batch of any size. The session then counts that partition as served, even
-     * if its read fails or returns nothing.
+     * Marks the partition that a thread of another log directory reads with the right to exceed the size limits by returning one batch of any size.
+     * The fetch session counts that partition as served and moves it to the end of its order, even if the read fails or returns nothing.
      */
     void favour(int i) {
         favouredIndex = i;
@@ -151,11 +153,11 @@ final class PartitionReads {
         long bytes = 0;
         boolean truncated = anySkipped;
         for (PartitionResult result : results) {
-            if (result.isUrgent()) {
+            if (result.isUrgent()) { // an error, a diverging epoch or a redirect to another replica
                 return true;
             }
             bytes += result.bytes();
-            truncated |= result.more();
+            truncated |= result.more(); // the partition has more records than fitted
         }
         // If a size limit has cut the results short, waiting would not add to them, even if they are smaller than minBytes.
         return requested.isEmpty() || bytes >= Math.min(minBytes, maxBytes) || truncated && bytes > 0;

@@ -28,10 +28,12 @@ public final class MemberMessages {
     public record Response(Errors error, String clusterId, int acceptor, byte[] challenge, byte[] proof) {
     }
 
+    /** Builds the caller's first request, which carries its random challenge. {@code caller} is the caller's broker id. */
     public static Struct challenge(int caller, byte[] challenge) {
         return request(caller, challenge, null);
     }
 
+    /** Builds the caller's second request, which carries its {@linkplain MembershipHandshake#proof proof} that it knows the cluster secret. */
     public static Struct proof(int caller, byte[] proof) {
         return request(caller, null, proof);
     }
@@ -44,11 +46,13 @@ public final class MemberMessages {
         return new Request(request.getInt(CALLER.name), bytes(request, CHALLENGE), bytes(request, PROOF));
     }
 
+    /** Serializes a response. The field {@code CALLED} holds the id of the accepting broker. */
     static Struct response(Response response) {
         return new Struct(RESPONSE).set(ERROR.name, response.error().code()).set(CLUSTER.name, response.clusterId())
                 .set(CALLED.name, response.acceptor()).set(CHALLENGE.name, buffer(response.challenge())).set(PROOF.name, buffer(response.proof()));
     }
 
+    /** Parses a response. */
     public static Response response(Struct response) {
         return new Response(Errors.forCode(response.getShort(ERROR.name)), response.getString(CLUSTER.name), response.getInt(CALLED.name),
                 bytes(response, CHALLENGE), bytes(response, PROOF));

@@ -48,8 +48,8 @@ public final class BacklogMessages {
         }
 
         /**
-         * Whether no record follows the requested offset. An age of 0 alone does not prove that, because a broker of Milena release 0.2 also returns
-         * 0 for a record whose timestamp is in the future.
+         * Whether a consumer at {@code offset}, the offset that this backlog was requested for, has no record left to read. An age of 0 alone does
+         * not prove that, because a broker of Milena release 0.2 also returns 0 for a record whose timestamp is in the future.
          */
         public boolean isConsumed(long offset) {
             return ageMs == 0 && offset >= stableOffset;

@@ -8,12 +8,15 @@ import org.apache.kafka.common.Uuid;
 import org.milena.broker.log.LogCache.Use;
 
 /**
- * Reads the bytes of a segment from the cache if they are cached, and from the file otherwise. Recovery and compaction always read the file directly.
+ * Connects one log segment to the {@link LogCache}. It passes appends and truncations on to the cache, and serves reads from the cache if the bytes
+ * are there, and from the segment file otherwise. Recovery and compaction bypass this class and read the file directly.
+ *
+ * <p>Positions are byte positions in the segment file. A {@link Use} states the purpose of a read.
  */
 final class SegmentBytes {
 
     private final LogCache cache;
-    /** {@link CachedSegment#NONE} until first use, because on a broker with very many segments most are never written to. */
+    /** The segment's cache entry. It is {@link CachedSegment#NONE} until first use, because most segments of a large broker are never written to. */
     private volatile CachedSegment cached = CachedSegment.NONE;
     /** Whether the most recently read records were sent from the file to a socket. */
     private volatile boolean isSentFromFile;
@@ -26,7 +29,10 @@ final class SegmentBytes {
         this.cache = cache;
     }
 
-    /** Called under the log's lock, after the batches have been written to the file. */
+    /**
+     * Passes batches to the cache, if it caches appends. Must be called under the log's lock, after the batches were written to the file at
+     * {@code position}.
+     */
     void appended(Uuid topicId, TopicPartition partition, ByteBuffer batches, int position) {
         history.add(position, cache.countAppend(batches.remaining()));
         if (cache.isCachingAppends()) {
@@ -35,6 +41,7 @@ final class SegmentBytes {
         }
     }
 
+    /** Returns the segment's cache entry, and creates it on first use. No entry is created after {@link #close}. */
     synchronized CachedSegment open(Uuid topicId, TopicPartition partition) {
         if (cached == CachedSegment.NONE && !closed) {
             cached = cache.open(topicId, partition);
@@ -43,9 +50,11 @@ final class SegmentBytes {
     }
 
     /**
-     * Returns the {@link Use} for the header reads by which a fetch locates its batches. If the last records were sent from the file, the fetch most
-     * likely comes from the same reader, which needs this page of the file anyway. {@link Use#SEND} then reads the header from the file as well,
-     * unless the cache {@linkplain LogCache#servesSockets serves sockets}. That saves the cache from copying a large block for one header.
+     * Returns the {@link Use} with which a fetch should read batch headers to locate its batches.
+     *
+     * <p>If the previous records were sent from the file, the fetch most likely comes from the same reader, and will read that page of the file
+     * anyway. The result is then {@link Use#SEND}, which bypasses the cache unless the cache {@linkplain LogCache#servesSockets serves sockets}. That
+     * saves the cache from copying a large block for one header.
      */
     Use fetchHeaderUse() {
         return isSentFromFile ? Use.SEND : Use.LOOKUP;
@@ -94,10 +103,12 @@ final class SegmentBytes {
         }
     }
 
+    /** Tells the cache that the segment file was truncated to {@code end} bytes. */
     synchronized void truncated(int end) {
         cached.truncated(end);
     }
 
+    /** Closes the segment's cache entry. Does not close the file. */
     synchronized void close() {
         closed = true;
         cached.close();

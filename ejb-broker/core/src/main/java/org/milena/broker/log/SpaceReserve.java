@@ -58,7 +58,11 @@ final class SpaceReserve {
         }
     }
 
-    /** Runs a write that must not fail for lack of space. If the disk is full and there is a reserve, releases it and retries the write once. */
+    /**
+     * Runs a write that must not fail for lack of space. If the disk is full and there is a reserve, releases the reserve and retries the write once.
+     *
+     * @param write any I/O action; despite the name of its type, it need not open a file
+     */
     <T> T runWithReserve(FilePool.Opening<T> write) throws IOException {
         try {
             return write.open();

@@ -12,14 +12,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.log.LogManager.FoundTopic;
 
-/** Tracks the logs of each topic, and stores the topic's configs in the directory of each log, see {@link TopicConfigsFile}. */
+/**
+ * Keeps a copy of each topic's configs on this broker's disks: one {@link TopicConfigsFile} in the directory of each of the topic's partition logs.
+ * To know where to write, this class tracks which logs belong to each topic. It also caches the configs, so that a log that is created later gets the
+ * file too.
+ *
+ * <p>The threads of different log directories share one instance.
+ */
 final class TopicConfigs {
 
-    /** A topic's set is changed only inside the map's compute methods, because the threads of different log directories share it. */
+    /** The tracked logs by topic id. Each set is changed only inside the map's compute methods, because several threads share it. */
     private final Map<Uuid, Set<SegmentedLog>> logs = new ConcurrentHashMap<>();
-    /** The configs by topic id. They are kept in memory for logs that are created later. */
+    /** The cached configs by topic id. */
     private final Map<Uuid, Map<String, String>> configs = new ConcurrentHashMap<>();
 
+    /** Tracks the log under its current topic id, so that {@link #save} writes the topic's configs to it. Writes nothing itself. */
     void add(SegmentedLog log) {
         logs.compute(log.topicId(), (id, existing) -> {
             Set<SegmentedLog> topicLogs = existing == null ? ConcurrentHashMap.newKeySet() : existing;
@@ -28,6 +35,7 @@ final class TopicConfigs {
         });
     }
 
+    /** Stops tracking the log. The topic's configs stay cached, even if this was its last log. */
     void remove(SegmentedLog log) {
         logs.computeIfPresent(log.topicId(), (id, topicLogs) -> {
             topicLogs.remove(log);
@@ -35,7 +43,7 @@ final class TopicConfigs {
         });
     }
 
-    /** Like {@link #remove}, which only stops tracking a log, but for a log that is deleted. Deleting a topic's last log also drops its configs. */
+    /** Stops tracking a log that is being deleted. If this was the topic's last log, also drops the cached configs. Deletes no file. */
     void delete(SegmentedLog log) {
         remove(log);
         logs.compute(log.topicId(), (id, topicLogs) -> {
@@ -46,16 +54,17 @@ final class TopicConfigs {
         });
     }
 
-    /** Returns the configs of a topic, or null if they are unknown. */
+    /** Returns the cached configs of a topic, or null if there are none. Does not read from disk. */
     Map<String, String> get(Uuid topicId) {
         return configs.get(topicId);
     }
 
+    /** Caches the configs of a topic without writing them to disk. */
     void remember(Uuid topicId, Map<String, String> topicConfigs) {
         configs.put(topicId, topicConfigs);
     }
 
-    /** Reads the configs from the file in the log's directory; empty if none are stored there. */
+    /** Reads the configs from the file in the log's directory, bypassing the cache. Returns empty if none are stored there. */
     Optional<Map<String, String>> read(SegmentedLog log) {
         try {
             return TopicConfigsFile.read(log.directory().disk(), log.path());
@@ -65,13 +74,15 @@ final class TopicConfigs {
     }
 
     /**
-     * Writes a topic's configs for each of its logs in one log directory.
+     * Caches a topic's configs, and writes them for each of the topic's tracked logs in {@code directory}. Writes nothing if the directory is
+     * offline.
      *
      * @throws NoSpaceException if the disk is full, in which case the configs are written once there is space
      */
     void save(FileLogDirectory directory, Uuid topicId, Map<String, String> newConfigs) {
         configs.put(topicId, Map.copyOf(newConfigs));
         if (directory.online() && logs.containsKey(topicId)) {
+            // lateWrites() runs the write now, and repeats it later if the disk is full.
             directory.lateWrites().write("writing " + TopicConfigsFile.NAME + " of topic id " + topicId, () -> write(directory, topicId));
         }
     }
@@ -85,7 +96,10 @@ final class TopicConfigs {
         }
     }
 
-    /** Returns the topics that these logs belong to, each with the configs that are stored with its logs. Also remembers those configs. */
+    /**
+     * Groups the logs by topic name, and returns each topic with its id, its partitions and the configs of the first log that has any on disk. Also
+     * caches those configs. The id is {@link Uuid#ZERO_UUID} if none of the topic's logs has one.
+     */
     List<FoundTopic> topicsOf(Collection<SegmentedLog> logs) {
         Map<String, List<SegmentedLog>> byTopic = new TreeMap<>();
         logs.forEach(log -> byTopic.computeIfAbsent(log.topicPartition().topic(), t -> new ArrayList<>()).add(log));

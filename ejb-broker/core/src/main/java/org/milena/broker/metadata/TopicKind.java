@@ -13,9 +13,11 @@ import org.milena.broker.metadata.MetadataImage.Underway;
 import org.milena.broker.metadata.MetadataStore.Changes;
 
 /**
- * The {@link MetadataKind} for topics with their partitions and configs: it applies the metadata store's topic changes to the image. Unlike a
- * {@link ResourceKind}, topics have database tables of their own, are read incrementally and are changed by compare-and-set. Logs are deleted only
- * after an explicit deletion, never because the store merely lacks a topic.
+ * The {@link MetadataKind} for topics, including their partitions and configs. It applies the metadata store's topic changes to the metadata image,
+ * and restores topics to a store that was rolled back. Unlike the metadata of a {@link ResourceKind}, topics have database tables of their own, are
+ * read incrementally and are changed by compare-and-set.
+ *
+ * <p>A topic's logs are deleted only after an explicit deletion, never because the store merely lacks the topic.
  */
 final class TopicKind implements MetadataKind {
 
@@ -25,8 +27,11 @@ final class TopicKind implements MetadataKind {
     }
 
     /**
-     * Returns the image with the changes applied. The image's {@link Underway} part lists the work that brokers still have to do. Its planned
-     * partitions have never had a leader, and are hidden from clients while their logs are created. Its deleted topics have logs to be removed.
+     * Returns a new image with the topic changes applied. Also updates the image's {@link Underway}, the work that brokers still have to do:
+     * <ul>
+     * <li>{@code planned} holds the partitions that have never had a leader. They are hidden from clients while their logs are created.
+     * <li>{@code deleted} holds the topics that these changes have deleted, whose logs must be removed.
+     * </ul>
      */
     @Override
     public MetadataImage apply(MetadataImage image, Changes changes) {
@@ -69,6 +74,7 @@ final class TopicKind implements MetadataKind {
                 image.resources());
     }
 
+    /** Returns the topics to remove from the image: those that incremental changes list as deleted, or those that a full snapshot lacks. */
     private static Set<Uuid> removedTopicIds(MetadataImage image, Changes changes) {
         if (!changes.whole()) {
             return changes.gone();
@@ -79,6 +85,7 @@ final class TopicKind implements MetadataKind {
         return removed;
     }
 
+    /** Restores the image's topics to a store that was rolled back, and returns a summary for the operator. */
     @Override
     public String writeBack(WriteBack writeBack) {
         return new TopicWriteBack(writeBack).run();

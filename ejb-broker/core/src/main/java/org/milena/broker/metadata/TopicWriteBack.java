@@ -17,15 +17,15 @@ import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
 /**
- * The topics' part of a {@link WriteBack}: restores topics from this broker's metadata image to a metadata store that was rolled back. Where the two
- * differ, the image wins. Each partition that is written gets a leader epoch above any that the store may have lost.
+ * Restores topics from this broker's metadata image to a metadata store that was rolled back, as one step of a {@link WriteBack}. Where the store and
+ * the image differ, the image wins. Each partition that is written gets a leader epoch above any that the store may have lost.
  *
- * <p>A topic that only the store has is kept, unless the image shows its deletion or uses its name for another topic. It may have been deleted, but
- * it may also be newer than the image, and it may hold records.
+ * <p>A topic that only the store has is kept, unless the image shows that it was deleted or has another topic of the same name. Such a topic may have
+ * been deleted, but it may also be newer than the image and hold records.
  */
 final class TopicWriteBack {
 
-    /** An upper bound of the elections that the previous controller can have held without this broker's knowledge. */
+    /** An upper bound on the leader elections that the previous controller may have held for a partition without this broker's knowledge. */
     private static final int UNSEEN_EPOCHS = 1_000;
 
     private final WriteBack writeBack;
@@ -94,23 +94,28 @@ final class TopicWriteBack {
             store.alterConfigs("topic", topic.name(), ResourceKind.difference(stored.configs(), topic.configs()));
             changedTopicNames.add(topic.name());
         }
-        if (stored.configsHeld() && !topic.configsHeld()) { // "Held" marks a topic whose configs are unknown.
+        // configsHeld marks a topic whose configs are unknown. If the image knows them, releaseConfigs clears that mark in the store.
+        if (stored.configsHeld() && !topic.configsHeld()) {
             store.releaseConfigs(topic.id());
         }
     }
 
-    /** A partition that is written back has no leader until the live brokers have reported their replicas to the next controller. */
+    /**
+     * Overwrites the stored state of each partition that differs from the image or, if the image is incomplete, of every partition. Partitions that
+     * have never had a leader are skipped. A written partition has no leader until the live brokers have reported their replicas to the next
+     * controller.
+     */
     private void writePartitions(Iterable<TopicImage> imageTopics, Map<Uuid, TopicRow> stored) {
         List<PartitionUpdate> updates = new ArrayList<>();
         for (TopicImage topic : imageTopics) {
             List<PartitionRow> rows = stored.get(topic.id()).partitions();
             for (PartitionImage partition : topic.partitions()) {
                 PartitionRow row = rows.get(partition.index());
-                boolean isLost = !isSame(partition, row);
-                if (isLost) {
+                boolean differs = !isSame(partition, row);
+                if (differs) {
                     changedTopicNames.add(topic.name());
                 }
-                if (partition.leaderEpoch() >= 0 && (isLost || !isImageComplete)) {
+                if (partition.leaderEpoch() >= 0 && (differs || !isImageComplete)) {
                     int epoch = Math.max(partition.leaderEpoch(), row.leaderEpoch()) + (isImageComplete ? 1 : UNSEEN_EPOCHS);
                     updates.add(new PartitionUpdate(topic.id(), leaderless(partition, epoch, row.version() + 1), row.version()));
                 }

@@ -65,7 +65,10 @@ public final class BrokerMonitoring implements Monitoring {
         this.minuteStartNanos = clock.nanoTime();
     }
 
-    /** Must be called about once a second, always by the same thread. */
+    /**
+     * Samples the traffic when a sample is due. Once a minute, also advances the request latency window and refreshes the disk capacities. Must be
+     * called about once a second, always by the same thread.
+     */
     public void tick() {
         history.tick();
         if (clock.nanoTime() - minuteStartNanos >= MINUTE_NANOS) {
@@ -75,7 +78,10 @@ public final class BrokerMonitoring implements Monitoring {
         }
     }
 
-    /** Hashes the state that the console shows. Groups and transactions are covered by the log offsets, because their changes append to a log. */
+    /**
+     * Returns a hash of the state that the console shows, so that a page can tell when to refresh. Groups and transactions are covered by the log
+     * offsets, because their changes append to a log.
+     */
     @Override
     public long changes() {
         long offsetsHash = 0;
@@ -121,7 +127,7 @@ public final class BrokerMonitoring implements Monitoring {
         int topics = 0;
         int partitions = 0;
         int offline = 0;
-        int unreplicated = 0;
+        int singleReplicaTopics = 0;
         for (TopicImage topic : image.topicsByName().values()) {
             for (PartitionImage partition : topic.partitions()) {
                 offline += isOffline(topic, partition) ? 1 : 0;
@@ -129,17 +135,20 @@ public final class BrokerMonitoring implements Monitoring {
             if (!topic.internal()) {
                 topics++;
                 partitions += topic.partitions().size();
-                unreplicated += topic.partitions().stream().anyMatch(partition -> partition.replicas().size() < 2) ? 1 : 0;
+                singleReplicaTopics += topic.partitions().stream().anyMatch(partition -> partition.replicas().size() < 2) ? 1 : 0;
             }
         }
-        return new Totals(topics, partitions, offline, unreplicated, image.brokers().size(), diskStates.stream().mapToLong(Disk::bytes).sum(),
-                diskStates);
+        return new Totals(topics, partitions, offline, singleReplicaTopics, image.brokers().size(),
+                diskStates.stream().mapToLong(Disk::bytes).sum(), diskStates);
     }
 
-    /** Also checks the local replica: after a log directory fails, its partitions lose their leader only in the next metadata image. */
+    /**
+     * Whether the partition has no leader, or this broker leads it and its replica is offline. The second check is needed because after a log
+     * directory fails, its partitions lose their leader only in the next metadata image.
+     */
     private boolean isOffline(TopicImage topic, PartitionImage partition) {
-        Partition local = parts.replicas.led(topic.name(), partition.index());
-        return partition.leader() < 0 || local != null && !local.online();
+        Partition localLeader = parts.replicas.led(topic.name(), partition.index()); // null unless this broker is the leader
+        return partition.leader() < 0 || localLeader != null && !localLeader.online();
     }
 
     @Override

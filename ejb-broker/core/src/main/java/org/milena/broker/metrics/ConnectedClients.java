@@ -16,7 +16,7 @@ import org.milena.broker.api.Monitoring.Clients;
 import org.milena.broker.api.Monitoring.Source;
 import org.milena.broker.network.ConnectedClient;
 
-/** Groups the connections by client library and version, and lists outdated libraries first. */
+/** Summarizes this broker's open connections for the console, grouped by client library and version. */
 final class ConnectedClients {
 
     private static final Pattern LIBRDKAFKA = Pattern.compile("(?:^|librdkafka-)v?(\\d{1,4})\\.");
@@ -50,18 +50,22 @@ final class ConnectedClients {
     private ConnectedClients() {
     }
 
+    /**
+     * Returns one entry per library and version, at most {@link Clients#MAX_CLIENTS}. Outdated libraries come first, and then those with the most
+     * connections.
+     */
     static Clients of(Collection<ConnectedClient> connected) {
         Map<Software, Map<Origin, Long>> bySoftware = new HashMap<>();
-        Map<Origin, List<ConnectedClient>> unnamed = new HashMap<>();
+        Map<Origin, List<ConnectedClient>> withoutSoftwareName = new HashMap<>();
         for (ConnectedClient client : connected) {
             if (client.software().isEmpty()) {
-                unnamed.computeIfAbsent(Origin.of(client), origin -> new ArrayList<>()).add(client);
+                withoutSoftwareName.computeIfAbsent(Origin.of(client), origin -> new ArrayList<>()).add(client);
             } else {
                 bySoftware.computeIfAbsent(new Software(client.software(), client.version(), false, ""), software -> new HashMap<>())
                         .merge(Origin.of(client), 1L, Long::sum);
             }
         }
-        unnamed.forEach((origin, clients) ->
+        withoutSoftwareName.forEach((origin, clients) ->
                 bySoftware.computeIfAbsent(guess(clients), software -> new HashMap<>()).merge(origin, (long) clients.size(), Long::sum));
         List<Client> all = bySoftware.entrySet().stream().map(each -> client(each.getKey(), each.getValue()))
                 .sorted(Comparator.comparing(Client::old).reversed().thenComparing(Comparator.comparingInt(Client::connections).reversed())
@@ -70,6 +74,7 @@ final class ConnectedClients {
         return new Clients(connected.size(), all);
     }
 
+    /** Infers the library of one client from the API versions that all its connections have used. */
     private static Software guess(List<ConnectedClient> clients) {
         Map<ApiKeys, Integer> usedVersions = new EnumMap<>(ApiKeys.class);
         for (ApiKeys key : ApiKeys.values()) {

@@ -9,7 +9,7 @@ import org.apache.kafka.common.requests.ApiVersionsRequest;
  */
 final class ClientInformation {
 
-    /** Only the versions of API keys below this one are recorded; they suffice to tell clients apart. */
+    /** Versions are recorded only for the API keys up to InitProducerId, which suffice to tell client libraries apart. */
     private static final int TRACKED_KEYS = ApiKeys.INIT_PRODUCER_ID.id + 1;
     private static final int MAX_LENGTH = 100;
 
@@ -45,19 +45,23 @@ final class ClientInformation {
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
     }
 
+    /** Returns the client id of the first Kafka request; "" if there has been none. */
     String clientId() {
         String id = clientId;
         return id == null ? "" : id;
     }
 
+    /** Returns the software name from the ApiVersions request; "" if the client has reported none. */
     String software() {
         return software;
     }
 
+    /** Returns the software version from the ApiVersions request; "" if the client has reported none. */
     String version() {
         return version;
     }
 
+    /** Returns a copy of the array that holds, by API key, the highest version used plus one; 0 for an unused API. */
     byte[] versions() {
         return versions.clone();
     }

@@ -44,9 +44,9 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
     enum Lane {
         /** A Fetch may wait for records at the other broker, so it never shares a connection. */
         FETCH,
-        /** Requests that the receiver serves without sending a request itself; see {@link PrivateApiKey#isDirect}. */
+        /** Requests that the receiver serves without sending a request of its own to another broker; see {@link PrivateApiKey#isDirect}. */
         DIRECT,
-        /** The packets of the segment cache; see {@link PrivateApiKey#CACHE_PACKET}. */
+        /** Requests with which the brokers' segment caches exchange data; see {@link PrivateApiKey#CACHE_PACKET}. */
         CACHE,
         /** An UpdateShareState request may make its receiver wait for an AddPartitionsToTxn request, so the two never share a connection. */
         SHARE_STATE,
@@ -54,6 +54,7 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
         ANY
     }
 
+    /** Encodes a request of one of Kafka's APIs. */
     static Call<ApiMessage> of(ApiKeys api, short version, ApiMessage request, long deadlineNanos) {
         int correlationId = CORRELATION_IDS.getAndIncrement();
         return new Call<>(api.name, api.id, correlationId, frame(correlationId, api.id, version, api.requestHeaderVersion(version), request), null,
@@ -65,6 +66,7 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
                 }, new CompletableFuture<>(), null);
     }
 
+    /** Encodes a request of one of Milena's own APIs. */
     static Call<Struct> of(PrivateApiKey api, Struct request, long deadlineNanos) {
         int correlationId = CORRELATION_IDS.getAndIncrement();
         short version = api.versionOf(request);
@@ -82,6 +84,7 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
         };
     }
 
+    /** Returns a copy that also has an {@link #envelope} with the principal of the client for which the request is sent. */
     Call<T> onBehalfOf(Principal principal) {
         PrivateApiKey api = PrivateApiKey.ENVELOPE;
         Struct request = new Envelope(principal, frame.slice(Integer.BYTES, frame.remaining() - Integer.BYTES)).toStruct();

@@ -42,7 +42,7 @@ final class Peer {
     private static final Backoff BACKOFF = new Backoff(20, MAX_BACKOFF_MS);
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** How the connections to the broker are protected. Each change is logged. */
+    /** Whether the connections to the broker are encrypted and, if not, why. Each change is logged. */
     enum Protection {
         ENCRYPTED(Level.INFO, "encrypted"),
         NOT_REQUIRED(Level.INFO, "not encrypted, because no broker has a TLS listener"),
@@ -69,7 +69,7 @@ final class Peer {
     /** The delay before the next connect. It doubles with each failure, and is reset when a connection is authenticated. */
     private long backoffMs;
     private long backoffUntilNanos = System.nanoTime();
-    /** A connection has broken, and this peer keeps reconnecting until it knows whether the other process has ended. */
+    /** True after a connection has broken, while this peer keeps reconnecting to find out whether the other broker's process has ended. */
     private boolean isProbing;
     private long nextWarningNanos = System.nanoTime();
 
@@ -91,7 +91,7 @@ final class Peer {
         return client;
     }
 
-    /** May be called from any thread. */
+    /** Sends the request on a connection of its lane. The outcome completes the call's future. May be called from any thread. */
     void send(Call<?> call) {
         loop.execute(() -> {
             if (client.isClosed()) {
@@ -142,6 +142,7 @@ final class Peer {
         return current != null && current.isEncrypted();
     }
 
+    /** Returns whether the connections are encrypted and, if not, why; null until one is authenticated. May be called from any thread. */
     Protection protection() {
         return protection;
     }
@@ -154,7 +155,10 @@ final class Peer {
         }
     }
 
-    /** Runs periodically. Fails overdue requests, closes idle or outdated connections, and lets each relay check its handshake timeout and TLS. */
+    /**
+     * Runs periodically. Fails overdue requests, and closes connections that are idle or must be replaced by encrypted ones. Each relay makes its own
+     * checks, for a handshake timeout and for a change to TLS, in {@link RelayedConnection#review}.
+     */
     private void sweep() {
         long now = System.nanoTime();
         for (PeerConnection connection : List.copyOf(connections)) {
@@ -186,6 +190,7 @@ final class Peer {
         }
     }
 
+    /** Called by a connection when its handshake has succeeded. */
     void onAuthenticated() {
         backoffMs = 0;
         isProbing = false;
@@ -236,7 +241,7 @@ final class Peer {
         }
     }
 
-    /** May be called from any thread. */
+    /** Ends all relays and closes all connections. The future completes when the connections are closed. May be called from any thread. */
     CompletableFuture<Void> close() {
         CompletableFuture<Void> closed = new CompletableFuture<>();
         try {

@@ -221,7 +221,7 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
         return image.get().clusterId();
     }
 
-    /** Returns null while the broker is offline. */
+    /** Returns the address and TLS settings with which to connect to the broker; null while it is offline. */
     Route route(int broker) {
         return Route.to(broker, settings, image.get());
     }

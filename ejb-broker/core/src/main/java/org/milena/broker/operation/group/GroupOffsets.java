@@ -63,11 +63,16 @@ final class GroupOffsets {
         this.offsetsByTime = new OffsetsByTime(router);
     }
 
+    /**
+     * Asks the coordinator whether the group is a share group. The result is false, without a request, if {@code group} is null or no share group can
+     * exist.
+     */
     CompletableFuture<Boolean> isShareGroup(String group) {
         return group == null || !router.mayHaveShareGroups() ? CompletableFuture.completedFuture(false)
                 : coordinators.call(coordinator -> ShareGroupMessages.isShareGroup(coordinator, group));
     }
 
+    /** Returns the group's offset and lag in each partition in which it has an offset, sorted by topic and partition. */
     CompletionStage<List<Progress>> progress(Caller caller, String group) {
         return Failures.wrap("The lag of group " + group + " can't be read", () -> positions(caller, group).thenCompose(positions ->
                 backlogs.describe(caller, offsets(positions)).thenApply(partitionBacklogs -> positions.entrySet().stream()
@@ -84,11 +89,12 @@ final class GroupOffsets {
         if (backlog.isConsumed(offset)) {
             return new Progress(partition.topic(), partition.partition(), offset, backlog.logStartOffset(), backlog.highWatermark(), Duration.ZERO);
         }
-        // A share group may have finished records above its start offset. They are the part of the remaining log that its lag does not include.
+        // A share group may have acknowledged or archived records above its start offset. Its lag excludes them, so their number is the difference
+        // between the records from that offset to the high watermark and the lag.
         long finished = position.lag() < 0 ? 0 : Math.max(0, backlog.highWatermark() - Math.max(backlog.logStartOffset(), offset) - position.lag());
         return new Progress(partition.topic(), partition.partition(), offset, backlog.logStartOffset(), backlog.highWatermark(),
                 backlog.ageMs() == BacklogMessages.UNKNOWN_AGE ? null : Duration.ofMillis(Math.max(1, backlog.ageMs())),
-                offset >= backlog.stableOffset(),
+                offset >= backlog.stableOffset(), // whether an open transaction blocks the next record
                 finished);
     }
 
@@ -127,9 +133,14 @@ final class GroupOffsets {
 
     // ---- previewing a reset
 
+    /**
+     * Previews a reset to {@code target}: returns the current and the new offset of each given partition, and changes nothing. A new offset outside
+     * the log is moved to the start or the end of the log.
+     */
     CompletionStage<List<PlannedOffset>> plan(Caller caller, String group, List<PartitionName> names, OffsetTarget target) {
         return Failures.wrap("The offset reset of group " + group + " can't be previewed", () -> {
             Map<TopicPartition, Long> lookups = new LinkedHashMap<>();
+            // Only the offset range of each log is needed, not the age of a record, so no offset is passed.
             names.forEach(name -> lookups.put(existingPartition(name), BacklogMessages.NO_OFFSET));
             return currentOffsets(caller, group)
                     .thenCompose(current -> referenceOffsets(caller, lookups.keySet(), current, target).thenCompose(references ->
@@ -202,6 +213,8 @@ final class GroupOffsets {
     /**
      * Resets the offsets, and returns the number of members that were removed from the group. An offset outside the log is rejected, because the
      * consumers would then continue wherever their {@code auto.offset.reset} points.
+     *
+     * @param members how the group and its members are treated; see {@link Members}
      */
     CompletionStage<Integer> resetOffsets(Caller caller, String group, List<NewOffset> offsets, Members members) {
         return Failures.wrap("The offsets of group " + group + " can't be reset", () -> ensureInRange(caller, offsets)
@@ -210,6 +223,10 @@ final class GroupOffsets {
                         : resetConsumerGroup(caller, group, offsets, members)));
     }
 
+    /**
+     * Fails with OFFSET_OUT_OF_RANGE if an offset is below its log start offset or above the high watermark. Negative offsets and unavailable
+     * partitions are not checked.
+     */
     CompletableFuture<Void> ensureInRange(Caller caller, List<NewOffset> offsets) {
         Map<TopicPartition, Long> lookups = new HashMap<>();
         offsets.forEach(offset -> lookups.put(new TopicPartition(offset.topic(), offset.partition()), BacklogMessages.NO_OFFSET));
@@ -217,7 +234,10 @@ final class GroupOffsets {
                 offsets.forEach(offset -> ensureInRange(offset, bounds.get(new TopicPartition(offset.topic(), offset.partition())))));
     }
 
-    /** AlterShareGroupOffsets would apply the valid partitions and skip the others. All are checked first, so that a reset covers all or none. */
+    /**
+     * Sets the start offsets of a share group. All partitions are validated first, so that a reset covers all or none: AlterShareGroupOffsets alone
+     * would apply the valid partitions and skip the others.
+     */
     CompletableFuture<Void> resetShareGroup(Caller caller, String group, List<NewOffset> offsets) {
         if (offsets.isEmpty()) {
             throw Errors.INVALID_REQUEST.exception("No partition was given");

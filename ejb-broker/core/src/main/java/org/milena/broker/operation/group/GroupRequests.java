@@ -51,12 +51,15 @@ import org.milena.broker.operation.routing.RequestTarget;
 import org.milena.broker.operation.routing.ShareGroupMessages;
 
 /**
- * Implements {@link GroupOperations}. Sends ListGroups, ConsumerGroupDescribe, DescribeGroups, LeaveGroup, OffsetDelete and DeleteGroups itself, and
- * delegates offsets and lag to other classes. It also delegates listeners: the listener methods of applications, which report their status to the
- * group's coordinator ({@link GroupListener}).
+ * Implements {@link GroupOperations}. This class itself sends ListGroups, ConsumerGroupDescribe, DescribeGroups, LeaveGroup, OffsetDelete and
+ * DeleteGroups. It delegates the operations on offsets, lag and listeners to other classes.
+ *
+ * <p>A {@linkplain GroupListener listener} here is not a network listener, but an application's method that consumes records as part of a group. It
+ * reports its status to the group's coordinator.
  */
 public final class GroupRequests implements GroupOperations {
 
+    /** The application server's own identity, for lookups that must not be limited to what the caller may see. */
     private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
 
     private final RequestRouter router;
@@ -110,8 +113,8 @@ public final class GroupRequests implements GroupOperations {
     }
 
     /**
-     * Tries ConsumerGroupDescribe first. Its GROUP_ID_NOT_FOUND does not say whether a group of another type exists, so the group is then described
-     * as a share group, a classic group or a Streams group.
+     * Describes a group whose type is not known. Tries ConsumerGroupDescribe first. If that returns GROUP_ID_NOT_FOUND, a group of another type may
+     * still exist, so the group is then described as a share group, a classic group or a Streams group.
      */
     CompletableFuture<GroupDescription> describeAnyType(Caller caller, String group) {
         return coordinators.call(coordinator -> FutureUtils.recover(describeConsumer(coordinator, caller, group), GroupIdNotFoundException.class,

@@ -29,6 +29,12 @@ final class GroupTroubleFinder {
         this.histories = histories;
     }
 
+    /**
+     * Returns the stalled groups, longest stall first, and the groups with deleted unread records, most records first. Each list has at most
+     * {@link Troubles#MOST} entries, and covers only what {@code limits} lets the caller see.
+     *
+     * @param groups the lag of all groups, which is searched for deleted unread records
+     */
     CompletableFuture<Troubles> find(List<GroupLag> groups, Caller caller, NameLimits limits) {
         List<GroupLag> visible = groups.stream().filter(group -> limits.groups().test(group.groupId())).toList();
         Comparator<LagHistory> byDuration = Comparator.comparing(history -> history.stalls().get(0).duration());
@@ -38,14 +44,20 @@ final class GroupTroubleFinder {
                 .thenApply(confirmed -> new Troubles(confirmed.stream().flatMap(Optional::stream).toList(), missedRecords(visible, limits)));
     }
 
-    /** Checks the stall against the current offsets, because the group may have advanced or been deleted since the last sample. */
+    /**
+     * Returns the group if one of its sampled stalls still matches the current offsets, and empty otherwise or if the offsets cannot be read. The
+     * group may have advanced or been deleted since the last sample.
+     */
     private CompletableFuture<Optional<StuckGroup>> confirmStall(Caller caller, LagHistory history) {
         return offsets.progress(caller, history.group()).toCompletableFuture().exceptionally(unavailable -> List.of()).thenApply(partitions ->
                 history.stalls().stream().filter(stall -> partitions.stream().anyMatch(stall::matches)).findFirst()
                         .map(stall -> new StuckGroup(history.group(), stall.duration())));
     }
 
-    /** Skips groups that never had a member: an application stores such offsets for its own purposes, and manages them itself. */
+    /**
+     * Counts, by group and topic, the records that were deleted before the group read them. Skips groups that never had a member ({@code absentMs} is
+     * {@code NEVER}): an application stores such offsets for its own purposes, and manages them itself.
+     */
     private static List<MissedRecords> missedRecords(List<GroupLag> groups, NameLimits limits) {
         Stream<MissedRecords> all = groups.stream().filter(group -> group.absentMs() != GroupLag.NEVER).flatMap(group ->
                 group.unread().missedByTopic().entrySet().stream().filter(topic -> limits.topics().test(topic.getKey()))

@@ -124,8 +124,13 @@ public final class GroupLagCache {
                 .thenApply(lags -> new LocalGroups(lags, remoteTopics)));
     }
 
-    private CompletableFuture<List<GroupLag>> consumerGroupLags(BiFunction<TopicPartition, Uuid, Readable> readable) {
-        List<CompletableFuture<List<GroupLag>>> shards = groups.partitions().stream().map(partition -> groups.lags(partition, readable)).toList();
+    /**
+     * Collects the lag of the consumer groups from this broker's coordinator shards, omitting those that do not respond in time.
+     *
+     * @param offsetRanges returns the {@link #offsetRange} for a partition and a topic id
+     */
+    private CompletableFuture<List<GroupLag>> consumerGroupLags(BiFunction<TopicPartition, Uuid, Readable> offsetRanges) {
+        List<CompletableFuture<List<GroupLag>>> shards = groups.partitions().stream().map(partition -> groups.lags(partition, offsetRanges)).toList();
         CompletableFuture<Void> allDone = CompletableFuture.allOf(shards.toArray(CompletableFuture[]::new));
         return CompletableFuture.anyOf(allDone, delay.apply(SHARD_TIMEOUT_MS)).thenApplyAsync(done -> {
             List<GroupLag> lags = new ArrayList<>();
@@ -144,7 +149,7 @@ public final class GroupLagCache {
      * deleted, because its offsets are meaningless in a new topic of the same name. {@link Uuid#ZERO_UUID} skips that check.
      */
     private Readable offsetRange(TopicPartition tp, Uuid topicId, Map<String, TopicStatistics> remoteTopics) {
-        Partition partition = replicas.led(tp.topic(), tp.partition());
+        Partition partition = replicas.led(tp.topic(), tp.partition()); // null unless this broker is the leader
         if (partition != null && partition.online()) {
             boolean isRecreated = !Uuid.ZERO_UUID.equals(topicId) && !partition.topicId().equals(topicId);
             return isRecreated ? null : new Readable(partition.log().logStartOffset(), partition.highWatermark());

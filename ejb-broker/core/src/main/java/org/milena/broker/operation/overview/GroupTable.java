@@ -16,11 +16,16 @@ import org.milena.broker.group.GroupLag;
 /** Sorts, searches and pages groups with their lag. */
 final class GroupTable {
 
+    /** The group states that the state filter "Rebalancing" selects. */
     private static final Set<String> REBALANCING = Set.of("PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling", "NotReady");
 
     private GroupTable() {
     }
 
+    /**
+     * Returns the requested page of the groups that match the query and that {@code limits} lets the caller see. {@code query.part()} holds the
+     * search text and the page's position and size.
+     */
     static Page<GroupOverview> page(List<GroupLag> groups, GroupQuery query, NameLimits limits) {
         String search = query.part().search().toLowerCase(Locale.ROOT);
         Comparator<GroupOverview> byName = Comparator.comparing(GroupOverview::name);

@@ -53,6 +53,7 @@ public final class Overviews {
      * replicated partition that this broker does not lead.
      */
     public CompletableFuture<List<Follower>> laggingFollowers(TopicImage topic) {
+        // led() returns null for a partition that this broker does not lead.
         List<Follower> local = topic.partitions().stream().map(partition -> sources.replicas().led(topic.name(), partition.index()))
                 .filter(Objects::nonNull).flatMap(partition -> TopicStatistics.laggingFollowers(partition).stream()).toList();
         boolean isLocalComplete = topic.partitions().stream().allMatch(partition -> partition.replicas().size() == 1

@@ -37,12 +37,15 @@ final class TopicTable {
         }
     }
 
+    /** A row with its precomputed sort key. */
     private record KeyedRow(Row row, double key) {
     }
 
     private final MetadataImage image;
+    /** Computes the values of a topic that change without the metadata, such as its size, rates and lag. */
     private final TopicFigures figures;
     private final List<Row> byName;
+    /** The cached sort orders. The key is a list of the {@link TopicQuery.Order} and the descending flag. */
     private final Map<List<Object>, List<Row>> sortedRows = new ConcurrentHashMap<>();
 
     /** @param previous the previous table, or null. Its rows are reused if the metadata image is the same */
@@ -58,6 +61,10 @@ final class TopicTable {
         return image == current && figures.snapshot() == latest;
     }
 
+    /**
+     * Returns the requested page of the topics that match the query and that {@code limits} lets the caller see. {@code query.part()} holds the
+     * search text and the page's position and size.
+     */
     Page<TopicOverview> page(TopicQuery query, NameLimits limits) {
         String search = query.part().search().toLowerCase(Locale.ROOT);
         List<TopicImage> pageTopics = new ArrayList<>();

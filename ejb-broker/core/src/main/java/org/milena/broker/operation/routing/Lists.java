@@ -14,7 +14,11 @@ public final class Lists {
     private Lists() {
     }
 
-    /** @param name returns the name of an entry, which is both searched and used as the sort key */
+    /**
+     * Returns the requested page of the entries whose name contains the query's search text, ignoring case. Entries are sorted by name.
+     *
+     * @param name returns the name of an entry
+     */
     public static <T> Page<T> page(Stream<T> all, Function<T, String> name, ListQuery query) {
         String search = query.search().toLowerCase(Locale.ROOT);
         List<T> matching = all.filter(each -> search.isEmpty() || name.apply(each).toLowerCase(Locale.ROOT).contains(search))

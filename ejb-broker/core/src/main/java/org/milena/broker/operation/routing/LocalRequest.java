@@ -40,9 +40,10 @@ final class LocalRequest implements RequestContext {
     private final CompletableFuture<ApiMessage> responseFuture = new CompletableFuture<>();
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    // The four fields below are confined to the event loop. Close actions run only if the request is abandoned, that is, failed without waiting for
-    // the handler. Disconnect actions run whenever the request ends.
+    // The four fields below are confined to the event loop.
+    /** Registered with {@link #onClose}. They run only if the request is abandoned, that is, failed without waiting for the handler. */
     private final List<Runnable> closeActions = new ArrayList<>();
+    /** Registered with {@link #onDisconnect}. They run when the request ends, whether it was answered or abandoned. */
     private final List<Runnable> disconnectActions = new ArrayList<>();
     private boolean closed;
     private boolean abandoned;
@@ -76,7 +77,10 @@ final class LocalRequest implements RequestContext {
         end(true, () -> responseFuture.completeExceptionally(reason));
     }
 
-    /** Returns false if {@code completion} will not run, because the request has already ended or the response executor has shut down. */
+    /**
+     * Ends the request: closes the simulated connection on the event loop, and runs {@code completion} on the response executor. Returns false if
+     * {@code completion} will not run, because the request has already ended or the response executor has shut down.
+     */
     private boolean end(boolean isAbandoned, Runnable completion) {
         if (!ended.compareAndSet(false, true)) {
             return false;

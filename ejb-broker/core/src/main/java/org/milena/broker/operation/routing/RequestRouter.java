@@ -150,6 +150,7 @@ public final class RequestRouter implements RequestTarget {
         return image().brokers().stream().map(broker -> broker(broker.id())).toList();
     }
 
+    /** Returns the target for the partition's leader, or throws UNKNOWN_TOPIC_OR_PARTITION, LEADER_NOT_AVAILABLE or BROKER_NOT_AVAILABLE. */
     public RequestTarget leader(String topic, int partition) {
         TopicImage topicImage = topic(topic);
         if (partition < 0 || partition >= topicImage.partitions().size()) {

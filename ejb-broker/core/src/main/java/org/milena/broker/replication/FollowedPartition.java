@@ -71,7 +71,7 @@ public final class FollowedPartition implements ReadableReplica {
         this.compactedCopy = new CompactedCopy(log, leader);
         this.isBeingAdded = state.reassignment().adding().contains(self) && !state.isr().contains(self);
         this.highWatermark = log.lastHighWatermark();
-        log.boundBy(this::highWatermark);
+        log.boundBy(this::highWatermark); // Tells the log up to which offset its records are committed.
     }
 
     @Override
@@ -213,7 +213,10 @@ public final class FollowedPartition implements ReadableReplica {
         });
     }
 
-    /** Fences the log with this leader epoch. If this broker was the previous leader, none of its appends is in progress after this returns. */
+    /**
+     * Fences the log with this leader epoch. If this broker was the previous leader, none of its appends is in progress after this returns. For a
+     * replica that is being added, {@link #compactedCopy} is told that existing records may be left from an earlier assignment.
+     */
     void begin() {
         log.fence(leaderEpoch);
         if (isBeingAdded) {
@@ -231,7 +234,10 @@ public final class FollowedPartition implements ReadableReplica {
         return ended;
     }
 
-    /** Notifies the log directory if this response is going to truncate the log. May be called from any thread; never blocks. */
+    /**
+     * Gives the log directory advance notice if this response is going to truncate the log, so that one checkpoint write can cover the truncations of
+     * many partitions. May be called from any thread; never blocks.
+     */
     void announceTruncation(FetchResponseData.PartitionData response) {
         if (response.divergingEpoch().endOffset() >= 0) {
             log.directory().expectTruncation(topicPartition(), response.divergingEpoch().endOffset());
@@ -274,6 +280,7 @@ public final class FollowedPartition implements ReadableReplica {
         if (highWatermark() > oldHighWatermark) {
             wakeWaiters();
         }
+        // held() means that no records may be deleted, because the topic's configs are unknown.
         if (logStartOffset > log.logStartOffset() && !log.config().held()) {
             log.advanceLogStart(Math.min(logStartOffset, lastStableOffset()));
         }

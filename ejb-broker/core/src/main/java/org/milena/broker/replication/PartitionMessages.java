@@ -29,19 +29,20 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.transaction.BranchContent;
 
 /**
- * Reads and writes the messages of two private APIs between brokers. FlushReplica asks a follower to flush its log. SecureTransaction asks a leader
- * to close a transaction to further records, and to flush the records that it has.
+ * Reads and writes the messages of two of Milena's own inter-broker APIs, which share one response format. With FlushReplica, a leader asks a
+ * follower to flush its log. With SecureTransaction, a coordinator that prepares a two-phase commit asks a partition's leader to close the
+ * transaction to further records and to flush it. The response lists the flushed records and consumer offsets as {@link BranchContent}.
  */
 public final class PartitionMessages {
 
     private PartitionMessages() {
     }
 
-    /** A FlushReplica request. */
+    /** A FlushReplica request: the follower must be in this leader epoch, and must flush all records before {@code endOffset}. */
     record FlushRequest(Uuid topicId, int partition, int leaderEpoch, long endOffset) {
     }
 
-    /** A SecureTransaction request. */
+    /** A SecureTransaction request, for the open transaction of this producer in this partition. */
     record SecureRequest(TopicPartition partition, long producerId, short producerEpoch) {
     }
 
@@ -56,9 +57,9 @@ public final class PartitionMessages {
                 request.getLong(END.name));
     }
 
-    static Struct write(SecureRequest secure) {
-        return new Struct(SECURE_REQUEST).set(TOPIC.name, secure.partition.topic()).set(PARTITION.name, secure.partition.partition())
-                .set(PRODUCER_ID.name, secure.producerId).set(PRODUCER_EPOCH.name, secure.producerEpoch);
+    static Struct write(SecureRequest request) {
+        return new Struct(SECURE_REQUEST).set(TOPIC.name, request.partition.topic()).set(PARTITION.name, request.partition.partition())
+                .set(PRODUCER_ID.name, request.producerId).set(PRODUCER_EPOCH.name, request.producerEpoch);
     }
 
     static SecureRequest readSecureRequest(Struct request) {
@@ -70,17 +71,21 @@ public final class PartitionMessages {
     }
 
     /** A successful response that lists the transaction's flushed records and offsets. The set is empty for FlushReplica. */
-    static Struct response(Set<BranchContent> secured) {
+    static Struct response(Set<BranchContent> flushed) {
         Struct response = response(Errors.NONE, null);
-        return response.set(RECORDS.name, secured.stream().filter(BranchContent.Records.class::isInstance).map(BranchContent.Records.class::cast)
+        return response.set(RECORDS.name, flushed.stream().filter(BranchContent.Records.class::isInstance).map(BranchContent.Records.class::cast)
                 .map(each -> response.instance(RECORDS.name).set(TOPIC_ID.name, each.topicId()).set(PARTITION.name, each.partition())
                         .set(LAST_SEQUENCE.name, each.lastSequence())).toArray())
-                .set(OFFSETS.name, secured.stream().filter(BranchContent.Offset.class::isInstance).map(BranchContent.Offset.class::cast)
+                .set(OFFSETS.name, flushed.stream().filter(BranchContent.Offset.class::isInstance).map(BranchContent.Offset.class::cast)
                         .map(each -> response.instance(OFFSETS.name).set(GROUP.name, each.groupId()).set(TOPIC.name, each.partition().topic())
                                 .set(PARTITION.name, each.partition().partition()).set(OFFSET.name, each.offset())).toArray());
     }
 
-    /** @param message the error message for the requesting broker's log; may be null */
+    /**
+     * A response that has only an error code and a message.
+     *
+     * @param message the error message for the requesting broker's log; may be null
+     */
     public static Struct response(Errors error, String message) {
         return new Struct(RESPONSE).set(ERROR.name, error.code()).set(MESSAGE.name, message).set(RECORDS.name, new Object[0])
                 .set(OFFSETS.name, new Object[0]);

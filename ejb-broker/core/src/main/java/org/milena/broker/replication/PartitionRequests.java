@@ -11,7 +11,10 @@ import org.milena.broker.cluster.Peers;
 import org.milena.broker.transaction.TransactionDurability;
 import org.milena.protocol.PrivateApiKey;
 
-/** Sends FlushReplica requests to followers, and handles the FlushReplica and SecureTransaction requests of other brokers. */
+/**
+ * Implements the two inter-broker requests that make another broker flush a log; see {@link PartitionMessages}. An instance sends FlushReplica to
+ * followers. The static methods handle incoming FlushReplica and SecureTransaction requests, and report a failure as an error code in the response.
+ */
 public final class PartitionRequests implements ReplicaFlushes {
 
     private static final System.Logger LOG = System.getLogger(PartitionRequests.class.getName());
@@ -28,7 +31,7 @@ public final class PartitionRequests implements ReplicaFlushes {
         return peers.send(broker, PrivateApiKey.FLUSH_REPLICA, request).thenAccept(PartitionMessages::readResponse);
     }
 
-    /** Handles a {@link PrivateApiKey#FLUSH_REPLICA} request. */
+    /** Handles a leader's {@link PrivateApiKey#FLUSH_REPLICA} request by flushing this broker's follower replica. */
     public static CompletableFuture<Struct> handleFlush(ReplicaManager replicas, Struct request) {
         PartitionMessages.FlushRequest flush = PartitionMessages.readFlushRequest(request);
         return withErrorResponse(replicas.flush(flush.topicId(), flush.partition(), flush.leaderEpoch(), flush.endOffset())
@@ -42,8 +45,8 @@ public final class PartitionRequests implements ReplicaFlushes {
      * @param local serves only the partitions that this broker leads. The sender has looked up the leader, so the request is not forwarded
      */
     public static CompletableFuture<Struct> handleSecure(TransactionDurability local, Struct request) {
-        PartitionMessages.SecureRequest secure = PartitionMessages.readSecureRequest(request);
-        return withErrorResponse(local.secure(secure.partition(), secure.producerId(), secure.producerEpoch())
+        PartitionMessages.SecureRequest closeAndFlush = PartitionMessages.readSecureRequest(request);
+        return withErrorResponse(local.secure(closeAndFlush.partition(), closeAndFlush.producerId(), closeAndFlush.producerEpoch())
                 .thenApply(PartitionMessages::response));
     }
 

@@ -83,7 +83,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
         this.disks = disks;
     }
 
-    /** Must be called before the first image is published. */
+    /** Sets the receiver of the reports about created and deleted logs. Must be called before the first image is published. */
     public void reportTo(PartitionReports reports) {
         controller = reports;
     }

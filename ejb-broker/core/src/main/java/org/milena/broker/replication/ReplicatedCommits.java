@@ -168,6 +168,7 @@ final class ReplicatedCommits {
         return replicas.markIdle(follower, logEndOffset, lastFetchNanos);
     }
 
+    /** See {@link InSyncReplicas#markActive}. */
     synchronized void markActive(Follower follower, LongSupplier lastFetchNanos) {
         replicas.markActive(follower, lastFetchNanos);
     }
@@ -186,6 +187,7 @@ final class ReplicatedCommits {
         return endReason != null ? List.of() : replicas.claimFollowersToFlush(highWatermark);
     }
 
+    /** See {@link InSyncReplicas#onFlushCompleted}. */
     synchronized void onFlushCompleted(Follower follower, long endOffset) {
         replicas.onFlushCompleted(follower, endOffset);
     }
@@ -203,11 +205,12 @@ final class ReplicatedCommits {
         return replicas.state();
     }
 
+    /** See {@link InSyncReplicas#onProposalRejected}. */
     synchronized void onProposalRejected(long version) {
         replicas.onProposalRejected(version);
     }
 
-    /** Fails the listeners that have waited for their {@code timeoutMs}. */
+    /** Fails each waiting append that has waited longer than {@code timeoutMs} gives for its listener, with the error from {@code reason}. */
     void expire(ToLongFunction<CommitListener> timeoutMs, Function<CommitListener, ApiException> reason) {
         List<PendingCommit> expired = new ArrayList<>();
         long now = context.clock().nanoTime();
@@ -237,6 +240,7 @@ final class ReplicatedCommits {
         return "high watermark " + highWatermark + ", written " + leaderEndOffset + ", " + replicas;
     }
 
+    /** See {@link InSyncReplicas#lags}. */
     synchronized Map<Integer, Long> lags(long logEndOffset) {
         return replicas.lags(logEndOffset);
     }

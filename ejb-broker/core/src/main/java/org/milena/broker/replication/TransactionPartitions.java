@@ -20,8 +20,9 @@ import org.milena.broker.transaction.TransactionMarkers;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * Routes a transaction coordinator's marker writes and flushes to the leader of each partition: directly if this broker is the leader, and
- * otherwise by a request. If the leader has just changed, the operation fails and the caller retries it.
+ * Gives a transaction coordinator access to the partitions of its transactions, wherever their leaders are. {@link #write} and {@link #secure} are
+ * routed to the partition's leader: by a direct call if that is this broker, and otherwise by a request. If the leader has just changed, they fail
+ * and the caller retries. All other operations concern only this broker, and are delegated to the local implementations. No method blocks.
  */
 public final class TransactionPartitions implements TransactionMarkers, TransactionDurability {
 
@@ -52,10 +53,11 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
     }
 
     /**
-     * The partition's leader if that is another broker. Returns -1 if it is this broker or there is none; a local call then gives the right error.
+     * Returns the id of the partition's leader if that is another broker. Returns -1 if this broker is the leader or there is no leader. The caller
+     * then uses the local implementation, which fails with the appropriate error if there is no leader.
      */
     private int remoteLeader(TopicPartition tp) {
-        if (replicas.led(tp.topic(), tp.partition()) != null) {
+        if (replicas.led(tp.topic(), tp.partition()) != null) { // This broker leads the partition.
             return -1;
         }
         TopicImage topic = metadata.get().topic(tp.topic());
@@ -75,6 +77,7 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
 
     // ---- markers
 
+    /** Has the partition's leader append a commit or abort marker. With {@code mustFlush}, completes only when the marker is on disk. */
     @Override
     public CompletableFuture<Void> write(TopicPartition tp, long producerId, short producerEpoch, int coordinatorEpoch, boolean commit,
                                          short transactionVersion, boolean mustFlush) {
@@ -101,17 +104,22 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
         return marker.unknownTaggedFields().stream().anyMatch(field -> field.tag() == FLUSH_TAG);
     }
 
-    /** Whether the producer has a hanging transaction in a local partition other than the excluded ones. Other brokers are not asked. */
+    /**
+     * Whether the producer has a possibly hanging transaction in a partition that this broker leads, other than the excluded ones. That is a
+     * transaction which has been open since the leader election, and which its coordinator has not yet confirmed.
+     */
     @Override
     public boolean hangs(long producerId, Set<TopicPartition> excluded) {
         return localMarkers.hangs(producerId, excluded);
     }
 
+    /** Returns the coordinator epoch of the producer's last marker in a partition that this broker leads, or -1 if there is no marker. */
     @Override
     public int lastCoordinatorEpoch(TopicPartition tp, long producerId) {
         return localMarkers.lastCoordinatorEpoch(tp, producerId);
     }
 
+    /** Returns the highest producer epoch that the partitions led by this broker know for the producer id, or -1 if they know none. */
     @Override
     public short lastEpoch(long producerId) {
         return localMarkers.lastEpoch(producerId);
@@ -119,7 +127,12 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
 
     // ---- durability
 
-    /** Has the partition's leader close the transaction to further records and flush it. Completes with the records and offsets that it holds. */
+    /**
+     * Has the partition's leader close the transaction to further records, and flush the records that are there. A two-phase commit needs this before
+     * the transaction counts as prepared.
+     *
+     * @return the transaction's records and consumer offsets in this partition, once they are on disk
+     */
     @Override
     public CompletableFuture<Set<BranchContent>> secure(TopicPartition tp, long producerId, short producerEpoch) {
         int leader = remoteLeader(tp);
@@ -131,11 +144,13 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
                 PartitionMessages.readResponse(response, (error, message) -> error(error, message, tp)));
     }
 
+    /** Flushes a partition of {@code __transaction_state} that this broker leads. */
     @Override
     public CompletableFuture<Void> flushState(int partition) {
         return localDurability.flushState(partition);
     }
 
+    /** Whether all log directories of this broker are online. */
     @Override
     public boolean allOnline() {
         return localDurability.allOnline();

@@ -31,7 +31,11 @@ final class ClientMarkers {
         this.marker = marker;
     }
 
-    /** @param owner the transactional id that has the marker's producer id, or had it last; null if no coordinator knows the producer id */
+    /**
+     * Writes the marker to the partitions, or has the coordinator abort the transaction, and returns the error code for each partition.
+     *
+     * @param owner the transactional id that has the marker's producer id, or had it last; null if no coordinator knows the producer id
+     */
     CompletableFuture<Map<TopicPartition, Errors>> write(Owner owner, Collection<TopicPartition> partitions) {
         boolean hasSameProducerId = owner != null && owner.transaction().producerId() == marker.producerId();
         Set<TopicPartition> open = hasSameProducerId ? owner.transaction().partitions() : Set.of();

@@ -34,8 +34,12 @@ public final class CoordinatorMessages {
         UNFINISHED,
         /** Finds the transactional ids that have the given producer ids, or had them last. */
         OWNERS,
-        /** These actions apply to one transaction or XA branch, and are requested by an operator or by the repair of hanging transactions. */
-        ABORT, FENCE, COMMIT_HEURISTICALLY, ROLL_BACK_HEURISTICALLY, FORGET_HEURISTICALLY
+        /** Aborts a producer's open transaction, as a client has requested with WriteTxnMarkers. */
+        ABORT,
+        /** Aborts a transaction that has lost records in a power failure, and fences its producer. */
+        FENCE,
+        /** An operator commits or rolls back an XA branch without its transaction manager, or discards the record of such a decision. */
+        COMMIT_HEURISTICALLY, ROLL_BACK_HEURISTICALLY, FORGET_HEURISTICALLY
     }
 
     private CoordinatorMessages() {
@@ -78,15 +82,18 @@ public final class CoordinatorMessages {
                 TransactionLogCodec.decodeValue(each.getString(ID.name), each.getBytes(VALUE.name)))).toList();
     }
 
+    /** A response that has only an error code. */
     public static Struct response(Errors error) {
         return new Struct(RESPONSE).set(ERROR.name, error.code()).set(CODE.name, XaAnswer.OK.code()).set(TRANSACTIONS.name, new Object[0]);
     }
 
+    /** A successful response to a query. */
     static Struct response(List<TransactionRecord> found) {
         Struct response = response(Errors.NONE);
         return response.set(TRANSACTIONS.name, write(response, found));
     }
 
+    /** The response to an action on one transaction. The XA result can be a refusal although the error code is NONE. */
     static Struct response(XaAnswer answer) {
         return response(Errors.NONE).set(CODE.name, answer.code());
     }

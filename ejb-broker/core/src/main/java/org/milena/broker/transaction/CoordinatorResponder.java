@@ -23,6 +23,7 @@ final class CoordinatorResponder {
         this.queries = queries;
     }
 
+    /** Runs the query or action that the request names. If that fails, the future completes with an error response. */
     CompletableFuture<Struct> handle(Struct request) {
         Action action = CoordinatorMessages.action(request);
         return (switch (action) {
@@ -42,6 +43,7 @@ final class CoordinatorResponder {
         return switch (action) {
             case ABORT -> coordinator.abortHere(transaction.transactionalId(), value.producerId(), value.producerEpoch())
                     .thenApply(done -> XaAnswer.OK);
+            // FENCE is only requested for a transaction that has lost records in a power failure. The constant is the text of that reason.
             case FENCE -> coordinator.fenceHere(transaction.transactionalId(), value, HangingTransactions.TORN_BY_POWER_CUT)
                     .thenApply(done -> XaAnswer.OK);
             case COMMIT_HEURISTICALLY -> coordinator.branches().completeHere(branch(transaction), true);

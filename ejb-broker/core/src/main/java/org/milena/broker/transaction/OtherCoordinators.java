@@ -10,7 +10,7 @@ import org.milena.broker.transaction.CoordinatorMessages.Action;
 /** The transaction coordinators of other brokers: the leaders of the other partitions of {@code __transaction_state}. No method blocks. */
 public abstract sealed class OtherCoordinators permits RemoteCoordinators, OtherCoordinators.None {
 
-    /** The instance for a standalone broker, which coordinates every transaction itself. Its {@code list} and {@code execute} always fail. */
+    /** The instance for a standalone broker, which coordinates every transaction itself. {@link #list} and {@link #execute} always fail. */
     public static final OtherCoordinators NONE = new None();
 
     /** Returns the check that a transactional write must pass. It consults the transaction's coordinator, on this broker or on another one. */
@@ -28,10 +28,16 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
      */
     abstract int remoteCoordinator(int partition);
 
-    /** Queries partitions of {@code __transaction_state} that another broker coordinates. Fails unless that broker can respond for all of them. */
+    /**
+     * Returns the transactions that a query finds in partitions of {@code __transaction_state} that another broker coordinates. Fails unless that
+     * broker can respond for all of these partitions.
+     *
+     * @param action      {@link Action#WAITING}, {@link Action#UNFINISHED} or {@link Action#OWNERS}
+     * @param producerIds the producer ids to look up; used only by {@link Action#OWNERS}
+     */
     abstract CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds);
 
-    /** Requests an action from the coordinator of a transaction. */
+    /** Has the coordinator on the given broker abort, fence, heuristically complete or forget one transaction, and returns the XA result. */
     abstract CompletableFuture<XaAnswer> execute(int broker, Action action, TransactionRecord transaction);
 
     /** See {@link #NONE}. */

@@ -33,32 +33,38 @@ final class TransactionAges {
      * restarted often. A loaded id can therefore be overdue already. The first expiration check, which runs one check interval after loading, then
      * deletes the id unless its producer has used it again.
      */
-    void onLoaded(String transactionalId, TransactionMetadata value) {
-        onChanged(transactionalId, value);
-        updateTimesMs.put(transactionalId, clock.monotonicMillisOf(value.lastUpdateTimeMs()));
+    void onLoaded(String transactionalId, TransactionMetadata transaction) {
+        onChanged(transactionalId, transaction);
+        updateTimesMs.put(transactionalId, clock.monotonicMillisOf(transaction.lastUpdateTimeMs()));
     }
 
-    /** @param value null if the id was deleted */
-    void onChanged(String transactionalId, TransactionMetadata value) {
-        if (value == null) {
+    /**
+     * Records that a transactional id was updated just now.
+     *
+     * @param transaction the new state; null if the id was deleted
+     */
+    void onChanged(String transactionalId, TransactionMetadata transaction) {
+        if (transaction == null) {
             startTimesMs.remove(transactionalId);
             updateTimesMs.remove(transactionalId);
             return;
         }
         long now = clock.monotonicMillis();
         updateTimesMs.put(transactionalId, now);
-        if (value.state() == TransactionState.ONGOING) {
+        if (transaction.state() == TransactionState.ONGOING) {
             startTimesMs.putIfAbsent(transactionalId, now);
         } else {
             startTimesMs.remove(transactionalId);
         }
     }
 
-    boolean isTimedOut(String transactionalId, TransactionMetadata value) {
-        return value.mayTimeOut() && clock.monotonicMillis() - startTimesMs.get(transactionalId) > value.timeoutMs();
+    /** Whether the transaction has been open for longer than its timeout. XA branches and KIP-939 transactions never time out. */
+    boolean isTimedOut(String transactionalId, TransactionMetadata transaction) {
+        return transaction.mayTimeOut() && clock.monotonicMillis() - startTimesMs.get(transactionalId) > transaction.timeoutMs();
     }
 
-    boolean isExpired(String transactionalId, TransactionMetadata value, long expirationMs) {
-        return value.mayExpire() && clock.monotonicMillis() - updateTimesMs.get(transactionalId) >= expirationMs;
+    /** Whether the transactional id may be deleted because it has been unused for {@code expirationMs}. */
+    boolean isExpired(String transactionalId, TransactionMetadata transaction, long expirationMs) {
+        return transaction.mayExpire() && clock.monotonicMillis() - updateTimesMs.get(transactionalId) >= expirationMs;
     }
 }

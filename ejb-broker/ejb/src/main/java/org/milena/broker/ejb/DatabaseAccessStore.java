@@ -27,7 +27,13 @@ import org.milena.persistence.Database;
 import org.milena.persistence.UserCredential;
 import org.milena.persistence.UserIdentity;
 
-/** Stores users, tokens and the audit trail in the metadata database. */
+/**
+ * Stores users, tokens, shared secrets and the audit trail in the metadata database. Each write is on disk when its method returns.
+ *
+ * <p>A change to users or tokens, other than recording a token's use, begins with {@code countUserChange()}. That increments the counter that
+ * {@link #userChangeCount} reads, and locks the counter's row, so these changes run one at a time across all brokers. A user's {@code company} flag
+ * marks a single sign-on user.
+ */
 public final class DatabaseAccessStore implements AccessStore {
 
     private final Database database;
@@ -87,6 +93,7 @@ public final class DatabaseAccessStore implements AccessStore {
                 identity == null ? null : binding(identity));
     }
 
+    /** Converts a user's link to an OIDC identity. The token ceiling is the highest role that tokens from before the link may have. */
     private static Binding binding(UserIdentity stored) {
         return new Binding(new OidcIdentity(stored.getIssuer(), stored.getSubject()),
             stored.getTokenCeiling() == null ? null : Role.valueOf(stored.getTokenCeiling()));

@@ -126,6 +126,7 @@ public final class DatabaseMemberStore implements MemberStore {
             members.register(member.id(), member.incarnation(),
                     new RegisteredMember.Details(member.state().name(), addresses, member.rack(), member.level()));
             if (previous == null && shared() && members.members().size() > 1) {
+                // With a second broker this is a cluster, so releases without cluster support must never start on this database again.
                 members.refuseEarlierReleases();
             }
             return null;
@@ -135,6 +136,7 @@ public final class DatabaseMemberStore implements MemberStore {
     @Override
     public ClusterView heartbeat(int broker, long incarnation) {
         if (shared()) {
+            // beat() counts the heartbeat and returns the cluster's state, or nothing if this incarnation is no longer registered.
             return view(database.beat(broker, incarnation).orElseThrow(() -> stale(broker, incarnation)));
         }
         ClusterState state = database.read(DatabaseMemberStore::state);

@@ -15,8 +15,9 @@ import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Creates the broker and opens its logs. If the metadata database may be shared with other brokers, it determines the broker id, so the logs are
- * opened only after the database. Otherwise the logs are opened without waiting for the database.
+ * Creates the {@link Broker} during startup and opens its logs, as early as the broker id is known. If the metadata database may be shared with other
+ * brokers, the id is determined with the database's help, so the logs are opened after the database. Otherwise they are opened without waiting for
+ * the database.
  */
 final class LogOpening {
 
@@ -50,7 +51,7 @@ final class LogOpening {
         }
     }
 
-    /** The second step, called once the metadata database is open. Opens the logs unless {@link #begin} has done so. */
+    /** The second step, called once the metadata database is open. Opens the logs unless {@link #begin} has done so, and returns the broker. */
     Broker complete() {
         if (broker == null) {
             open(this::determineBrokerId);
@@ -90,7 +91,7 @@ final class LogOpening {
     }
 
     /**
-     * Must be called before the broker leads any partition.
+     * Checks that a database that cannot be shared does not belong to another broker. Must be called before this broker leads any partition.
      *
      * @throws org.apache.kafka.common.config.ConfigException if the database cannot be shared and belongs to another broker
      */
@@ -109,7 +110,7 @@ final class LogOpening {
         }
     }
 
-    /** May be called more than once, and even if nothing was opened. */
+    /** Closes the broker and its thread factory. May be called more than once, and even if nothing was opened. */
     void close() {
         try {
             if (broker != null) {

@@ -35,6 +35,7 @@ record MetadataRows(EntityManager entities) {
     /** The resource type of topic configs. */
     static final String TOPIC = "topic";
 
+    /** Returns all topics, all configs and the ids of the deleted topics. */
     Snapshot all() {
         Map<String, Map<String, Map<String, String>>> configs = byResource(new ConfigRepository(entities).configs());
         TopicRepository repository = new TopicRepository(entities);
@@ -49,6 +50,7 @@ record MetadataRows(EntityManager entities) {
         ClusterRepository cluster = new ClusterRepository(entities);
         Controller controller = cluster.controller();
         List<Change> changes = lastSeenChange == 0 ? null : cluster.changesAfter(lastSeenChange, controller);
+        // A change without a topic list may have affected any topic.
         if (changes == null || changes.stream().anyMatch(change -> change.getTopics() == null)) {
             return fullSnapshot(controller.getChanges());
         }
@@ -59,9 +61,9 @@ record MetadataRows(EntityManager entities) {
         List<TopicRow> topics = changed.isEmpty() ? List.of() : topics(changed);
         Set<Uuid> removedIds = changed.stream().map(MetadataRows::toKafkaUuid).collect(Collectors.toCollection(HashSet::new));
         topics.forEach(topic -> removedIds.remove(topic.id()));
-        boolean configsChanged = changes.stream().anyMatch(Change::isSettings);
-        return new Changes(controller.getChanges(), false, topics, removedIds, configsChanged ? nonTopicConfigs() : null, deletedTopicIds(),
-                configsChanged ? Map.of() : acls(removedIds));
+        boolean nonTopicConfigsChanged = changes.stream().anyMatch(Change::isSettings);
+        return new Changes(controller.getChanges(), false, topics, removedIds, nonTopicConfigsChanged ? nonTopicConfigs() : null, deletedTopicIds(),
+                nonTopicConfigsChanged ? Map.of() : acls(removedIds));
     }
 
     /**

@@ -18,7 +18,7 @@ public interface RequestTarget {
      */
     <R extends ApiMessage> CompletableFuture<R> send(Caller caller, ApiMessage request, Class<R> responseType);
 
-    /** Fails a request without serving it. */
+    /** Fails a request with {@code reason}, without serving it. An implementation may first authorize the caller and audit the rejection. */
     default <R extends ApiMessage> CompletableFuture<R> reject(Caller caller, ApiMessage request, Class<R> responseType, ApiException reason) {
         return CompletableFuture.failedFuture(reason);
     }

@@ -72,7 +72,10 @@ public final class PeerStatistics {
                 .thenApply(responses -> responses.stream().collect(Collectors.toMap(CacheMessages::brokerId, CacheMessages::cacheUse)));
     }
 
-    /** Returns the stalled followers that the other brokers report. A broker whose release does not support the request is omitted. */
+    /**
+     * Returns the stalled followers, which are replicas that persistently fail to replicate, on the other brokers. A broker whose release does not
+     * support the request is omitted.
+     */
     public CompletableFuture<List<StalledFollower>> stalledFollowers() {
         return sendToAll(PrivateApiKey.LIST_STALLED_FOLLOWERS)
                 .thenApply(responses -> responses.stream().flatMap(response -> StalledMessages.followers(response).stream()).toList());
@@ -83,6 +86,7 @@ public final class PeerStatistics {
         return sendToAll(key, new Struct(StatisticsSchemas.REQUEST));
     }
 
+    /** Sends a request to all other brokers, and returns the responses that arrive in time. */
     public CompletableFuture<List<Struct>> sendToAll(PrivateApiKey key, Struct request) {
         List<CompletableFuture<Struct>> responses = metadata.get().brokers().stream().filter(broker -> broker.id() != localId).map(broker ->
                 peers.send(broker.id(), key, request).exceptionally(unreachable -> null)).toList();

@@ -65,7 +65,11 @@ public final class TopicRates {
         return new Sample(clock.nanoTime(), topics);
     }
 
-    /** @param current the topic's counters, which restart from zero if the topic is re-created */
+    /**
+     * Returns the topic's rates between the older of the last two samples and now.
+     *
+     * @param current the topic's counters, which restart from zero if the topic is re-created
+     */
     public Rate of(String topic, TopicCounters.Sums current) {
         Sample baseline = previous;
         double seconds = (clock.nanoTime() - baseline.nanos) / NANOS_PER_SECOND;

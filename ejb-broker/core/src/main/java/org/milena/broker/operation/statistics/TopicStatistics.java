@@ -45,6 +45,7 @@ public record TopicStatistics(long bytes, TopicRates.Rate rate, Retention retent
                 .map(lag -> new Follower(partition.topicPartition().partition(), lag.getKey(), lag.getValue())).toList();
     }
 
+    /** Returns the retention configs of a log. {@code held} means that retention is suspended because the topic's configs are unknown. */
     public static Retention retention(LogConfig config) {
         return new Retention(config.cleanupDelete(), config.cleanupCompact(), config.retentionMs(), config.retentionBytes(), config.held());
     }

@@ -57,6 +57,7 @@ final class ReplicationFactorRequests {
         return chooseReplicas(caller, List.of()).thenApply(Assignment::replicationFactor);
     }
 
+    /** Starts the reassignments that add the replicas, and returns what {@code plan} would. Does not wait for the data to be copied. */
     CompletableFuture<ReplicaPlan> addReplicas(Caller caller, Collection<String> topics) {
         return chooseReplicas(caller, topics).thenCompose(assignment -> addReplicas(caller, assignment));
     }

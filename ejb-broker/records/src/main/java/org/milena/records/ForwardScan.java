@@ -56,6 +56,7 @@ public final class ForwardScan {
         return read();
     }
 
+    /** Returns the records that were read, grouped by partition and in offset order within each partition. */
     public List<Message> found() {
         return found;
     }
@@ -65,6 +66,7 @@ public final class ForwardScan {
         return positions;
     }
 
+    /** Returns whether the scan has reached the end of every partition. */
     public boolean isAtEnd() {
         return positions.stream().allMatch(Position::end);
     }

@@ -29,7 +29,7 @@ import org.milena.records.filter.Skipped;
 public final class Search {
 
     private static final int MAX_RETRIES = 5;
-    /** Passed to the throttle instead of the fetch time after a failed fetch, so that the throttle pauses before the retry. */
+    /** After a failed fetch, the throttle is given this value as the duration of the fetch, so that it pauses before the retry. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int MAX_PROBLEMS = 10;
 
@@ -58,7 +58,7 @@ public final class Search {
      * @param found     the number of records in the page
      * @param shortened whether the memory limit ended the page early
      * @param unstableOffsets  the number of offsets beyond the last stable offset, which cannot be read while a transaction is open
-     * @param skipped   the records that the filter could not fully examine
+     * @param skipped   the records that the filter could not fully examine, counted by reason
      * @param problems  the reasons why partitions could not be read
      */
     public record Progress(State state, long scanned, long total, long records, long bytes, int found, boolean shortened, long unstableOffsets,
@@ -85,6 +85,7 @@ public final class Search {
     /** "Previous" and "next" refer to the scan direction: the next page of a backward scan has lower offsets. */
     private boolean hasPreviousPage;
     private boolean prepared;
+    /** The number of consecutive failed fetches that are being retried; 0 after a successful fetch. */
     private int retries;
 
     private volatile State state = State.WAITING;
@@ -107,6 +108,7 @@ public final class Search {
         return id;
     }
 
+    /** Returns the name of the user who started the search. */
     public String user() {
         return user;
     }
@@ -188,6 +190,7 @@ public final class Search {
      * Runs the search until it ends or yields its thread.
      *
      * @param shouldYield checked after each fetch: whether to yield to a waiting search
+     * @param throttle pauses the search after each fetch
      * @return true if the search has yielded and must be continued later
      */
     boolean advance(BooleanSupplier shouldYield, ScanThrottle throttle, LongSupplier nanoTime) throws InterruptedException {
@@ -243,7 +246,11 @@ public final class Search {
         lastProgress = new Progress(state, 0, total, 0, 0, 0, false, unstableOffsets, List.of(), lastProgress.problems);
     }
 
-    /** @param index the partition's position among the searched partitions, not its number */
+    /**
+     * Returns the offset at which the query asks the page to begin in a partition. {@link #openCursor} limits it to the offsets that exist.
+     *
+     * @param index the partition's position among the searched partitions, not its number
+     */
     private long requestedPageStart(int index) {
         if (query.page() != null) {
             return query.page().offset(index);
@@ -251,6 +258,7 @@ public final class Search {
         return query.isBackward() ? Long.MAX_VALUE : query.start() == SearchQuery.Start.OFFSET ? query.offset() : 0;
     }
 
+    /** Determines the partition's offset range for the query, and adds a cursor that scans from the page start to one end of that range. */
     private void openCursor(int partition, Offsets offsets) throws InterruptedException {
         long end = query.until() == null ? offsets.stableEnd() : Math.min(offsets.stableEnd(), source.offsetAt(partition, query.until()));
         long since = query.start() == SearchQuery.Start.TIME ? source.offsetAt(partition, query.since()) : 0;
@@ -263,6 +271,7 @@ public final class Search {
         cursors.add(new PartitionCursor(partition, backward ? start : pageStart, backward ? pageStart : end, backward, pageSize));
     }
 
+    /** Ends the search, and computes where the adjacent pages begin. The search fails if no partition could be read. */
     private void finish() {
         if (cursors.size() == failedCursors.size() && !lastProgress.problems.isEmpty()) {
             transitionTo(State.FAILED);
@@ -280,6 +289,7 @@ public final class Search {
         PartitionCursor next = null;
         for (PartitionCursor cursor : cursors) {
             if (!failedCursors.contains(cursor) && results.needsMoreFrom(cursor)) {
+                // A new cursor has not reached a timestamp yet, so it cannot be compared with the others and is read first.
                 if (cursor.isNew()) {
                     return cursor;
                 }
@@ -291,12 +301,14 @@ public final class Search {
         return next;
     }
 
+    /** Returns whether the scan reaches timestamp {@code one} before timestamp {@code other}. */
     private boolean comesFirstInScan(long one, long other) {
         return query.isBackward() ? one > other : one < other;
     }
 
+    /** Fetches once from the cursor's partition, and adds the matching records to the results. After a retriable error, a later call tries again. */
     private void read(PartitionCursor cursor) throws InterruptedException {
-        long scannedBefore = cursor.passed();
+        long scannedBefore = cursor.passed(); // the number of offsets that the cursor has scanned
         List<StoredRecord> page = List.of();
         String problem = null;
         try {

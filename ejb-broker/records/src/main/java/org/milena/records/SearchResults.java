@@ -38,6 +38,7 @@ final class SearchResults {
         this.runEnds = new TreeSet<>(byTime);
     }
 
+    /** Adds a matching record, unless it belongs to a later page. If the page then exceeds a limit, its last records are dropped. */
     synchronized void add(Message message) {
         int partition = message.partition();
         if (isExcluded(partition, message.stored().offset())) {
@@ -94,6 +95,7 @@ final class SearchResults {
         if (isExcluded(cursor.partition(), cursor.reachedOffset())) {
             return false;
         }
+        // A new cursor has not reached a timestamp yet, so any of its records may belong to this page.
         if (!isFull() || cursor.isNew()) {
             return true;
         }
@@ -127,6 +129,7 @@ final class SearchResults {
         return size;
     }
 
+    /** Returns an estimate of the size of the page's records on the heap. */
     synchronized int bytes() {
         return bytes;
     }

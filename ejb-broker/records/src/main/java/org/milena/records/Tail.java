@@ -48,10 +48,10 @@ public final class Tail {
     /**
      * The result of a poll.
      *
-     * @param messages    the most recent matching records, newest first, including those of earlier polls
-     * @param skipped     the number of offsets skipped since the tail was created, because too many records arrived between two polls
+     * @param messages the most recent matching records, newest first, including those of earlier polls
+     * @param skipped the number of offsets skipped since the tail was created, because too many records arrived between two polls
      * @param unavailable the number of partitions that could not be read in this poll
-     * @param unexamined  the records that the filter could not fully examine
+     * @param unexamined the records that the filter could not fully examine, counted by reason
      */
     public record View(List<Message> messages, long skipped, int unavailable, List<Skipped> unexamined) {
     }

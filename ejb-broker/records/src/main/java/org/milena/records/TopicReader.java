@@ -17,6 +17,7 @@ import org.milena.broker.api.operation.TopicOperations;
  */
 public record TopicReader(TopicOperations topics, RecordOperations records, Caller caller, String topic, boolean committed) {
 
+    /** Returns the topic's partition numbers. */
     public CompletionStage<List<Integer>> partitions() {
         return topics.describe(caller, topic)
                 .thenApply(described -> described.partitions().stream().map(TopicOperations.Partition::index).toList());
@@ -28,14 +29,17 @@ public record TopicReader(TopicOperations topics, RecordOperations records, Call
                 .thenApply(offset -> new Position(partition, offset, false));
     }
 
+    /** Returns the partition's log start offset, high watermark and last stable offset. */
     CompletionStage<Offsets> offsets(int partition) {
         return records.offsets(caller, topic, partition);
     }
 
+    /** Returns the offset of the first record whose timestamp is at or after {@code time}, or the high watermark if there is none. */
     CompletionStage<Long> offsetAt(int partition, Instant time) {
         return records.offsetAt(caller, topic, partition, time);
     }
 
+    /** Reads at most {@code limit} records from {@code offset} on, without waiting for new ones. */
     CompletionStage<RecordPage> read(int partition, long offset, int limit) {
         return records.read(caller, new RecordQuery(topic, partition, offset, limit, committed));
     }

@@ -26,14 +26,14 @@ final class MetadataTransaction {
     }
 
     /**
-     * Locks the controller row, which waits for earlier updates to end.
+     * Begins an update within the caller's database transaction. Waits for earlier updates to end, and then locks the controller row.
      *
-     * @param controllerEpoch the caller's controller epoch, or 0 to skip the checks
-     * @param lastChange      the number of the last change that this controller wrote
+     * @param controllerEpoch the caller's controller epoch, or 0 for a standalone broker, whose updates are not checked
+     * @param lastChange the number of the last change that this controller wrote
      * @throws NotControllerException if there is a newer controller, or the database has lost changes that this controller wrote
      */
     static MetadataTransaction begin(EntityManager entities, long controllerEpoch, long lastChange) {
-        Controller controller = new ClusterRepository(entities).takeTurn(true); // true: wait for the lock
+        Controller controller = new ClusterRepository(entities).takeTurn(true); // locks the row; true means wait for the lock
         if (controllerEpoch != 0 && controllerEpoch != controller.getEpoch()) {
             throw new NotControllerException("Controller epoch " + controllerEpoch + " has ended; the current epoch is " + controller.getEpoch());
         }
@@ -44,15 +44,18 @@ final class MetadataTransaction {
         return new MetadataTransaction(entities, controller);
     }
 
+    /** Returns the entity manager through which the caller makes its changes. The caller reports each change with a {@code mark} method. */
     EntityManager entities() {
         return entities;
     }
 
+    /** Records that a topic was created, changed or deleted, so that the other brokers reload it. A changed ACL is recorded by its id too. */
     void markTopicChanged(UUID topic) {
         topics.add(topic);
         changed = true;
     }
 
+    /** Records a change to configs other than topic configs and ACLs, so that the other brokers reload the configs. */
     void markConfigsChanged() {
         configsChanged = true;
         changed = true;
@@ -63,9 +66,10 @@ final class MetadataTransaction {
         changed = true;
     }
 
-    /** Writes the change log entry if anything has changed, and returns the number of the latest change. */
+    /** Writes the change log entry if anything has changed, and returns the number of the latest change. Does not commit the database transaction. */
     long end() {
         if (changed) {
+            // Appends an entry with the next change number to the change log.
             new ClusterRepository(entities).tell(controller, topics, configsChanged);
         }
         entities.flush();

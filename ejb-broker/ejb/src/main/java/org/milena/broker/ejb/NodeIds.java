@@ -36,11 +36,12 @@ final class NodeIds {
     /** The default id of a broker whose metadata database is not shared. */
     static final int STANDALONE_ID = 1;
 
-    /** Has the name and format of the file in which Kafka stores the cluster id and broker id in each log directory. */
+    /** The file that stores the cluster id and the broker id. It has the same name and format as in a Kafka log directory. */
     private static final String FILE = "meta.properties";
 
-    /** How often {@link #rejectDuplicateId} checks for a heartbeat, {@link #PAUSE_MS} apart. A live broker sends three heartbeats in that time. */
+    /** How many times {@link #rejectDuplicateId} checks for a heartbeat. A live broker sends three heartbeats during these checks. */
     private static final int HEARTBEAT_CHECKS = 15;
+    /** The time between two heartbeat checks. */
     static final int PAUSE_MS = 100;
 
     /** The ids in one directory's {@code meta.properties}. */
@@ -69,7 +70,7 @@ final class NodeIds {
      *
      * @param configured {@code node.id}, if it is set
      * @throws ConfigException if this server cannot join the database's cluster; the message states the remedy
-     * @throws org.apache.kafka.common.errors.UnsupportedVersionException if its release is too old for the cluster; the message states the remedy
+     * @throws org.apache.kafka.common.errors.UnsupportedVersionException if this server's release is too old for the cluster
      */
     int choose(OptionalInt configured) {
         List<Identity> found = identities();
@@ -78,8 +79,10 @@ final class NodeIds {
         if (!members.shared()) {
             return knownId.orElse(STANDALONE_ID);
         }
+        // Membership.LEVEL is the feature level of this release. It must not be below the feature level of the cluster.
         members.view().ensureLevelSupported(Membership.LEVEL);
         Optional<Identity> withClusterId = found.stream().filter(identity -> identity.clusterId().isPresent()).findFirst();
+        // A database that has no cluster id yet adopts the one found on disk.
         String clusterId = metadata.clusterId(withClusterId.flatMap(Identity::clusterId).orElse(null));
         withClusterId.filter(identity -> !identity.clusterId().get().equals(clusterId)).ifPresent(identity -> {
             throw new ConfigException("This broker has data of cluster " + identity.clusterId().get() + " (see " + identity.file()
@@ -101,14 +104,15 @@ final class NodeIds {
         return newId;
     }
 
+    /** Lists the log directories and the id file, for messages that tell an operator to move them away. */
     private String directories() {
         return Stream.concat(logDirectories.stream(), Stream.of(dataDirectory.resolve(FILE))).map(Path::toString)
                 .collect(Collectors.joining(" and "));
     }
 
     /**
-     * Rejects a database in which no broker is registered but other brokers have replicas. It belongs to a release without cluster support, which
-     * does not register and would lead every partition that it finds.
+     * Rejects a database in which no broker is registered but other brokers have replicas. Such a database belongs to a broker of a release without
+     * cluster support. That broker does not register, and would lead every partition that it finds.
      */
     private void rejectIfOwnedByOldRelease(OptionalInt id) {
         if (!members.view().members().isEmpty()) {
@@ -159,8 +163,10 @@ final class NodeIds {
     }
 
     /**
-     * Checks that a database that cannot be shared belongs to this broker. A second broker would find partitions there that it cannot lead.
+     * Checks that the metadata database belongs to this broker, unless it is a database that brokers can share. A second broker on an unshared
+     * database would find partitions there that it cannot lead.
      *
+     * @param stored the content of the database
      * @throws ConfigException if the database belongs to another broker; the message states the remedy
      */
     void rejectSecondBroker(int id, Snapshot stored) {

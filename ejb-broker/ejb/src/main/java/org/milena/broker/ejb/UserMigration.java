@@ -16,7 +16,13 @@ final class UserMigration {
     private UserMigration() {
     }
 
-    /** @param file the H2 file of {@code source}, including its extension. Nothing is copied if it does not exist, or if {@code target} has users */
+    /**
+     * Copies the data, unless the H2 file does not exist or the target already has users. A database error during the copy is only logged.
+     *
+     * @param source the settings of the broker's own H2 database
+     * @param file the file of that database, including its extension
+     * @param target the metadata database that the broker is configured to use
+     */
     static void copyIfNeeded(DatabaseSettings source, Path file, Database target) {
         if (!Files.exists(file) || !AccessCopy.isNeeded(target)) {
             return;

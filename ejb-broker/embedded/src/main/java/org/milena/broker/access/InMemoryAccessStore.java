@@ -10,7 +10,10 @@ public final class InMemoryAccessStore extends MemoryAccessStore {
     /** While this is set, all store operations fail, except for reading the users and the tokens. */
     volatile boolean down;
 
-    /** Returns a store whose only user is an administrator who cannot log in. The broker then saves the time of generating one at its start. */
+    /**
+     * Returns a store whose only user is an administrator who cannot log in. A broker starts faster with it, because the broker need not generate its
+     * first administrator.
+     */
     public static InMemoryAccessStore withAdministrator(String name) {
         InMemoryAccessStore store = new InMemoryAccessStore();
         store.addAdministrator(name);

@@ -32,10 +32,11 @@ public final class Brokers implements AutoCloseable {
     private final Map<Integer, EmbeddedBroker> running = new TreeMap<>();
     /** A broker keeps its port across restarts, because clients remember the addresses. */
     private final Map<Integer, Integer> ports = new HashMap<>();
-    /** Returns the configs of a broker id, which override those that all brokers share. */
+    /** Maps a broker id to that broker's own configs, which override those that all brokers share. */
     private final IntFunction<Map<String, String>> overrides;
     private final Disk disk;
 
+    /** Starts brokers 1, 2 and 3 in subdirectories of {@code dir}, and waits until they know each other. */
     public Brokers(Path dir) {
         this(dir, id -> Map.of());
     }
@@ -44,6 +45,12 @@ public final class Brokers implements AutoCloseable {
         this(dir, overrides, new UnsyncedDisk());
     }
 
+    /**
+     * Starts brokers 1, 2 and 3 in subdirectories of {@code dir}, and waits until they know each other.
+     *
+     * @param overrides returns the additional configs for a broker id
+     * @param disk the file access that all brokers use
+     */
     public Brokers(Path dir, IntFunction<Map<String, String>> overrides, Disk disk) {
         this.disk = disk;
         this.overrides = overrides;
@@ -57,6 +64,7 @@ public final class Brokers implements AutoCloseable {
         return new Brokers(dir, id -> Map.of("milena.segment.cache.bytes", "0"));
     }
 
+    /** Starts a new broker, or restarts a stopped one with its previous directory and port. */
     public void start(int id) {
         Map<String, String> config = new HashMap<>(Map.of("node.id", String.valueOf(id),
                 "listeners", "PLAINTEXT://127.0.0.1:" + ports.computeIfAbsent(id, any -> Ports.reserve()),
@@ -72,10 +80,12 @@ public final class Brokers implements AutoCloseable {
         storeHandles.values().forEach(handle -> handle.failWith(error));
     }
 
+    /** Shuts a running broker down, and keeps its data. */
     public void stop(int id) {
         running.remove(id).close();
     }
 
+    /** Returns the broker with this id, or null if it is not running. */
     public EmbeddedBroker broker(int id) {
         return running.get(id);
     }

@@ -16,6 +16,7 @@ final class AcknowledgedOffsets {
         Arrays.fill(offsets, NONE);
     }
 
+    /** Stores the offset at which the record with this number was acknowledged. */
     synchronized void put(int number, long offset) {
         if (number >= offsets.length) {
             int length = offsets.length;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 final class GroupHistory {
 
-    /** The owner of a partition and the range of offsets that it committed in one generation or member epoch. */
+    /** The member that owned a partition in one generation or member epoch, and the lowest and highest offsets that it committed then. */
     private static final class Generation {
         private final String member;
         private long first;
@@ -28,7 +28,7 @@ final class GroupHistory {
     }
 
     private static final class Partition {
-        /** The numbers of the records that were read, indexed by offset. This is the reverse of the mapping for which the class is named. */
+        /** Maps each offset that was read to the number of its record. {@link AcknowledgedOffsets} serves only as a growable array here. */
         private final AcknowledgedOffsets read = new AcknowledgedOffsets();
         private final Map<Integer, Generation> generations = new TreeMap<>();
         /** The offset whose commit was acknowledged last. */
@@ -59,6 +59,7 @@ final class GroupHistory {
             this.next = partitions.get(partition).committed;
         }
 
+        /** Records that the member has read the record with this offset and number. A read out of order is reported later, by {@link #verify}. */
         void read(long offset, int number) {
             synchronized (GroupHistory.this) {
                 if (!begun && offset < next) {
@@ -73,12 +74,12 @@ final class GroupHistory {
         }
     }
 
-    /** Must be called when the partition is assigned to the member. */
+    /** Starts tracking a member's reads of a partition. Must be called when the partition is assigned to the member. */
     synchronized Session begin(int partition, String member) {
         return new Session(partition, member);
     }
 
-    /** Records an acknowledged commit. */
+    /** Records an acknowledged commit whose generation is unknown. Such a commit is not checked for ownership conflicts. */
     synchronized void committed(int partition, long offset) {
         partitions.get(partition).committed = offset;
     }
@@ -122,6 +123,7 @@ final class GroupHistory {
      * Asserts that the members read each partition in order, and that every acknowledged record was read.
      *
      * @param sent the offsets of the acknowledged records; a record's partition is its number modulo the number of partitions
+     * @param recordCount the number of records sent, including those that were not acknowledged
      */
     synchronized void verify(AcknowledgedOffsets sent, int recordCount) {
         assertThat(readViolations).as("reads that continue neither at the next offset nor from the committed offset").isEmpty();

@@ -50,9 +50,12 @@ public final class GroupLoad implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * @param topic    an existing, empty topic; the group id is derived from its name
-     * @param members  the number of concurrent group members
-     * @param protocol {@code classic} or {@code consumer}
+     * Starts the producer and the consumers. Call {@link #finish} and then {@link #verify} to check the outcome.
+     *
+     * @param topic an existing, empty topic; the group id is derived from its name
+     * @param members the number of concurrent group members
+     * @param protocol the group protocol: {@code classic} or {@code consumer}
+     * @param seed determines how many times each member polls before it leaves
      */
     public GroupLoad(String bootstrap, String topic, int partitions, int members, String protocol, long seed) {
         this.bootstrap = bootstrap;

@@ -50,7 +50,7 @@ public final class TransactionalLoad implements AutoCloseable {
 
     /**
      * Verifies that each committed transaction is visible completely and exactly once, that no other transaction is visible, and that the group's
-     * offsets are those that were committed.
+     * offsets are those that were committed. Must be called after {@link #finish}.
      */
     public void verify() {
         verify(history);
@@ -60,6 +60,7 @@ public final class TransactionalLoad implements AutoCloseable {
         assertThat(Checker.anomalies(history)).as("violations of exactly-once semantics").isEmpty();
     }
 
+    /** Returns the recorded transactions and the content of the topics, or null before {@link #finish}. */
     History history() {
         return history;
     }

@@ -38,8 +38,17 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
  * The tests that every metadata store must pass if several brokers share it. The store may contain data left by other tests.
  *
  * <p>The store numbers its changes in ascending order. A broker passes the last change number that it has seen to {@code changesSince}, or 0 for a
- * full snapshot; {@code Changes.changes()} is the number to pass next. A {@link Member} is a registered broker, and an incarnation is a number that
- * identifies one start of a broker, like Kafka's broker epoch. {@code decideAs} sets the controller epoch with which a connection writes.
+ * full snapshot. The result has these parts:
+ * <ul>
+ * <li>{@code changes()}: the change number to pass next.
+ * <li>{@code whole()}: whether the result is a full snapshot.
+ * <li>{@code topics()} and {@code gone()}: the topics that were created or changed, and those that were deleted, since the given number.
+ * <li>{@code deleted()}: all deleted topics whose logs may still exist. {@code forgetDeleted} removes topics from this set.
+ * <li>{@code settings()}: all configs that do not belong to a topic, or null if none of them has changed.
+ * </ul>
+ *
+ * <p>A {@link Member} is a registered broker, and an incarnation is a number that identifies one start of a broker, like Kafka's broker epoch. {@code
+ * decideAs} sets the controller epoch with which a connection writes. {@code releaseConfigs} clears the flag that marks a topic's configs as unknown.
  */
 public abstract class SharedStoreContract {
 
@@ -75,6 +84,7 @@ public abstract class SharedStoreContract {
         return new TopicRow(id, "t-" + id, false, false, List.of(row(0, 1, 0, 0), row(1, -1, -1, 0)), configs);
     }
 
+    /** Returns the number of the latest change in the store, whichever broker made it. */
     private static long lastChange(Access access) {
         return access.metadata.changesSince(0).changes();
     }
@@ -124,7 +134,7 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void aFollowerReadsOnlyTheAclsThatHaveChanged() {
+    void anotherBrokerReadsOnlyTheAclsThatHaveChanged() {
         a.metadata.createTopic(topic(Map.of())); // The first read of an empty store would be a full snapshot.
         List<String> keys = List.of(UUID.randomUUID().toString(), UUID.randomUUID().toString());
         Acl acl = Acl.allow("User:app", Acl.Operation.READ, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, "orders");
@@ -310,7 +320,7 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void oneOfManyBecomesTheController() throws Exception {
+    void exactlyOneCompetingBrokerBecomesTheController() throws Exception {
         int brokers = 3;
         List<Access> accesses = new ArrayList<>(List.of(a, b, access()));
         ExecutorService threads = Executors.newFixedThreadPool(brokers);

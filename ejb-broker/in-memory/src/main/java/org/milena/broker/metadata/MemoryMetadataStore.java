@@ -22,8 +22,10 @@ import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
 
 /**
- * A {@link MetadataStore} and {@link MemberStore} in memory, for brokers in tests. Each write of topics or configs gets the next change number, so
- * that a broker can read only what has changed since its last read. Thread-safe.
+ * A {@link MetadataStore} and {@link MemberStore} in memory, for brokers in tests. Thread-safe.
+ *
+ * <p>An instance is one broker's connection to the store. The brokers of a cluster each have their own instance, and share one {@link Data}. Each
+ * write of topics or configs gets the next change number, so that a broker can read only what has changed since its last read.
  */
 public class MemoryMetadataStore implements MetadataStore, MemberStore {
 
@@ -32,7 +34,9 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     /** The state that the stores of all brokers share; guarded by its own monitor. */
     static final class Data {
         private final Map<Uuid, TopicRow> topics = new LinkedHashMap<>();
+        /** The configs of all resources other than topics, by resource type, resource name and key. ACLs are stored as configs too. */
         private final Map<String, Map<String, Map<String, String>>> configs = new HashMap<>();
+        /** The deleted topics whose logs may still exist on some broker. */
         private final Set<Uuid> deleted = new HashSet<>();
         /** The latest incarnation of each broker id. An incarnation identifies one start, like Kafka's broker epoch; 0 only reserves the id. */
         private final Map<Integer, Long> incarnations = new HashMap<>();
@@ -50,12 +54,15 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         private long fullReadBelow = 1;
         /** The number of the last change of a resource other than a topic or an ACL. */
         private long lastConfigChange;
+        /** The broker id of the controller, or -1 if there is none. */
         private int controller = -1;
         private long controllerEpoch;
         /** The cluster's feature level. */
         private int level = 1;
+        /** The random secret that all brokers of the cluster share; null until the first broker requests it. */
         private byte[] secret;
 
+        /** Replaces the whole state with a copy of {@code other}, to simulate a database backup or restore. */
         void copyFrom(Data other) {
             replace(topics, other.topics);
             configs.clear();
@@ -131,6 +138,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         recordChange(row.id());
     }
 
+    /** Sets the controller epoch with which this broker writes from now on; see {@link #writeEpoch}. */
     @Override
     public void decideAs(long controllerEpoch) {
         synchronized (data) {
@@ -294,6 +302,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         }
     }
 
+    /** Removes the partitions from index {@code from} on, except those that have ever had a leader. */
     @Override
     public void removePartitions(Uuid topicId, int from) {
         synchronized (data) {
@@ -362,6 +371,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         return result;
     }
 
+    /** Clears the topic's {@code configsHeld} flag, which means that its configs are unknown and suspends retention and compaction. */
     @Override
     public void releaseConfigs(Uuid topicId) {
         synchronized (data) {

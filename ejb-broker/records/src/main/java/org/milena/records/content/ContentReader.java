@@ -73,7 +73,12 @@ public final class ContentReader {
         return new DecodedContent(decoded.format(), text, decoded.schema(), decoded.problem());
     }
 
-    /** Returns the beginning of decoded content as one line, or null for null content. */
+    /**
+     * Returns the beginning of the content as one line, or null for null content.
+     *
+     * @param decoded the result of {@link #decode} for this content
+     * @param length the maximum number of characters before the ellipsis; binary content is shown as its first 16 bytes instead
+     */
     public static String preview(Content content, DecodedContent decoded, int length) {
         if (content.isNull()) {
             return null;
@@ -87,6 +92,7 @@ public final class ContentReader {
         return PlainText.abbreviate(PlainText.escapeInvisible(line), length, text.length() < decoded.text().length());
     }
 
+    /** Decodes content for {@link Format#AUTO}: with its schema if it names one, and otherwise in the format that its bytes suggest. */
     private DecodedContent detect(Content content) {
         SchemaFrame frame = findSchemaFrame(content);
         if (frame == null) {
@@ -118,6 +124,7 @@ public final class ContentReader {
         };
     }
 
+    /** Returns the result for content that is shown as hex digits. {@code problem} is the reason why decoding failed, or null. */
     private static DecodedContent binary(String problem) {
         return DecodedContent.of(Format.HEX, null).withProblem(problem);
     }
@@ -176,7 +183,7 @@ public final class ContentReader {
         return decodeWithSchema(content, true);
     }
 
-    /** @param withBranches whether to also record which branch of each union a value has; an export needs that, but displaying does not */
+    /** @param withBranches whether to also record which branch of each Avro union a value uses; only needed to encode the value again */
     private SchemaContent decodeWithSchema(Content content, boolean withBranches) throws InvalidPayloadException {
         if (registry == null) {
             throw new RegistryClientException(Kind.UNAVAILABLE, "No schema registry is available", null);
@@ -224,7 +231,10 @@ public final class ContentReader {
                 : new ExportedContent("base64", Base64.getEncoder().encodeToString(content.bytes()));
     }
 
-    /** Like {@link #value(Content)}, but returns a number or a UUID string if that format is requested and the content fits it. */
+    /**
+     * Returns the value that a filter expression sees: a {@code Long} or a UUID string if {@code format} requests one and the content fits it, and
+     * otherwise the same as {@link #value(Content)}.
+     */
     public Object value(Content content, Format format) {
         DecodedContent decoded = format == Format.LONG || format == Format.INTEGER || format == Format.UUID ? decode(content, format) : null;
         if (decoded == null || decoded.text() == null || decoded.problem() != null) {

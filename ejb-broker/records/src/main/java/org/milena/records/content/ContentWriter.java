@@ -113,7 +113,7 @@ public final class ContentWriter {
         return JsonText.looksLikeJson(text) && JsonText.findError(text) == null ? Format.JSON : Format.TEXT;
     }
 
-    /** The inverse of {@link #write}, for the format that {@link #formatFor} returns. */
+    /** Converts bytes to editable text, from which {@link #write} restores them. {@code format} must be the result of {@link #formatFor}. */
     public static String text(byte[] bytes, Format format) {
         return bytes == null ? "" : new ContentReader(null).originalText(Content.of(bytes), format);
     }

@@ -23,12 +23,14 @@ public final class RecordMatcher {
 
     private final Filter filter;
     private final ContentReader reader;
+    /** The text conditions of the filter. Each of these four is null if its condition is empty. */
     private final TextSearch key;
     private final TextSearch value;
     private final TextSearch header;
     private final TextSearch anywhere;
-    /** The two sides of {@code name=text}; null if the header condition names no header. */
+    /** The name in a header condition of the form {@code name=text}; null if the condition names no header. */
     private final String headerName;
+    /** The text in a header condition of the form {@code name=text}; null if there is none, in which case any value matches. */
     private final TextSearch headerValue;
     private final Expression expression;
     private final BooleanSupplier cancelled;
@@ -66,6 +68,7 @@ public final class RecordMatcher {
         return text.isEmpty() ? null : new TextSearch(text);
     }
 
+    /** Returns whether the record meets all conditions. A rejected record that could not be fully examined is counted in {@link #skipped}. */
     public boolean matches(int partition, StoredRecord stored) {
         boolean matches = (key == null || checkCondition(() -> inKey(key, stored)))
                 && (value == null || checkCondition(() -> inValue(value, stored)))
@@ -134,7 +137,12 @@ public final class RecordMatcher {
         return false;
     }
 
-    /** @param reportBinary whether undecodable content counts as skipped; false for headers, which are often binary and have no format to select */
+    /**
+     * Returns whether the content contains the search text, either in its bytes or once decoded. Sets the skip reason if a match may have been
+     * missed.
+     *
+     * @param reportBinary whether undecodable content counts as skipped; false for headers, which are often binary and have no format to select
+     */
     private boolean inContent(TextSearch search, Content content, Format format, boolean reportBinary) {
         if (content.isNull()) {
             return false;

@@ -24,12 +24,13 @@ final class TextSearch {
     private final String folded;
     /** Like {@link #folded}, but with JSON escapes in the search text decoded. */
     private final String unescaped;
-    /** Whether comparing bytes is enough for ASCII content. */
+    /** Whether the search text is printable ASCII without spaces, backslashes or JSON punctuation, so that it can be compared as bytes. */
     private final boolean plain;
     /** The bytes that the search text denotes if it is read as hex digits; empty if it is not hex. */
     private final byte[] hex;
-    /** The search text encoded as a big-endian Long, and below as an Integer; null if it is not such a number. */
+    /** The search text encoded as a big-endian Long; null if it is not such a number. */
     private final byte[] asLong;
+    /** The search text encoded as a big-endian Integer; null if it is not such a number. */
     private final byte[] asInteger;
 
     /** @param text not blank */
@@ -96,11 +97,13 @@ final class TextSearch {
         return false;
     }
 
+    /** Returns whether decoded content contains the search text, once both are in their displayed form and folded by {@link #fold}. */
     boolean isInText(String text) {
         String displayed = fold(PlainText.escapeInvisible(JsonEscapes.decodeAll(text)));
         return displayed.contains(folded) || !unescaped.isEmpty() && displayed.contains(unescaped);
     }
 
+    /** Returns whether the search text consists of hex digits, and the bytes contain the byte sequence that those digits denote. */
     boolean isInHexOf(byte[] bytes) {
         for (int from = 0; hex.length > 0 && from <= bytes.length - hex.length; from++) {
             if (bytes[from] == hex[0] && Arrays.equals(bytes, from, from + hex.length, hex, 0, hex.length)) {

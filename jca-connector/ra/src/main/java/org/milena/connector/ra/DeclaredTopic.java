@@ -48,7 +48,11 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         return topic;
     }
 
-    /** @throws ResourceException if the declaration is invalid or the broker rejects it. If the broker is unreachable, creation is retried later */
+    /**
+     * Creates the topic if it does not exist. If the broker is unreachable, creation is retried in the background.
+     *
+     * @throws ResourceException if the declaration is invalid or the broker rejects it
+     */
     @Override
     public void setResourceAdapter(ResourceAdapter resourceAdapter) throws ResourceException {
         adapter = resourceAdapter;
@@ -73,7 +77,11 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         return adapter;
     }
 
-    /** @throws IllegalArgumentException if a property is invalid; the message names the property and its valid values */
+    /**
+     * Parses the properties into the topic's name, partition count, replication factor and configs.
+     *
+     * @throws IllegalArgumentException if a property is invalid; the message names the property and its valid values
+     */
     TopicDefinition definition() {
         if (topic == null) {
             throw new IllegalArgumentException("A declared topic needs the property topic, which is the name of the Kafka topic");
@@ -116,7 +124,7 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         return "Topic " + topic;
     }
 
-    // ---- Configuration properties. orBefore(value, null) turns an empty value into null, which means that the property is not set.
+    // ---- Configuration properties. orBefore(value, fallback) returns the fallback for a blank value; null means that the property is not set.
 
     public String getTopic() {
         return topic;

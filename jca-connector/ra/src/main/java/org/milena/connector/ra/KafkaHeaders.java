@@ -22,7 +22,7 @@ final class KafkaHeaders {
         this.headers = headers;
     }
 
-    /** Returns null if the record has no such header. */
+    /** Returns the value of the last header with this name, or null if the record has no such header. */
     byte[] lastValue(String name) {
         for (int i = headers.size() - 1; i >= 0; i--) {
             if (headers.get(i).key().equals(name)) {

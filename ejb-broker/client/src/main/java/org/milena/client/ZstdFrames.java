@@ -13,9 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Decompresses Zstandard data (RFC 8878) with any window size. The decompression library rejects windows over 8 MiB, which compression levels 20 to
- * 22 declare even for small inputs. Data with such a window is decompressed in one step instead of as a stream, after each frame header has been
- * rewritten to declare 8 MiB. The library then resolves back-references in its output buffer, whatever their distance.
+ * Decompresses Zstandard data (RFC 8878), working around a limit of the decompression library. The data is a sequence of frames. Each frame declares
+ * a window size, which is how far back the frame may refer to bytes that are already decompressed. The library rejects windows over 8 MiB, but
+ * compression levels 20 to 22 declare larger windows even for small inputs.
+ *
+ * <p>If all windows are within the limit, the data is decompressed as a stream. Otherwise each frame header is rewritten to declare 8 MiB, and all
+ * frames are decompressed into one array. The false window size does no harm, because the library then resolves back-references in that array,
+ * whatever their distance.
  */
 final class ZstdFrames {
 
@@ -47,8 +51,9 @@ final class ZstdFrames {
     /**
      * Returns a stream of the decompressed data.
      *
-     * @param bytes the compressed data; its frame headers may be overwritten
-     * @throws IOException if the data is corrupt, or needs more memory than {@link Decompression#MOST_AT_ONCE}
+     * @param bytes contains the compressed data from {@code offset} to its end; the frame headers may be overwritten
+     * @throws IOException if the data is corrupt, or if it must be decompressed into one array and exceeds that array's maximum size of {@value
+     *     Decompression#MOST_AT_ONCE} bytes
      */
     static InputStream open(byte[] bytes, int offset) throws IOException {
         List<Frame> frames = new ArrayList<>(1);
@@ -63,9 +68,10 @@ final class ZstdFrames {
         if (frames.stream().allMatch(frame -> frame.window() <= MAX_WINDOW_BYTES)) {
             return new ZstdInputStream(new ByteArrayInputStream(bytes, offset, bytes.length - offset));
         }
-        return new ByteArrayInputStream(decompress(bytes, frames));
+        return new ByteArrayInputStream(decompressIntoArray(bytes, frames));
     }
 
+    /** Reads the headers of the frame at the buffer's position without decompressing it, and advances the buffer to the end of the frame. */
     private static Frame parseFrame(ByteBuffer in) throws IOException {
         if (in.getInt() != MAGIC) {
             throw new IOException("the zstd data does not begin with a frame header");
@@ -75,8 +81,9 @@ final class ZstdFrames {
         if ((descriptor & DICTIONARY_ID_MASK) != 0) {
             throw new IOException("the zstd data requires a dictionary, which Kafka does not support");
         }
+        // A single-segment frame has no window descriptor: its window is as large as its decompressed content.
         long window = singleSegment ? 0 : windowSize(in.get());
-        long size = contentSize(in, descriptor >> 6 & 3, singleSegment);
+        long contentBytes = readContentSize(in, descriptor >> 6 & 3, singleSegment);
         int blocksOffset = in.position();
         long maxBytes = 0;
         for (boolean last = false; !last; ) {
@@ -90,17 +97,23 @@ final class ZstdFrames {
         }
         boolean hasChecksum = (descriptor & CHECKSUM_FLAG) != 0;
         in.position(in.position() + (hasChecksum ? 4 : 0));
-        return new Frame(blocksOffset, in.position(), singleSegment ? size : window, size < 0 ? maxBytes : Math.min(size, maxBytes), hasChecksum);
+        return new Frame(blocksOffset, in.position(), singleSegment ? contentBytes : window,
+                contentBytes < 0 ? maxBytes : Math.min(contentBytes, maxBytes), hasChecksum);
     }
 
+    /** Decodes a window descriptor into bytes. Its upper five bits are an exponent, and its lower three bits add eighths of that power of two. */
     private static long windowSize(byte descriptor) {
         long base = 1L << 10 + (descriptor >> 3 & 31);
         return base + base / 8 * (descriptor & 7);
     }
 
-    /** Reads the decompressed size from a frame header. Returns -1 if the header does not contain it. */
-    private static long contentSize(ByteBuffer in, int flag, boolean singleSegment) {
-        return switch (flag) {
+    /**
+     * Reads the decompressed size from a frame header. Returns -1 if the header does not contain it.
+     *
+     * @param sizeFlag the two bits of the frame header descriptor that select the width of the size field
+     */
+    private static long readContentSize(ByteBuffer in, int sizeFlag, boolean singleSegment) {
+        return switch (sizeFlag) {
             case 0 -> singleSegment ? in.get() & 0xff : -1;
             case 1 -> (in.getShort() & 0xffff) + 256;
             case 2 -> in.getInt() & 0xffffffffL;
@@ -108,9 +121,9 @@ final class ZstdFrames {
         };
     }
 
-    private static byte[] decompress(byte[] bytes, List<Frame> frames) throws IOException {
+    private static byte[] decompressIntoArray(byte[] bytes, List<Frame> frames) throws IOException {
         long maxBytes = frames.stream().mapToLong(Frame::maxBytes).sum();
-        byte[] output = new byte[(int) Math.min(maxBytes, Decompression.MOST_AT_ONCE)];
+        byte[] output = new byte[(int) Math.min(maxBytes, Decompression.MOST_AT_ONCE)]; // a cap in bytes, which bounds the heap use
         ZstdDecompressor zstd = new ZstdDecompressor();
         int length = 0;
         for (Frame frame : frames) {

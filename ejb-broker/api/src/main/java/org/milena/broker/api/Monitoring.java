@@ -11,8 +11,9 @@ import java.util.List;
 public interface Monitoring {
 
     /**
-     * Returns a number that changes whenever records, offsets, topics, groups, configs, traffic, connections or disks have changed. It is
-     * meant to be polled every few seconds while a page is open. Memory use, threads and ages are ignored, because they change constantly.
+     * Returns a change indicator: a number that changes whenever records, offsets, topics, groups, configs, traffic, connections or disks have
+     * changed. A dashboard polls it every few seconds, and refreshes when it differs from the previous value. Memory use, thread counts and values
+     * that merely grow with time are ignored, because they change constantly.
      */
     long changes();
 
@@ -29,8 +30,8 @@ public interface Monitoring {
     List<String> singleCopies();
 
     /**
-     * Returns the sorted ids of the live brokers that are the preferred leader of less than half the average number of partitions. A broker that has
-     * just joined is an example.
+     * Returns the sorted ids of the live brokers that are the preferred leader of too few partitions: fewer than half the average per broker. A
+     * broker that has just joined is an example.
      */
     List<Integer> underusedBrokers();
 
@@ -104,10 +105,11 @@ public interface Monitoring {
      * The latency of one request type. It excludes delays that the client requested, such as the time a fetch waits for records.
      *
      * @param request Kafka's name of the request type, such as {@code Produce}
+     * @param count the number of requests measured
      * @param medianMs the median, accurate to a few percent
      * @param p99Ms the 99th percentile, accurate to a few percent
-     * @param waits whether this request type waits for other members of a group. Its latency then does not indicate a slow broker, and it is listed
-     *     last
+     * @param waits whether this request type waits for other members of a group. A high latency then does not indicate a slow broker, so such
+     *     request types are listed last
      */
     record RequestTimes(String request, long count, double medianMs, double p99Ms, double maxMs, boolean waits) {
     }
@@ -137,8 +139,8 @@ public interface Monitoring {
      * @param old whether the version is no longer maintained or is too old to report its name
      * @param requests if the name is unknown, the request versions in use, such as {@code Produce 7, Fetch 4}; "" until the client sends
      *     requests
-     * @param sources the origins of the connections, most connections first; at most {@value #MAX_SOURCES}
-     * @param sourceCount the total number of origins
+     * @param sources the connections, grouped by where they come from, most connections first; at most {@value #MAX_SOURCES}
+     * @param sourceCount the total number of sources, including those that the list omits
      */
     record Client(String name, String version, boolean guessed, boolean old, int connections, String requests, List<Source> sources,
                   int sourceCount) {
@@ -196,7 +198,7 @@ public interface Monitoring {
      */
     record Certificate(String listener, String subject, Instant notBefore, Instant notAfter, boolean reloadFailed) {
 
-        private static final Duration NOTICE = Duration.ofDays(30);
+        private static final Duration RENEWAL_WARNING_PERIOD = Duration.ofDays(30);
 
         /**
          * Returns true if less than 30 days and less than a quarter of the certificate's lifetime remain. The second condition avoids false
@@ -204,7 +206,7 @@ public interface Monitoring {
          */
         public boolean needsRenewal(Instant now) {
             Duration left = Duration.between(now, notAfter);
-            return left.compareTo(NOTICE) < 0 && left.compareTo(Duration.between(notBefore, notAfter).dividedBy(4)) < 0;
+            return left.compareTo(RENEWAL_WARNING_PERIOD) < 0 && left.compareTo(Duration.between(notBefore, notAfter).dividedBy(4)) < 0;
         }
     }
 }

@@ -53,13 +53,16 @@ public final class AccessControl implements AutoCloseable {
     private final BrokerConfig config;
     private final BrokerClock clock;
     private final ScheduledThreadPoolExecutor scheduler;
-    /** Runs changes to credentials, which block on the store. This executor and the next two start their threads only on the first task. */
+    /** Runs changes to credentials, which block on the store. Like the two executors below, it starts no thread before its first task. */
     private final ExecutorService credentialChanges;
+    /** Hashes the passwords of SASL logins, which is slow. */
     private final ExecutorService hashing;
     /** Runs the queries of {@link CatchUp}, which let a login see the changes that another broker has just made to a user. */
     private final ScheduledThreadPoolExecutor userRefreshThreads;
-    private final AdministratorPassword administrator;
+    private final AdministratorPassword adminPassword;
+    /** Stores and searches the audit entries. */
     private final StoredAudit trail;
+    /** Turns administrative requests into audit entries, and passes them to {@link #trail}. */
     private final AuditLog audit;
     private final UserDirectory users;
     private final PasswordMechanisms mechanisms;
@@ -76,8 +79,9 @@ public final class AccessControl implements AutoCloseable {
      *
      * @param previousState provides the values that a change replaces, for the audit trail
      * @param consolePath   the path of the console on the application server's HTTP port
-     * @param securityLevel whether all brokers run a release that supports ACLs, quotas and SCRAM credentials
-     * @param release04Gate whether all brokers run release 0.4 or later
+     * @param securityLevel tells whether all brokers run a release that supports ACLs, quotas and SCRAM credentials
+     * @param release04Gate tells whether all brokers run release 0.4 or later
+     * @param passwordIterations the PBKDF2 iterations for a password that a person chose; normally {@link #PASSWORD_ITERATIONS}
      * @throws org.apache.kafka.common.config.ConfigException if a config is invalid; the message names the key, the value and the allowed values
      */
     public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, PreviousState previousState,
@@ -86,7 +90,7 @@ public final class AccessControl implements AutoCloseable {
         this.config = config;
         this.clock = clock;
         CompanyLogin companyLogin = CompanyLogin.of(config);
-        administrator = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath,
+        adminPassword = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath,
                 config.listenerConfigs().stream().anyMatch(listener -> listener.usesTls() || listener.usesSasl()));
         scheduler = new ScheduledThreadPoolExecutor(1, threads);
         credentialChanges = Executors.newFixedThreadPool(1, threads);
@@ -98,13 +102,13 @@ public final class AccessControl implements AutoCloseable {
         audit = new AuditLog(previousState, trail::add);
         Passwords passwords = new Passwords(passwordIterations);
         users = new UserDirectory(store, clock, audit, companyLogin, passwords, securityLevel, release04Gate, credentialChanges,
-                administrator::onPasswordChanged);
+                adminPassword::onPasswordChanged);
         mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }
 
     /** Creates the first administrator if there are no users, and starts the periodic maintenance. */
     public void start() {
-        administrator.createIfNoUsers(users);
+        adminPassword.createIfNoUsers(users);
         scheduler.scheduleWithFixedDelay(this::runMaintenance, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -121,9 +125,9 @@ public final class AccessControl implements AutoCloseable {
     }
 
     /**
-     * Reloads all users if the audit trail has a new entry, because every change to a user is audited. The entry is missing if the other broker
-     * stopped between the change and the audit write, so all users are also reloaded periodically. The cache of the latest audit entries expires at
-     * the same times.
+     * Picks up the changes that other brokers have made to users. Every such change is audited, so a new audit entry triggers a full reload. A broker
+     * may stop between a change and its audit entry, so there is also a full reload once a minute. Each full reload also expires the cache of the
+     * latest audit entries.
      */
     void refreshUsers() {
         long lastAuditId = store.lastAuditId();
@@ -139,7 +143,7 @@ public final class AccessControl implements AutoCloseable {
 
     private void runMaintenance() {
         try {
-            administrator.resetIfRequested(users);
+            adminPassword.resetIfRequested(users);
             trail.write();
             if (maintenanceTicks++ % TICKS_PER_HOUSEKEEPING == 0) {
                 audit.summarizeProducedRecords();
@@ -188,15 +192,18 @@ public final class AccessControl implements AutoCloseable {
         return users.serviceLogins();
     }
 
+    /** Returns the SASL mechanisms that authenticate the stored users on the Kafka listeners. */
     public PasswordMechanisms mechanisms() {
         return mechanisms;
     }
 
+    /** Creates the handlers for Kafka's requests that describe and alter SCRAM credentials. */
     public ScramCredentialApis scramApis() {
-        return new ScramCredentialApis(users, new ScramCredentials(users.accounts(), users.changes(), administrator::onPasswordChanged), this::userOf,
+        return new ScramCredentialApis(users, new ScramCredentials(users.accounts(), users.changes(), adminPassword::onPasswordChanged), this::userOf,
                 credentialChanges);
     }
 
+    /** Returns the interface for reading the audit entries. */
     public AuditTrail trail() {
         return trail;
     }
@@ -205,6 +212,7 @@ public final class AccessControl implements AutoCloseable {
         return authorizer;
     }
 
+    /** Returns the interface for recording changes as audit entries. */
     public AuditLog audit() {
         return audit;
     }

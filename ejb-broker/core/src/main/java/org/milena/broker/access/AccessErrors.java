@@ -10,24 +10,32 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 
-/** Builds the exceptions and messages for operations that are unauthorized or invalid. */
+/** Builds the exceptions and messages for operations that are unauthorized or invalid, and checks for the administrator role. */
 final class AccessErrors {
 
     private AccessErrors() {
     }
 
+    /** Returns an exception with the code, name and retriability of a Kafka error. */
     static OperationException refused(Errors error, String message) {
         return new OperationException(error.code(), error.name(), error.exception() instanceof RetriableException, message);
     }
 
+    /** Returns an {@code INVALID_REQUEST} exception. */
     static OperationException invalid(String message) {
         return refused(Errors.INVALID_REQUEST, message);
     }
 
+    /** Returns an {@code INVALID_REQUEST} exception whose type shows that the user name is at fault. */
     static OperationException invalidUserName(String message) {
         return new InvalidUserNameException(invalid(message));
     }
 
+    /**
+     * Throws {@code CLUSTER_AUTHORIZATION_FAILED} unless the caller is an administrator.
+     *
+     * @param user the stored user with the caller's name; empty if there is none
+     */
     static void checkAdministrator(Optional<User> user, Caller caller) {
         if (user.isEmpty() || user.get().role() != Role.ADMINISTRATOR) {
             throw refused(Errors.CLUSTER_AUTHORIZATION_FAILED, user.map(known -> missingRoleMessage(known, Role.ADMINISTRATOR))

@@ -13,8 +13,8 @@ import org.milena.broker.api.access.Users.Token;
 import org.milena.broker.handler.audit.AuditedChange;
 
 /**
- * Stores users, tokens, cluster secrets and the audit trail: in the metadata database, or in memory for unit tests. Every method blocks, and its
- * change is durable when it returns.
+ * Stores users, tokens, cluster secrets and the audit trail: in the metadata database, or in memory for unit tests. A cluster secret is a
+ * named string that all brokers share. Every method blocks, and its change is durable when it returns.
  */
 public interface AccessStore {
 
@@ -25,6 +25,7 @@ public interface AccessStore {
         return name.length() <= MAX_SIMPLE_NAME_LENGTH && name.indexOf(':') < 0;
     }
 
+    /** Returns all users with their credentials. */
     List<StoredUser> users();
 
     /** Returns a counter that increases with each change to a user or token, except those made by release 0.2. Costs one short query. */
@@ -73,6 +74,7 @@ public interface AccessStore {
      */
     String updateSecret(String name, UnaryOperator<String> change);
 
+    /** Returns the tokens of all users. */
     List<StoredToken> tokens();
 
     void add(StoredToken token);
@@ -100,12 +102,12 @@ public interface AccessStore {
     /**
      * A user with its credentials.
      *
-     * @param password          the password hash in the format of release 0.2 (see {@link Password}), or null
+     * @param password          the password hash that brokers of release 0.2 verify (see {@link Password}), or null
      * @param passwordChangedAt when the password was last changed; also set when the user is created and when its sessions are ended
      * @param id                distinguishes the user from a deleted one of the same name
      * @param linked            whether a principal of the same name that was authenticated externally gets this user's role
      * @param scram             the SCRAM keys of the user's {@link Password}, or null
-     * @param binding           the single sign-on identity of a {@linkplain User#company() company user}; null if the user has none
+     * @param binding           the OIDC identity of a {@linkplain User#company() single sign-on user}; null if the user has none
      */
     record StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram, Binding binding) {
 
@@ -131,8 +133,8 @@ public interface AccessStore {
             return new StoredUser(user, password, passwordChangedAt, id, newLinked, scram, binding);
         }
 
-        StoredUser withPassword(String legacyHash, String keys, Instant changedAt) {
-            return new StoredUser(user, legacyHash, changedAt, id, linked, keys, binding);
+        StoredUser withPassword(String legacyHash, String scramKeys, Instant changedAt) {
+            return new StoredUser(user, legacyHash, changedAt, id, linked, scramKeys, binding);
         }
 
         StoredUser withBinding(Binding newBinding) {
@@ -144,7 +146,7 @@ public interface AccessStore {
             return withPassword(password, scram, now);
         }
 
-        /** Null if the user is not bound. */
+        /** Returns the OIDC identity that is bound to the user, or null if there is none. */
         OidcIdentity identity() {
             return binding == null ? null : binding.identity();
         }
@@ -157,10 +159,10 @@ public interface AccessStore {
     }
 
     /**
-     * Binds a user to the single sign-on identity that may log in as that user. The store rejects a second user with the same identity.
+     * Binds a user to the OIDC identity that may log in as that user. The store rejects a second user with the same identity.
      *
-     * @param tokenCeiling the role that the user had when it was bound, if it had tokens then; else null. If the user later logs in with a higher
-     *                     role, its tokens are revoked
+     * @param tokenCeiling the highest role at which the tokens that predate the binding stay valid, which is the user's role at the time of binding.
+     *     A login with a higher role revokes the user's tokens. Null if the user had no tokens
      */
     record Binding(OidcIdentity identity, Role tokenCeiling) {
     }

@@ -13,7 +13,8 @@ import org.milena.broker.api.operation.Caller;
 
 /**
  * Creates the first administrator, and resets its password if it is lost. A reset is requested by creating the file {@value #RESET_FILE} in the
- * data directory, which only an operator of the application server can do.
+ * data directory, which only an operator of the application server can do. Unless a password is configured, a random one is generated and written
+ * to the file {@value #PASSWORD_FILE} in the same directory.
  */
 final class AdministratorPassword {
 
@@ -26,17 +27,17 @@ final class AdministratorPassword {
     private final Path directory;
     private final String configuredPassword;
     private final String consolePath;
-    private final boolean secured;
+    private final boolean hasSecureListener;
     /** Set when the reset file could not be deleted, so that the error is logged only once. Cleared when the file is gone. */
     private boolean resetFileUndeletable;
 
     /**
      * @param configuredPassword the password to set, or null to generate a random one each time
      * @param consolePath        the path of the console on the application server's HTTP port
-     * @param secured            whether a listener uses TLS or SASL; the password is then logged only if it cannot be written to the file
+     * @param hasSecureListener  whether a listener uses TLS or SASL; the password is then logged only if it cannot be written to the file
      */
-    AdministratorPassword(Path directory, String configuredPassword, String consolePath, boolean secured) {
-        this.secured = secured;
+    AdministratorPassword(Path directory, String configuredPassword, String consolePath, boolean hasSecureListener) {
+        this.hasSecureListener = hasSecureListener;
         this.directory = directory;
         this.configuredPassword = configuredPassword;
         this.consolePath = consolePath;
@@ -45,7 +46,7 @@ final class AdministratorPassword {
     /** Creates the administrator if there are no users yet. Called at startup. */
     void createIfNoUsers(UserDirectory users) {
         if (users.accounts().all().findAny().isEmpty()
-                && !setPassword(password -> users.passwordChanges().makeFirstAdministrator(SERVER_CALLER, NAME, password, origin()))) {
+                && !setPassword(password -> users.passwordChanges().makeFirstAdministrator(SERVER_CALLER, NAME, password, passwordOrigin()))) {
             LOG.log(Level.INFO, "Another broker of the cluster has just created the console user {0}; see its log for the password. "
                     + "If the password is lost, create the file {1} to generate a new one", NAME, directory.resolve(RESET_FILE));
         }
@@ -70,15 +71,17 @@ final class AdministratorPassword {
             return;
         }
         setPassword(password -> {
-            users.passwordChanges().makeAdministrator(SERVER_CALLER, NAME, password, origin());
+            users.passwordChanges().makeAdministrator(SERVER_CALLER, NAME, password, passwordOrigin());
             return true;
         });
     }
 
     /**
-     * Writes the password file before the user is stored, so that a crash in between cannot leave an administrator with an unknown password.
+     * Gives the administrator the configured or a generated password, and logs how to log in. A generated password is written to the password
+     * file before the user is stored, so that a crash in between cannot leave an administrator with an unknown password.
      *
      * @param createAdministrator stores the administrator with the given password, and returns whether it did
+     * @return false if another broker created the administrator first
      */
     private boolean setPassword(Predicate<String> createAdministrator) {
         String password = configuredPassword == null ? Secrets.newPassword() : configuredPassword;
@@ -92,13 +95,14 @@ final class AdministratorPassword {
         return true;
     }
 
+    /** Returns the end of the log message, which either quotes a generated password or names the file that contains it. */
     private String passwordHint(String password, boolean written) {
         String file = directory.resolve(PASSWORD_FILE) + ", which only its owner can read";
-        return written && secured ? "the password in " + file
+        return written && hasSecureListener ? "the password in " + file
                 : "the password " + password + " and change it there. " + (written ? "It is also in " + file : "It is not stored anywhere else");
     }
 
-    private Password.Origin origin() {
+    private Password.Origin passwordOrigin() {
         return configuredPassword == null ? Password.Origin.GENERATED : Password.Origin.CHOSEN;
     }
 

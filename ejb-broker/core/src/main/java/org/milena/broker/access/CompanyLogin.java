@@ -16,9 +16,11 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.text.Utf8;
 
 /**
- * Login through a reverse proxy that authenticates users against the company's directory, and passes the user name and the groups in HTTP headers.
- * The headers are trusted only if the request comes from a configured proxy address, because any client can set a header. This class also maps
- * groups to roles.
+ * The configured rules for single sign-on: which reverse proxies may name a user, and which role each of a user's groups grants. The role mapping
+ * applies to logins through a proxy and through an OIDC provider.
+ *
+ * <p>A proxy authenticates users against the company's directory, and passes the user name and the groups in HTTP headers. The headers are trusted
+ * only if the request comes from a configured proxy address, because any client can set a header.
  */
 final class CompanyLogin {
 
@@ -47,14 +49,14 @@ final class CompanyLogin {
         String header = config.text(USER_HEADER);
         List<AddressRange> proxies = config.list(PROXIES).stream().map(text -> AddressRange.parse(text).orElseThrow(() -> new ConfigException(PROXIES,
                 text, "It must be an IP address, or a CIDR range such as 10.1.0.0/16"))).toList();
-        Map<String, Role> roles = roles(config.list(ROLES));
+        Map<String, Role> roles = parseRoleMappings(config.list(ROLES));
         if (header != null && (proxies.isEmpty() || roles.isEmpty())) {
             throw new ConfigException(USER_HEADER, header, "It also requires " + PROXIES + " and " + ROLES);
         }
         return new CompanyLogin(header, config.text(GROUPS_HEADER), proxies, roles);
     }
 
-    private static Map<String, Role> roles(List<String> mappings) {
+    private static Map<String, Role> parseRoleMappings(List<String> mappings) {
         Map<String, Role> roles = new HashMap<>();
         for (String text : mappings) {
             int colon = text.lastIndexOf(':');
@@ -72,7 +74,14 @@ final class CompanyLogin {
     record Identity(String name, Set<String> groups) {
     }
 
-    /** Returns empty if proxy login is not configured, the request is not from a trusted proxy, or it has no user header. */
+    /**
+     * Returns the user that a trusted proxy names in the headers of a request.
+     *
+     * @param headers returns all values of the named header
+     * @param address the peer address that the application server reports for the request
+     * @return empty if proxy login is not configured, the request is not from a trusted proxy, or it has no user header
+     * @throws LoginRefusedException if the user header is repeated, or if the address may have been taken from a forwarding header
+     */
     Optional<Identity> identify(Function<String, List<String>> headers, String address) throws LoginRefusedException {
         if (userHeader == null || address == null || proxies.stream().noneMatch(range -> range.contains(address))) {
             return Optional.empty();
@@ -97,13 +106,16 @@ final class CompanyLogin {
     }
 
     /**
-     * Returns the highest role that any of the groups is mapped to. Earlier releases decoded the header as Latin-1, and existing mappings may use the
-     * resulting garbled group names, so that spelling matches too.
+     * Returns the highest role that any of the groups is mapped to. Earlier releases decoded the groups header as Latin-1, and existing mappings may
+     * use the resulting garbled group names, so that spelling matches too.
+     *
+     * @param userName used only in the error message
+     * @throws LoginRefusedException if no group is mapped to a role
      */
-    Role role(String name, Collection<String> groups) throws LoginRefusedException {
+    Role role(String userName, Collection<String> groups) throws LoginRefusedException {
         return Stream.concat(groups.stream().flatMap(group -> Stream.of(group, Utf8.asLatin1(group))), Stream.of(ANY_GROUP))
                 .map(roles::get).filter(role -> role != null).max(Role::compareTo)
-                .orElseThrow(() -> refused("None of the groups of " + name + " is mapped to a role. An administrator can map groups "
+                .orElseThrow(() -> refused("None of the groups of " + userName + " is mapped to a role. An administrator can map groups "
                         + "to roles in " + ROLES));
     }
 

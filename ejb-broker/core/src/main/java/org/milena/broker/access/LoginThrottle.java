@@ -10,9 +10,11 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.common.retry.Backoff;
 
 /**
- * Delays login attempts after failures. The backoff grows with the failures for a user name from all addresses, and with the failures from an
- * address for all names. It applies only to an address that has failed itself, and runs from that address's last failure, so an attacker cannot lock
- * out a user at another address. Thread-safe.
+ * Delays login attempts after failures. An attempt must wait for the longer of two backoffs. One grows with the failures for the user name, from all
+ * addresses. The other grows with the failures from the address, for all names.
+ *
+ * <p>The backoff for a name applies only to addresses from which a login with that name has failed, and runs from that address's last such failure.
+ * An attacker therefore cannot lock out a user who logs in from another address. Thread-safe.
  */
 final class LoginThrottle {
 
@@ -70,7 +72,10 @@ final class LoginThrottle {
         return waitMs(name, network, knownLogins.contains(new Key(name, network)) ? noFailures() : recentFailures(new Key(null, network)));
     }
 
-    /** Kafka clients retry a wrong password indefinitely, so each user name counts against the address only once. */
+    /**
+     * Counts a failed login on the Kafka port. Kafka clients retry a wrong password indefinitely, so each user name counts against the address only
+     * once.
+     */
     synchronized void recordKafkaFailure(String name, String address) {
         String network = network(address);
         if (recentFailures(new Key(name, network)).count == 0) {

@@ -11,13 +11,16 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
  */
 final class Passwords {
 
-    /** Kafka's default. More iterations would not strengthen a random password, and a SCRAM client computes them for every connection. */
+    /**
+     * The PBKDF2 iterations for a generated password: Kafka's default. More would not strengthen a random password, and a SCRAM client computes them
+     * for every connection.
+     */
     static final int GENERATED_ITERATIONS = 4096;
     static final int SALT_BYTES = 16;
     /** For passwords that a person chose: OWASP's recommendation for PBKDF2 with SHA-512. */
     static final int CHOSEN_ITERATIONS = 210_000;
 
-    private final byte[] quickKey = Secrets.randomBytes(32);
+    private final byte[] hmacKey = Secrets.randomBytes(32);
     private final int chosenIterations;
 
     Passwords(int chosenIterations) {
@@ -49,10 +52,11 @@ final class Passwords {
     }
 
     /**
-     * Verifies the password. Slow. A failure is padded to the PBKDF2 iterations of a password that a person chose, so that timing does not
-     * reveal whether a user exists.
+     * Verifies the password. Slow. After a mismatch, dummy PBKDF2 iterations make the call take as long as for a password that a person chose, so
+     * that timing does not reveal whether a user exists.
      *
-     * @param password null if there is no such user, or it has no password
+     * @param text     the plaintext that the client has sent
+     * @param password the stored keys; null if there is no such user, or it has no password
      */
     boolean matches(String text, Password password) {
         if (password != null && matchesUnpadded(text, password)) {
@@ -80,6 +84,6 @@ final class Passwords {
     }
 
     private byte[] quickHash(String text) {
-        return ScramKeys.hmac(ScramMechanism.SCRAM_SHA_256, quickKey, text);
+        return ScramKeys.hmac(ScramMechanism.SCRAM_SHA_256, hmacKey, text);
     }
 }

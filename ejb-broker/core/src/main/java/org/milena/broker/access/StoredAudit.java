@@ -89,7 +89,10 @@ final class StoredAudit implements AuditTrail {
         }
     }
 
-    /** If the database is reachable but rejects the batch, appends entry by entry, so that no entry blocks those behind it. Drops nothing. */
+    /**
+     * Appends {@link #batch} to the store. If the database is reachable but rejects the batch, the entries are appended one by one, so that {@link
+     * #appendSingle} can repair the entry at fault. If this method throws, the unwritten entries remain in the batch.
+     */
     private void appendBatch() {
         try {
             store.append(batch);
@@ -191,6 +194,7 @@ final class StoredAudit implements AuditTrail {
         return (change.topic() == null || limits.topics().test(change.topic())) && (change.group() == null || limits.groups().test(change.group()));
     }
 
+    /** Deletes the entries older than {@code before}, and the oldest entries in excess of {@code maxEntries}. */
     void prune(Instant before, long maxEntries) {
         store.pruneAudit(before, maxEntries);
         expireCache();

@@ -30,9 +30,9 @@ import org.milena.broker.text.Utf8;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Implements {@link Users} for one broker. This class itself changes a user's role, its limits (the topic and group prefixes that it may access) and
- * its link to external logins. Passwords, tokens and logins are delegated to components that share one {@link Accounts}, the in-memory copy of all
- * users. Thread-safe; changes and password logins block.
+ * Implements {@link Users} for one broker. This class itself changes a user's role, the user's limits (the topic and group prefixes that the user may
+ * access), and whether {@linkplain #setLinked external logins} of the same name get that role. Passwords, tokens and logins are delegated to
+ * components that share one {@link Accounts}, the in-memory copy of all users. Thread-safe; changes and password logins block.
  *
  * <p>A {@code loginExpiry} parameter is the caller's {@link Login#expiry}. It keeps a caller with an expiring token from creating credentials that
  * outlive the token.
@@ -41,7 +41,9 @@ final class UserDirectory implements Users {
 
     private final CompanyLogin companyLogin;
     private final Accounts accounts;
+    /** Validates changes to users, runs them one at a time, and audits them. */
     private final UserChanges changes;
+    /** Lets a login wait until the changes that other brokers have just made to users are in memory. */
     private final CatchUp catchUp;
     private final Tokens tokens;
     private final SingleSignOn singleSignOn;
@@ -51,7 +53,7 @@ final class UserDirectory implements Users {
     private final ServiceLogins serviceLogins;
 
     /**
-     * @param release04Gate   whether all brokers run release 0.4 or later
+     * @param release04Gate   tells whether all brokers run release 0.4 or later
      * @param background      derives new SCRAM keys after a login, if the stored ones are outdated; may block on the store
      * @param passwordChanged receives the name of each user whose password was changed
      */
@@ -65,11 +67,11 @@ final class UserDirectory implements Users {
         singleSignOn = new SingleSignOn(accounts, changes, catchUp, companyLogin, securityLevel, release04Gate);
         passwordChanges = new PasswordChanges(accounts, changes, passwords, securityLevel, passwordChanged);
         LoginThrottle throttle = new LoginThrottle(clock);
-        logins = new PasswordLogins(accounts, passwords, throttle, catchUp, (account, text) -> {
+        logins = new PasswordLogins(accounts, passwords, throttle, catchUp, (account, plaintext) -> {
             try {
-                background.execute(() -> passwordChanges.renew(account, text));
+                background.execute(() -> passwordChanges.renew(account, plaintext));
             } catch (RejectedExecutionException stopping) {
-                // The password is renewed by the first login after the restart.
+                // The broker is shutting down. The new SCRAM keys are derived by the first login after the restart.
             }
         });
         kafkaLogins = new KafkaLogins(accounts, passwords, logins, throttle, catchUp);
@@ -141,6 +143,7 @@ final class UserDirectory implements Users {
         return owner;
     }
 
+    /** Returns the owner and the expiry of a valid token. If the token is not in memory, waits for a reload of the users before refusing it. */
     private Login resolveToken(String token) throws LoginRefusedException {
         Optional<StoredToken> storedToken = tokens.use(token).or(() -> {
             catchUp.await(false).join(); // false: the token is not in memory; another broker may just have created it
@@ -169,12 +172,12 @@ final class UserDirectory implements Users {
         // Earlier releases decoded non-ASCII names wrongly. A user that was stored under such a name must keep its limits and tokens.
         String storedName = Stream.of(name, Utf8.asLatin1(name), Utf8.asSignExtended(name))
                 .filter(each -> find(each).filter(User::company).isPresent()).findFirst().orElse(name);
-        return upsertCompanyUser(storedName, companyLogin.role(name, groups), address);
+        return upsertSingleSignOnUser(storedName, companyLogin.role(name, groups), address);
     }
 
     @Override
     public User loginByOidc(String name, Set<String> groups, String address) throws LoginRefusedException {
-        return upsertCompanyUser(name, companyLogin.role(name, groups), address);
+        return upsertSingleSignOnUser(name, companyLogin.role(name, groups), address);
     }
 
     @Override
@@ -192,8 +195,8 @@ final class UserDirectory implements Users {
         singleSignOn.rebind(caller, user, identity, loginExpiry);
     }
 
-    /** Creates a company user, which a trusted proxy or an OIDC provider authenticates, or updates its role. */
-    private User upsertCompanyUser(String name, Role role, String address) throws LoginRefusedException {
+    /** Creates a {@linkplain User#company single sign-on user}, whom a trusted proxy or an OIDC provider authenticates, or updates the role. */
+    private User upsertSingleSignOnUser(String name, Role role, String address) throws LoginRefusedException {
         User existing = find(name).orElse(null);
         if (existing != null && existing.company() && existing.role() == role) {
             return existing;
@@ -201,13 +204,13 @@ final class UserDirectory implements Users {
         User user = UserChanges.companyUser(name, role, existing);
         try {
             changes.checkUserName(name);
-            UserChanges.checkCompanyUser(existing);
+            UserChanges.checkCompanyUser(existing); // throws if a local user has this name
             changes.run(new Caller(name, Caller.Origin.CONSOLE, address), existing == null ? "CreateUser" : "AlterUser", name,
                     UserChanges.describe(existing), UserChanges.describe(user), () -> accounts.update(name, stored -> {
                         if (stored == null) {
                             return changes.newUser(user);
                         }
-                        UserChanges.checkCompanyUser(stored.user()); // another broker may just have created it
+                        UserChanges.checkCompanyUser(stored.user()); // another broker may just have created a local user of this name
                         return stored.withUser(UserChanges.companyUser(name, role, stored.user()));
                     }));
         } catch (OperationException e) {
@@ -252,7 +255,8 @@ final class UserDirectory implements Users {
     @Override
     public void update(Caller caller, Update update, Instant loginExpiry) {
         if (find(caller.name()).filter(user -> user.role() == Role.ADMINISTRATOR).isPresent()) {
-            changes.unaudited("Reading the users", accounts::reload); // another broker may just have set the limits that the update keeps
+            // An update without prefixes keeps the current ones, which another broker may just have changed.
+            changes.unaudited("Reading the users", accounts::reload);
         }
         String name = update.name();
         User before = find(name).orElse(new User(name, update.role(), List.of(), List.of(), false));
@@ -262,10 +266,11 @@ final class UserDirectory implements Users {
             save(caller, updated);
             return;
         }
+        // Check the password first, so that a rejected password leaves the user unchanged.
         changes.precheck(caller, "SetPassword", name, () -> {
             changes.checkAdministrator(caller);
-            PasswordChanges.checkLogin(loginExpiry);
-            PasswordChanges.checkLocal(updated);
+            PasswordChanges.checkLogin(loginExpiry); // refuses a caller with an expiring token
+            PasswordChanges.checkLocal(updated); // refuses a single sign-on user
             PasswordChanges.checkLength(update.password());
         });
         save(caller, updated);
@@ -289,7 +294,7 @@ final class UserDirectory implements Users {
         changes.run(caller, "AlterUser", user, existing == null ? null : "linked=" + existing.stored().linked(), "linked=" + linked, () -> {
             changes.checkAdministrator(caller);
             if (linked) {
-                changes.checkLevel("Linking a user to external logins");
+                changes.checkLevel("Linking a user to external logins"); // throws unless all brokers support it
             }
             accounts.reloadIfChanged();
             UserChanges.existing(user, accounts.get(user)); // throws if there is no such user

@@ -20,10 +20,12 @@ public final class CacheCounters {
         }
     }
 
+    /** Counts bytes that were served from the cache. */
     void hit(Use use, long bytes) {
         hits.get(use).add(bytes);
     }
 
+    /** Counts bytes that had to be read from a segment file. */
     void miss(Use use, long bytes) {
         misses.get(use).add(bytes);
     }

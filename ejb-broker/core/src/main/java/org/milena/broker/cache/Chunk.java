@@ -21,9 +21,10 @@ final class Chunk {
     /** The position of the first batch in the segment file. */
     private final int position;
     private final long firstOffset;
+    /** A running hash of the batches added so far, which becomes part of the {@link ChunkKey}. */
     private long fingerprint;
     private volatile int length;
-    /** Null once the chunk has been moved into a store or discarded. */
+    /** The batches, followed by unused capacity. Null once the chunk has been moved into a store or discarded. */
     private volatile byte[] heap;
     /** Null until the chunk is sealed. */
     private volatile ChunkKey key;
@@ -65,16 +66,19 @@ final class Chunk {
         return previous;
     }
 
+    /** Appends the batch at {@code batchPosition}. The caller must have made room for its {@code size} bytes in the heap array. */
     void add(ByteBuffer batches, int batchPosition, int size) {
         batches.get(batchPosition, heap, length, size);
         fingerprint = fingerprint(fingerprint, batches, batchPosition);
         length += size;
     }
 
+    /** Gives the chunk its key. No batch may be added afterwards. */
     void seal(Uuid topicId, int partition) {
         key = new ChunkKey(topicId, partition, firstOffset, length, fingerprint);
     }
 
+    /** Records which store holds the chunk and the size of the value there; null and 0 if the chunk has left its store. */
     void setStore(ChunkStore newStore, int bytes) {
         store = newStore;
         storedBytes = bytes;
@@ -105,6 +109,7 @@ final class Chunk {
         return length;
     }
 
+    /** Returns the position in the segment file after the last batch. */
     int end() {
         return position + length;
     }

@@ -70,6 +70,7 @@ public final class SegmentCache implements LogCache {
     private final AtomicLong heapBytes = new AtomicLong();
     private final AtomicInteger openChunks = new AtomicInteger();
     private final AtomicLong bytesSinceWake = new AtomicLong();
+    // The queues through which the segments pass chunks to the worker: new ones, sealed ones, and ones whose segment was truncated or closed.
     private final Queue<Chunk> opened = new ConcurrentLinkedQueue<>();
     private final Queue<Chunk> sealed = new ConcurrentLinkedQueue<>();
     private final Queue<Chunk> dropped = new ConcurrentLinkedQueue<>();
@@ -81,8 +82,9 @@ public final class SegmentCache implements LogCache {
     /** Whether the cache was in use when its state was last logged. Only the worker uses it. */
     private boolean wasInUse;
     private volatile StoreSelector stores;
+    /** The maximum bytes in all stores together; 0 if the cache is disabled. */
     private volatile long limit;
-    private volatile boolean always;
+    private volatile boolean alwaysActive;
 
     /**
      * @param limit       the maximum bytes in all stores together, or 0 to disable the cache. Polled once a second
@@ -94,7 +96,7 @@ public final class SegmentCache implements LogCache {
     public SegmentCache(LongSupplier limit, BooleanSupplier always, ChunkStore local, Executor worker, LongSupplier deviceBytes) {
         this.configuredLimit = limit;
         this.configuredAlways = always;
-        this.always = always.getAsBoolean();
+        this.alwaysActive = always.getAsBoolean();
         this.limit = limit.getAsLong();
         this.stores = (topicId, partition) -> local;
         this.worker = worker;
@@ -115,7 +117,7 @@ public final class SegmentCache implements LogCache {
 
     @Override
     public boolean isCachingAppends() {
-        return limit > 0 && readsStores();
+        return limit > 0 && isActive();
     }
 
     @Override
@@ -123,8 +125,9 @@ public final class SegmentCache implements LogCache {
         return appendedBytes.getAndAdd(bytes);
     }
 
-    private boolean readsStores() {
-        return always || pageCache.isCold();
+    /** Whether the stores should be filled and read: the page cache is cold, or an operator has enabled this cache permanently. */
+    private boolean isActive() {
+        return alwaysActive || pageCache.isCold();
     }
 
     @Override
@@ -134,8 +137,9 @@ public final class SegmentCache implements LogCache {
 
     @Override
     public void recordFileRead(Use use, long bytes, long appendedAt) {
+        // The bytes are recent if a full cache would still hold them. A read counts as a miss only if the cache was meant to serve it.
         pageCache.recordFileRead(bytes, appendedAt >= 0 && appendedBytes.get() - appendedAt <= limit);
-        if (use == Use.SEND ? servesSockets() : limit > 0 && readsStores()) {
+        if (use == Use.SEND ? servesSockets() : limit > 0 && isActive()) {
             counters.miss(use, bytes);
         }
     }
@@ -173,21 +177,24 @@ public final class SegmentCache implements LogCache {
         return (int) Math.min(MAX_CHUNK_BYTES, Math.min(MAX_HEAP_BYTES, limit) / 2 / (1 + openChunks.get()));
     }
 
+    /** Called when a segment has started a new chunk. The chunk is sealed by the second tick from now at the latest. */
     void onChunkOpened(Chunk chunk) {
         openChunks.incrementAndGet();
         opened.add(chunk);
     }
 
+    /** Queues a sealed chunk for the worker, which moves it into a store. */
     void onChunkSealed(Chunk chunk) {
         openChunks.decrementAndGet();
         int bytes = chunk.heap().length; // read before the chunk is queued, because the worker clears the array reference
         sealed.add(chunk);
         if (bytesSinceWake.addAndGet(bytes) >= Math.min(WAKE_BYTES, limit / 4)) { // a small cache wakes the worker before its heap limit is reached
             bytesSinceWake.set(0);
-            submit(this::drain);
+            submit(this::processQueuedChunks);
         }
     }
 
+    /** Queues a chunk for removal from its store, because its segment was truncated or closed. */
     void onChunkDropped(Chunk chunk) {
         dropped.add(chunk);
     }
@@ -195,7 +202,7 @@ public final class SegmentCache implements LogCache {
     /** Returns an array that begins with the chunk's bytes, or null if they are no longer cached or are cheaper to read from the file. */
     byte[] bytes(Chunk chunk) {
         byte[] bytes = chunk.heap();
-        if (bytes != null || !readsStores()) {
+        if (bytes != null || !isActive()) {
             return bytes;
         }
         int slot = Math.floorMod(chunk.key().hashCode(), RECENT_CHUNKS);
@@ -218,7 +225,7 @@ public final class SegmentCache implements LogCache {
      */
     public void tick() {
         submit(() -> {
-            always = configuredAlways.getAsBoolean();
+            alwaysActive = configuredAlways.getAsBoolean();
             pageCache.tick();
             limit = configuredLimit.getAsLong();
             logIfSwitched();
@@ -227,8 +234,8 @@ public final class SegmentCache implements LogCache {
             for (Chunk chunk = opened.poll(); chunk != null; chunk = opened.poll()) {
                 sealAtNextTick.add(chunk);
             }
-            drain();
-            if (!readsStores()) {
+            processQueuedChunks();
+            if (!isActive()) {
                 stored.evictDownTo(0);
             }
             for (int slot = 0; slot < RECENT_CHUNKS; slot++) {
@@ -244,13 +251,13 @@ public final class SegmentCache implements LogCache {
         wasInUse = !wasInUse;
         if (wasInUse) {
             LOG.log(Level.INFO, "The segment cache is in use, with up to {0} bytes (milena.segment.cache.bytes), because {1}", String.valueOf(limit),
-                    always ? "milena.segment.cache.always is set" : "reads of recent records have waited for the disk");
+                    alwaysActive ? "milena.segment.cache.always is set" : "reads of recent records have waited for the disk");
         } else {
             LOG.log(Level.INFO, "The segment cache is not in use any more, and releases its memory");
         }
     }
 
-    private void drain() {
+    private void processQueuedChunks() {
         for (Chunk chunk = sealed.poll(); chunk != null; chunk = sealed.poll()) {
             store(chunk);
         }
@@ -298,7 +305,7 @@ public final class SegmentCache implements LogCache {
      */
     public CompletableFuture<Void> reconcile(ChunkStore store, LogLookup logs) {
         return submit(() -> {
-            drain();
+            processQueuedChunks();
             Set<ChunkKey> foreign = new LinkedHashSet<>(store.keys());
             for (Chunk chunk : stored.chunksIn(store)) {
                 if (!foreign.remove(chunk.key())) {
@@ -319,7 +326,7 @@ public final class SegmentCache implements LogCache {
     public void close() {
         submit(() -> {
             limit = 0;
-            drain();
+            processQueuedChunks();
         });
     }
 
@@ -341,6 +348,7 @@ public final class SegmentCache implements LogCache {
         return counters;
     }
 
+    /** Returns the maximum bytes in all stores together; 0 if the cache is disabled. */
     public long limit() {
         return limit;
     }

@@ -60,7 +60,10 @@ public final class Membership {
          */
         void onHeartbeat(ClusterView view, Map<Integer, Member> live, long ownControllerEpoch);
 
-        /** The last controller epoch in which this broker has given up the controller role; 0 if none. The broker may claim a new epoch. */
+        /**
+         * Returns the last controller epoch in which this broker has given up the controller role; 0 if none. This broker no longer acts as the
+         * controller in that epoch, but may claim a new one.
+         */
         default long endedEpoch() {
             return 0;
         }
@@ -73,11 +76,17 @@ public final class Membership {
             return false;
         }
 
-        /** The metadata store has lost this broker's registration. The listener must ensure that the incarnation number is not issued again. */
+        /**
+         * Called when the metadata store has lost this broker's registration, before the broker registers again. The listener must ensure that the
+         * store does not issue this broker's incarnation number a second time.
+         */
         default void onRegistrationLost() {
         }
 
-        /** The running process was restored from a snapshot of its virtual machine, so its logs lack records that it had acknowledged. */
+        /**
+         * Called when this process turns out to have been restored from a snapshot of its virtual machine. Its logs then lack records that it had
+         * acknowledged.
+         */
         default void onProcessRolledBack() {
         }
 
@@ -179,10 +188,12 @@ public final class Membership {
         Set<Integer> unregisteredBefore = Set.copyOf(unregistered);
         sentHeartbeats.attempt();
         ClusterView view = heartbeatOrRegister();
+        // Leave the cluster if the store has counted more heartbeats for this broker than this process can have sent.
         view.members().stream().filter(member -> member.id() == self && !sentHeartbeats.explains(member.heartbeats()))
                 .forEach(this::leaveAfterRollback);
         Map<Integer, Member> live = findLiveMembers(view);
         unregistered.removeAll(unregisteredBefore);
+        // This broker is no longer the controller if the store names another broker or epoch, or if the broker has given up the role.
         if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == listener.endedEpoch()) {
             controllerEpoch = 0;
         }
@@ -230,6 +241,7 @@ public final class Membership {
         }
     }
 
+    /** Raises the cluster's feature level to the highest one that all running brokers support, once the set of running brokers is stable. */
     private void raiseLevel(ClusterView view) {
         List<Member> running = view.members().stream()
                 .filter(member -> member.state() != Member.State.STOPPED && !deadIncarnations.contains(member.incarnation())).toList();
@@ -281,12 +293,15 @@ public final class Membership {
         return statuses.stream().filter(status -> !hidden.contains(status.member().id())).toList();
     }
 
-    /** This broker has unregistered another one. {@link #members} omits it at once, even if a concurrent heartbeat has just read it. */
+    /**
+     * Called after this broker has unregistered another one. {@link #members} omits that broker at once, even if a concurrent heartbeat has just read
+     * its registration.
+     */
     public void onUnregistered(int broker) {
         unregistered.add(broker);
     }
 
-    /** A broker's port has refused a connection. That broker is considered dead until its heartbeat count advances again. */
+    /** Called when a broker's port has refused a connection. That broker is considered dead until its heartbeat count advances again. */
     public void onConnectionRefused(int broker) {
         refusedBrokers.add(broker);
     }

@@ -11,8 +11,8 @@ import org.milena.protocol.PrivateApiKey;
 
 /**
  * Sends requests to the other brokers of the cluster. No method blocks. The returned futures complete on any thread, so their callbacks must not
- * block. If no response can arrive any more, the future fails with a {@link org.apache.kafka.common.errors.RetriableException}; the request may or
- * may not have been executed.
+ * block. If a request times out or its connection fails, the future fails with a {@link org.apache.kafka.common.errors.RetriableException}; the
+ * request may or may not have been executed.
  */
 public interface Peers {
 
@@ -24,21 +24,26 @@ public interface Peers {
     CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request);
 
     /**
-     * Sends a Fetch whose response may be in pooled memory.
+     * Sends a Fetch request. The records of the response may be in a pooled buffer, which the caller releases through {@code recordsReleased}.
      *
-     * @param consumed releases the response's memory. The caller must complete it after the returned future has succeeded or failed, and must not
-     *     read the records afterwards
+     * @param recordsReleased a stage that the caller completes to return the buffer to the pool. The caller must complete it after the returned
+     *     future has succeeded or failed, and must not read the records afterwards
      */
-    default CompletableFuture<ApiMessage> fetch(int broker, short version, FetchRequestData request, CompletionStage<?> consumed) {
+    default CompletableFuture<ApiMessage> fetch(int broker, short version, FetchRequestData request, CompletionStage<?> recordsReleased) {
         return send(broker, ApiKeys.FETCH, version, request);
     }
 
-    /** Sends a request of Milena's own APIs. An {@linkplain PrivateApiKey#isOptional optional} API may fail with UnsupportedVersionException. */
+    /**
+     * Sends a request of one of Milena's private APIs, which are not part of the Kafka protocol. If the receiver runs an older release that lacks
+     * {@linkplain PrivateApiKey#isOptional the API}, the future fails with {@code UnsupportedVersionException}.
+     */
     CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request);
 
     /**
-     * Returns a sender whose requests the receiver authorizes for the given principal, not for this broker. A receiver whose release does not support
-     * forwarded principals relies on this broker's authorization, so the caller must always authorize the request first.
+     * Returns a sender that forwards requests on behalf of a client. The receiving broker authorizes these requests against the client's principal
+     * instead of this broker's.
+     *
+     * <p>The caller must still authorize each request before sending it, because a broker of an older release does not check the forwarded principal.
      */
     default Peers onBehalfOf(Principal principal) {
         return this;

@@ -18,10 +18,12 @@ public record User(String name, Role role, List<String> topics, List<String> gro
         groups = List.copyOf(groups);
     }
 
+    /** Returns whether the topic prefixes admit this topic. The role is not checked. */
     public boolean mayUseTopic(String topic) {
         return !isLimited() || topics.isEmpty() || topics.stream().anyMatch(topic::startsWith);
     }
 
+    /** Returns whether the group prefixes admit this group. The role is not checked. */
     public boolean mayUseGroup(String group) {
         return !isLimited() || groups.isEmpty() || groups.stream().anyMatch(group::startsWith);
     }

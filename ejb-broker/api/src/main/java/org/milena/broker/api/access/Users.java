@@ -13,8 +13,10 @@ import org.milena.broker.api.operation.Caller;
  * it.
  *
  * <p>A token is a secret with which a script authenticates as a user. A user's prefixes restrict the topics and groups that the user may access; see
- * {@link User}. An {@code address} parameter is the client's IP address. A {@code loginExpiry} parameter is not null if the caller has logged in with
- * a token that expires. It prevents such a caller from creating a credential that outlives the token.
+ * {@link User}. An {@code address} parameter is the client's IP address.
+ *
+ * <p>A {@code loginExpiry} parameter is the expiry time of the token with which the caller has logged in, or null if the caller did not use an
+ * expiring token. The parameter prevents a caller from creating a credential that outlives that token.
  *
  * <p>The default methods throw {@link UnsupportedOperationException}; the broker overrides them.
  */
@@ -60,9 +62,9 @@ public interface Users {
     }
 
     /**
-     * Logs in the user that is bound to this OIDC identity, even if the provider reports a different name. If no user is bound to the identity, the
-     * {@linkplain User#company single sign-on user} with the given name is bound to it, and is created if necessary. If none of the groups maps to a
-     * role, the user loses its role, sessions and tokens.
+     * Logs in a user by OIDC identity. The first login of an identity binds it to the {@linkplain User#company single sign-on user} with the given
+     * name, who is created if necessary. Later logins find the user by the identity, even if the provider reports a different name. If none of the
+     * groups maps to a role, the user loses its role, sessions and tokens.
      *
      * @throws LoginRefusedException if no group has a role, or if the identity is not bound yet and the name is invalid or belongs to a local user
      *     or to another identity
@@ -77,9 +79,10 @@ public interface Users {
     }
 
     /**
-     * Binds a user that has no password to an identity, and ends the user's sessions. The user's tokens remain valid until a login raises the role.
+     * Binds a user that has no password to an OIDC identity, so that this identity logs in as that user, and ends the user's sessions. The user's
+     * existing tokens remain valid, but are revoked if a later login gives the user a higher role than the current one.
      *
-     * @param identity null removes the binding, so that the next single sign-on with the user's name binds it
+     * @param identity null removes the binding; the next identity that logs in with the user's name is then bound to the user
      * @param loginExpiry the caller's {@link Login#expiry}; the request is refused unless it is null
      */
     default void setOidcIdentity(Caller caller, String user, OidcIdentity identity, Instant loginExpiry) {

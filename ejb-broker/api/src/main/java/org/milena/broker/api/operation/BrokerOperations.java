@@ -23,7 +23,10 @@ public interface BrokerOperations {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not report the replication status"));
     }
 
-    /** Permanently removes a broker from the cluster. Fails if the broker is running or still has replicas; see {@link #balance}. */
+    /**
+     * Permanently removes a broker from the cluster. Fails if the broker is running or still has replicas. To move its replicas away first, call
+     * {@link #balance} with the broker in {@code leaving}.
+     */
     CompletionStage<Void> unregister(Caller caller, int broker);
 
     /** Describes the log directories of a broker. This inspects all of its logs and waits for each disk to report its free space. */

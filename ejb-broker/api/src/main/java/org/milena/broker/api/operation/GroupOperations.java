@@ -32,9 +32,10 @@ public interface GroupOperations {
     }
 
     /**
-     * Returns the application methods that consume for this group through the connector, sorted by application, name and server. A method is listed
-     * if it has reported its status to the group's coordinator in the last 35 seconds. The group need not exist. The text of a method's last error is
-     * returned only if the caller may read every topic of the group.
+     * Returns the message listeners of this group, sorted by application, name and server. A listener is a method of a Jakarta EE application to
+     * which Milena's resource adapter (the connector) delivers the group's records. It is listed if it has reported its status to the group's
+     * coordinator in the last 35 seconds. The group need not exist. The text of a listener's last error is returned only if the caller may read every
+     * topic of the group.
      */
     default CompletionStage<List<GroupListener>> listeners(Caller caller, String group) {
         return CompletableFuture.completedStage(List.of());
@@ -51,13 +52,14 @@ public interface GroupOperations {
     /**
      * Sets the committed offsets of a group, either for all given partitions or for none.
      *
-     * <p>Fails with {@code UNSTABLE_OFFSET_COMMIT} if an in-doubt XA branch holds an offset of the group, with {@code GROUP_ID_NOT_FOUND} or
-     * {@code NON_EMPTY_GROUP} as described in {@link Members}, with {@code INVALID_REQUEST} if {@link Members#NEW_GROUP} is given and the
-     * group exists, and with {@code OFFSET_OUT_OF_RANGE} if an offset is outside the range of its partition.
+     * <p>Fails with {@code UNSTABLE_OFFSET_COMMIT} if an in-doubt XA branch contains an offset commit of the group, and with
+     * {@code OFFSET_OUT_OF_RANGE} if an offset is outside the range of its partition. Also fails if the group is not in the state that
+     * {@code members} requires; see {@link Members}.
      *
      * <p>A share group must be empty, also with {@link Members#REJOIN}. The reset discards the delivery state of the given partitions, so every
      * record from the new offset on is delivered again.
      *
+     * @param members whether the group must be new or empty, or may have members, which are then removed
      * @return the number of members that were removed
      */
     CompletionStage<Integer> setOffsets(Caller caller, String group, List<NewOffset> offsets, Members members);
@@ -85,7 +87,7 @@ public interface GroupOperations {
     CompletionStage<Void> delete(Caller caller, String group);
 
     /**
-     * A listing of a group.
+     * A group as it appears in {@link GroupOperations#list}.
      *
      * @param type the group protocol, {@code classic}, {@code consumer} or {@code share}
      * @param state Kafka's name of the group state, such as {@code Stable} or {@code Empty}
@@ -105,6 +107,7 @@ public interface GroupOperations {
      * A member of a group.
      *
      * @param instance its {@code group.instance.id}; null if it has none
+     * @param client its {@code client.id}
      * @param assigned its assigned partitions, each formatted as {@code topic-partition}
      */
     record Member(String id, String instance, String client, String host, List<String> assigned) {
@@ -149,7 +152,11 @@ public interface GroupOperations {
     record StuckGroup(String group, Duration waited) {
     }
 
-    /** Records that were deleted before a group consumed them. */
+    /**
+     * Records that were deleted before a group consumed them.
+     *
+     * @param records the number of such records in the topic
+     */
     record MissedRecords(String group, String topic, long records) {
     }
 
@@ -165,7 +172,7 @@ public interface GroupOperations {
      * @param end the high watermark; -1 if currently unavailable
      * @param age the age of the oldest unconsumed record; zero if there is no lag, null if unknown
      * @param held whether an open transaction blocks the oldest unconsumed record for {@code read_committed} consumers
-     * @param finished how many records after the offset do not count as lag, because a share group has already finished them
+     * @param finished for a share group, the number of records after the offset that will not be delivered again and so do not count as lag
      */
     record Progress(String topic, int partition, long offset, long start, long end, Duration age, boolean held, long finished) {
 
@@ -226,9 +233,9 @@ public interface GroupOperations {
     record CommittedOffset(String topic, int partition, long offset, String metadata) {
     }
 
-    /** Determines how {@link GroupOperations#setOffsets} treats the group and its members. */
+    /** Specifies whether {@link GroupOperations#setOffsets} expects a new group, an empty group, or a group whose members it may remove. */
     enum Members {
-        /** The group must not exist. It is created without members. */
+        /** The group is created without members. Fails with {@code INVALID_REQUEST} if the group already exists. */
         NEW_GROUP,
         /**
          * The group must be empty. Fails with {@code NON_EMPTY_GROUP} if it has members, and with {@code GROUP_ID_NOT_FOUND} if it does not

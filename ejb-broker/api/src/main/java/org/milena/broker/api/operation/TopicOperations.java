@@ -78,8 +78,8 @@ public interface TopicOperations {
     CompletionStage<Void> electLeader(Caller caller, String topic, int partition, boolean unclean);
 
     /**
-     * Computes the replicas needed to raise topics to the replication factor that new topics get, for example topics that were created when
-     * the cluster had fewer brokers. The replication factor of internal topics is increased automatically.
+     * Plans to raise the replication factor of existing topics to the default that new topics get, and changes nothing. This is meant for topics
+     * that were created when the cluster had fewer brokers. Internal topics need no plan, because their replication factor is raised automatically.
      *
      * @param topics the topic names; empty for all topics that the caller may access
      */
@@ -93,7 +93,7 @@ public interface TopicOperations {
     CompletionStage<ReplicaPlan> addReplicas(Caller caller, Collection<String> topics);
 
     /**
-     * A listing of a topic.
+     * A topic as it appears in {@link TopicOperations#list}.
      *
      * @param id the topic id, formatted as in Kafka's tools
      * @param internal whether the broker stores its own state in the topic
@@ -113,7 +113,8 @@ public interface TopicOperations {
      * @param bytesPerSecond bytes in per second, averaged over the same period
      * @param retention null if the topic has no leader to report it
      * @param lag the highest lag of any consumer group on the topic; 0 if there is no group
-     * @param readers the groups with committed offsets for the topic, highest lag first; in a list, at most {@value #MAX_READERS}
+     * @param readers the groups with committed offsets for the topic, highest lag first; {@link TopicOperations#overview} returns at
+     *     most {@value #MAX_READERS}
      * @param readerCount the total number of such groups
      * @param messages the sum over all partitions of high watermark minus log start offset. It includes transaction markers, aborted
      *     records and offsets that compaction has removed. -1 while the offsets of a partition are unavailable
@@ -141,8 +142,8 @@ public interface TopicOperations {
     /**
      * The broker's defaults for topics.
      *
-     * @param configs         the value of every topic config, by name
-     * @param deletionEnabled {@code delete.topic.enable}
+     * @param configs         the default value of every topic config, by name
+     * @param deletionEnabled whether topics may be deleted ({@code delete.topic.enable})
      */
     record TopicDefaults(int partitions, int replicationFactor, Map<String, String> configs, boolean deletionEnabled) {
 
@@ -166,7 +167,8 @@ public interface TopicOperations {
      * @param compact whether the topic is compacted
      * @param ms the retention time; -1 for no limit
      * @param bytes the retention size per partition; -1 for no limit
-     * @param held whether the deletion of old records is suspended because the topic's configs are unknown; it resumes when they are set
+     * @param held whether the deletion of old records is suspended because the broker does not know the topic's configs; deletion resumes
+     *     when the configs are set
      */
     record Retention(boolean delete, boolean compact, long ms, long bytes, boolean held) {
     }
@@ -228,10 +230,12 @@ public interface TopicOperations {
             topics = List.copyOf(topics);
         }
 
+        /** Returns the number of partitions that gain replicas, over all topics. */
         public int partitions() {
             return topics.stream().mapToInt(GrowingTopic::partitions).sum();
         }
 
+        /** Returns the amount of data to copy to other brokers, over all topics. */
         public long bytes() {
             return topics.stream().mapToLong(GrowingTopic::bytes).sum();
         }

@@ -39,7 +39,7 @@ final class Grid implements AutoCloseable {
     private static final int CHUNKS_PER_MESSAGE = 8;
 
     /** The number of running instances in this class loader. It exceeds one only if several brokers share the class loader. */
-    private static int running;
+    private static int runningInstances;
 
     private final CacheLink link;
     private final DefaultCacheManager manager;
@@ -81,8 +81,8 @@ final class Grid implements AutoCloseable {
 
     /** Stops RxJava's schedulers with the last instance. Their static thread would retain the application's class loader after an undeploy. */
     private static synchronized void updateSchedulerUsers(int delta) {
-        running += delta;
-        if (running == 0) {
+        runningInstances += delta;
+        if (runningInstances == 0) {
             Schedulers.shutdown();
         } else {
             Schedulers.start();
@@ -93,7 +93,10 @@ final class Grid implements AutoCloseable {
         return ((JGroupsTransport) manager.getCacheManagerConfiguration().transport().transport()).getChannel();
     }
 
-    /** If Infinispan ignores the configured channel, it silently falls back to UDP multicast on the host's network. */
+    /**
+     * Throws unless JGroups uses the broker's own transport. If Infinispan ignores the configured channel, it silently falls back to UDP multicast on
+     * the host's network.
+     */
     private void ensureNoSockets() {
         if (!(channel().getProtocolStack().getTransport() instanceof PeerTransport)) {
             throw new IllegalStateException("Infinispan created its own JGroups channel instead of using the broker's");
@@ -125,6 +128,7 @@ final class Grid implements AutoCloseable {
         }
     }
 
+    /** Closes the store and stops its Infinispan cache on this broker. */
     void stop(GroupStore store) {
         store.close();
         manager.stopCache(store.name());
@@ -134,7 +138,7 @@ final class Grid implements AutoCloseable {
     @Override
     public void close() {
         try {
-            if (isCoordinatorGone()) { // otherwise each cache would wait for the JGroups coordinator's response
+            if (isCoordinatorGone()) { // disconnect first, or stopping each cache would wait for a response from the dead coordinator
                 channel().disconnect();
             }
             manager.stop();

@@ -52,7 +52,10 @@ final class GroupStore implements ChunkStore {
         return cache.getName();
     }
 
-    /** Returns Infinispan's topology id, or -1 during a state transfer. It changes when brokers join or leave, which may also change the content. */
+    /**
+     * Returns Infinispan's topology id, or -1 during a state transfer. The id changes when brokers join or leave, which may also change the store's
+     * content.
+     */
     int settledTopology() {
         LocalizedCacheTopology topology = cache.getDistributionManager().getCacheTopology();
         return topology.getPhase() == CacheTopology.Phase.NO_REBALANCE && topology.isSegmentReadOwner(0) ? topology.getTopologyId() : -1;
@@ -81,7 +84,8 @@ final class GroupStore implements ChunkStore {
     }
 
     /**
-     * Infinispan copies a removed value to the heap in order to return it. Overwriting the chunk with a placeholder first frees it without a copy.
+     * Overwrites the chunk with a tiny placeholder, and then removes the placeholder. A direct removal would make Infinispan copy the whole chunk
+     * to the heap in order to return it.
      */
     @Override
     public void remove(ChunkKey key) {

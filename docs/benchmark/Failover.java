@@ -57,7 +57,7 @@ public final class Failover {
         return node % NODES + 1;
     }
 
-    /** Apache Kafka reports a random broker as the controller, and the active controller as the quorum leader. Milena has no metadata quorum. */
+    /** Apache Kafka reports a random broker as the controller, and the active controller as the quorum leader. Milena 0.3 lacks DescribeQuorum. */
     private static int controller(Admin admin) throws Exception {
         try {
             return admin.describeMetadataQuorum().quorumInfo().get().leaderId();

@@ -183,6 +183,23 @@ class KafkaToolsTest {
     }
 
     @Test
+    void aFeatureIsUpgradedOnlyToALevelThatTheBrokersSupport() {
+        assertThat(tools.run("FeatureCommand", "upgrade", "--feature", "group.version=1").ok().out()).contains("group.version was upgraded to 1");
+
+        Tools.Result refused = tools.run("FeatureCommand", "upgrade", "--feature", "group.version=9");
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.out() + refused.err()).contains("Invalid update version 9 for feature group.version");
+    }
+
+    @Test
+    void theMetadataQuorumIsDescribed() {
+        assertThat(tools.run("MetadataQuorumCommand", "describe", "--status").ok().out()).containsPattern("LeaderId: +\\d")
+            .containsPattern("MaxFollowerLag: +0").contains("CurrentVoters:", "\"endpoints\"");
+        assertThat(tools.run("MetadataQuorumCommand", "describe", "--replication").ok().lines()).filteredOn(line -> line.contains("Leader"))
+            .hasSize(1);
+    }
+
+    @Test
     void theClusterTellsItsIdAndEndpoints() {
         assertThat(tools.run("ClusterTool", "", List.of("cluster-id", "--bootstrap-server", BrokerUnderTest.bootstrap())).ok().out())
             .containsPattern("Cluster ID: [A-Za-z0-9_-]{22}");

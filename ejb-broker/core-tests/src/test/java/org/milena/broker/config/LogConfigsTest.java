@@ -30,7 +30,8 @@ class LogConfigsTest {
                 Map.entry("min.cleanable.dirty.ratio", "0.25"), Map.entry("max.message.bytes", "13"), Map.entry("min.insync.replicas", "2"),
                 Map.entry("compression.type", "zstd"), Map.entry("compression.gzip.level", "1"), Map.entry("compression.lz4.level", "2"),
                 Map.entry("compression.zstd.level", "-7"), Map.entry("message.timestamp.type", "LogAppendTime"),
-                Map.entry("message.timestamp.before.max.ms", "14"), Map.entry("message.timestamp.after.max.ms", "15"));
+                Map.entry("message.timestamp.before.max.ms", "14"), Map.entry("message.timestamp.after.max.ms", "15"),
+                Map.entry("max.decompressed.message.bytes", "16"));
         Set<String> all = new HashSet<>(TopicKeys.KEYS.all().keySet());
         all.removeIf(key -> key.endsWith(".replication.throttled.replicas")); // not the log's
         all.remove("unclean.leader.election.enable");
@@ -39,7 +40,7 @@ class LogConfigsTest {
         all.remove(SchemaRegistryKeys.OWNER);
         assertThat(overrides.keySet()).as("this test names every topic key").isEqualTo(all);
         assertThat(LogConfigs.of(DEFAULTS, overrides, true)).isEqualTo(new LogConfig(2_000_000, 1, 2, 3000, 4, 5, 6, 7, 8, 9,
-                false, true, 10, 11, 12, 0.25, 13, 2, "zstd", 1, 2, -7, TimestampType.LOG_APPEND_TIME, 14, 15, true));
+                false, true, 10, 11, 12, 0.25, 13, 2, "zstd", 1, 2, -7, TimestampType.LOG_APPEND_TIME, 14, 15, true, 16));
     }
 
     @Test

@@ -24,12 +24,21 @@ final class MessageEffects {
         List<LogEffect> all = new ArrayList<>();
         all.add(of("max.message.bytes", "1000").shows("NONE", "MESSAGE_TOO_LARGE",
                 (broker, topic) -> broker.produce(topic, broker.record("k", "x".repeat(2000))).name()));
+        all.add(of("max.decompressed.message.bytes", "1000").shows("NONE NONE NONE", "INVALID_RECORD NONE NONE", (broker, topic) ->
+                produce(broker, topic, Compression.gzip().build(), 2000) + " " + produce(broker, topic, Compression.gzip().build(), 900) + " "
+                        + produce(broker, topic, Compression.NONE, 2000)));
         // as Apache Kafka with one replica
         all.add(of("min.insync.replicas", "2").shows("NONE", "NONE",
                 (broker, topic) -> broker.produce(topic, broker.record("k", "v")).name()));
         all.addAll(time());
         all.addAll(compression());
         return all;
+    }
+
+    /** Sends a batch of two records, each with a value of the given size. */
+    private static Errors produce(LiveBroker broker, String topic, Compression compression, int valueBytes) throws Exception {
+        SimpleRecord record = broker.record("k", "x".repeat(valueBytes));
+        return broker.produce(topic, 0, MemoryRecords.withRecords(compression, record, record));
     }
 
     private static List<LogEffect> time() {

@@ -9,6 +9,7 @@ import static org.milena.common.config.ConfigKey.Unit.MINUTES;
 
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
+import org.milena.broker.log.LogConfig;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 
@@ -331,6 +332,8 @@ public final class BrokerKeys {
     private static void messages() {
         integer("message.max.bytes", "1048588").atLeast(0).in(BYTES).high().clusterWide()
                 .add("The maximum size of a record batch after compression. Topics can override it with max.message.bytes.");
+        integer("max.decompressed.message.bytes", String.valueOf(LogConfig.UNLIMITED_RECORD_BYTES)).atLeast(1).in(BYTES).clusterWide()
+                .add("The maximum size of one record of a compressed batch, when it is decompressed. Topics can override it.");
         text("compression.type", "producer").oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer").high().clusterWide()
                 .add("The compression codec of record batches in the log. producer retains the codec that the producer used. "
                         + "Topics can override it.");

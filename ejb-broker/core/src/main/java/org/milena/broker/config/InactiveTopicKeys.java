@@ -37,10 +37,6 @@ public final class InactiveTopicKeys {
         key(keys, TopicConfig.REMOTE_LOG_COPY_DISABLE_CONFIG, Type.BOOLEAN, "false").add(tiered);
         key(keys, TopicConfig.REMOTE_LOG_DELETE_ON_DISABLE_CONFIG, Type.BOOLEAN, "false").add(tiered);
 
-        int largestArray = Integer.MAX_VALUE - 8;
-        String unlimited = "Milena does not limit the decompressed size of a record";
-        key(keys, TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG, Type.INT, String.valueOf(largestArray)).in(BYTES)
-                .check(only(value -> (Integer) value >= largestArray, largestArray + " or more", unlimited)).add(unlimited + ".");
         return keys;
     }
 

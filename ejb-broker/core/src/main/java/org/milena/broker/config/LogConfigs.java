@@ -72,6 +72,7 @@ public final class LogConfigs {
                 (String) value("compression.type"), integer("compression.gzip.level"), integer("compression.lz4.level"),
                 integer("compression.zstd.level"),
                 TimestampType.forName((String) value("message.timestamp.type")),
-                number("message.timestamp.before.max.ms"), number("message.timestamp.after.max.ms"), held);
+                number("message.timestamp.before.max.ms"), number("message.timestamp.after.max.ms"), held,
+                integer("max.decompressed.message.bytes"));
     }
 }

@@ -95,6 +95,9 @@ public final class TopicKeys {
     private static void messages() {
         key(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Type.INT, "message.max.bytes")
                 .add("The maximum size of a record batch after compression. Larger batches are rejected.");
+        key(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG, Type.INT, "max.decompressed.message.bytes")
+                .add("The maximum size of one record of a compressed batch, when it is decompressed. A batch with a larger record is rejected with "
+                        + "INVALID_RECORD. Records that are already in the log are not affected.");
         key(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, Type.INT, "min.insync.replicas")
                 .add("The minimum number of in-sync replicas, including the leader, that a write with acks=all requires. "
                         + "With fewer, such writes fail with NOT_ENOUGH_REPLICAS. It is capped at the replication factor. A common choice is 2 with "

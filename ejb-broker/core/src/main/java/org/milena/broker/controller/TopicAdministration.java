@@ -45,6 +45,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.FeatureLevel;
 import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.Member;
@@ -444,6 +445,11 @@ public final class TopicAdministration {
     /** Does not block. */
     public AlterReplicaLogDirsResponseData alterReplicaLogDirs(AlterReplicaLogDirsRequestData request) {
         return new ReplicaLogDirs(context).alter(request);
+    }
+
+    /** The cluster as of the last heartbeat; empty on a standalone broker. */
+    public Optional<ClusterView> clusterView() {
+        return registered.view();
     }
 
     /** All brokers of the cluster, including the offline ones; empty on a standalone broker. */

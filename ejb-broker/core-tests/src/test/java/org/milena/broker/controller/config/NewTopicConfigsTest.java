@@ -49,6 +49,16 @@ class NewTopicConfigsTest {
     }
 
     @Test
+    void aLimitOfTheDecompressedSizeIsRefusedWhileABrokerWouldIgnoreIt() {
+        String name = "max.decompressed.message.bytes";
+        assertThatThrownBy(() -> NewTopicConfigs.check(Map.of(name, "1000"), brokers(4, 4))).hasMessageContaining("run an earlier release");
+        assertThatCode(() -> {
+            NewTopicConfigs.check(Map.of(name, "2147483639"), brokers(4, 4));
+            NewTopicConfigs.check(Map.of(name, "1000"), brokers(LevelGate.RELEASE_0_4, LevelGate.RELEASE_0_4));
+        }).doesNotThrowAnyException();
+    }
+
+    @Test
     void everythingElseIsAccepted() {
         assertThatCode(() -> {
             NewTopicConfigs.check(UNCLEAN, brokers(1, 2));

@@ -9,6 +9,7 @@ import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.InactiveTopicKeys;
 import org.milena.broker.config.SchemaValidationKeys;
 import org.milena.broker.controller.context.RegisteredBrokers;
+import org.milena.broker.log.LogConfig;
 
 /**
  * Holds back the configs that brokers of an earlier cluster level do not know. As the controller, such a broker would ignore them, and would
@@ -27,14 +28,26 @@ public final class NewTopicConfigs {
      */
     public static void check(Map<String, String> changes, RegisteredBrokers brokers) {
         changes.forEach((name, value) -> {
-            boolean isNew = name.equals(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG) || InactiveTopicKeys.NAMES.contains(name);
-            List<Integer> older = SchemaValidationKeys.SUBJECT_NAMES.contains(name) ? brokers.olderThan(LevelGate.RELEASE_0_4)
-                    : SchemaValidationKeys.NAMES.contains(name) ? brokers.olderThan(FeatureLevel.LEVEL)
-                    : isNew ? brokers.olderThan(SINCE_LEVEL) : List.of();
-            if (value != null && !older.isEmpty()) {
+            List<Integer> older = value == null ? List.of() : brokers.olderThan(levelOf(name, value));
+            if (!older.isEmpty()) {
                 throw new InvalidConfigurationException(name + " cannot be set yet: brokers " + older
                         + " run an earlier release that does not know it. Finish the rolling upgrade first");
             }
         });
+    }
+
+    /** The first level at which brokers honour the value; 0 if all do. */
+    private static int levelOf(String name, String value) {
+        if (name.equals(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG)) {
+            // Earlier releases store this config, but only with a value that limits nothing.
+            return value.strip().equals(String.valueOf(LogConfig.UNLIMITED_RECORD_BYTES)) ? SINCE_LEVEL : LevelGate.RELEASE_0_4;
+        }
+        if (SchemaValidationKeys.SUBJECT_NAMES.contains(name)) {
+            return LevelGate.RELEASE_0_4;
+        }
+        if (SchemaValidationKeys.NAMES.contains(name)) {
+            return FeatureLevel.LEVEL;
+        }
+        return name.equals(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG) || InactiveTopicKeys.NAMES.contains(name) ? SINCE_LEVEL : 0;
     }
 }

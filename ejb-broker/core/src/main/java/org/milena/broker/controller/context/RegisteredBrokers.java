@@ -3,6 +3,7 @@ package org.milena.broker.controller.context;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.Member;
@@ -37,6 +38,11 @@ public final class RegisteredBrokers implements SecurityLevel {
     /** A broker that is stopped or starting registers no address: it is listed with the last one seen here, or with an empty host and port -1. */
     public List<BrokerImage> all() {
         return all;
+    }
+
+    /** Empty on a standalone broker, and before the first heartbeat. */
+    public Optional<ClusterView> view() {
+        return Optional.ofNullable(view);
     }
 
     /** The brokers that keep the cluster from using a feature of this release that needs {@code level}; see {@link Membership#LEVEL}. */

@@ -19,6 +19,8 @@ public final class AdminHandlers {
                 .register(new MetadataHandler(cache, config, administration).api())
                 .register(new DescribeTopicPartitionsHandler(cache, config).api())
                 .register(new DescribeClusterHandler(cache, administration::registeredBrokers).api())
+                .register(new DescribeQuorumHandler(cache, administration::clusterView).api())
+                .register(new UpdateFeaturesHandler().api())
                 .register(new CreateTopicsHandler(administration).api())
                 .register(new DeleteTopicsHandler(administration, cache).api())
                 .register(new CreatePartitionsHandler(administration).api())

@@ -1,8 +1,6 @@
 package org.milena.broker.handler.admin;
 
-import java.util.Map;
 import org.apache.kafka.common.feature.Features;
-import org.apache.kafka.common.feature.SupportedVersionRange;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
@@ -30,15 +28,6 @@ import org.milena.broker.metadata.MetadataImage;
  * network answers it in the form of version 0 (KIP-511).
  */
 final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData> {
-
-    /** Levels of Kafka 4.3: the metadata version that its clients and tools expect of a broker with these APIs, and KIP-848's groups. */
-    private static final short METADATA_VERSION = 30;
-    private static final short METADATA_VERSION_MIN = 7;
-    private static final short GROUP_VERSION = 1;
-    private static final short SHARE_VERSION = 1;
-    private static final short STREAMS_VERSION = 1;
-    /** Every transaction has a producer epoch of its own, and begins with its first records (KIP-890). */
-    private static final short TRANSACTION_VERSION = 2;
 
     private final ApiRegistry registry;
     private final MetadataCache cache;
@@ -93,14 +82,8 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
                 .setError(Errors.NONE)
                 .setThrottleTimeMs(0)
                 .setApiVersions(apis)
-                .setSupportedFeatures(Features.supportedFeatures(Map.of(
-                        "metadata.version", new SupportedVersionRange(METADATA_VERSION_MIN, METADATA_VERSION),
-                        "group.version", new SupportedVersionRange((short) 0, GROUP_VERSION),
-                        "share.version", new SupportedVersionRange((short) 0, SHARE_VERSION),
-                        "streams.version", new SupportedVersionRange((short) 0, STREAMS_VERSION),
-                        "transaction.version", new SupportedVersionRange((short) 0, TRANSACTION_VERSION))))
-                .setFinalizedFeatures(Map.of("metadata.version", METADATA_VERSION, "group.version", GROUP_VERSION,
-                        "share.version", SHARE_VERSION, "streams.version", STREAMS_VERSION, "transaction.version", TRANSACTION_VERSION))
+                .setSupportedFeatures(Features.supportedFeatures(KafkaFeatures.SUPPORTED))
+                .setFinalizedFeatures(KafkaFeatures.FINALIZED)
                 .setFinalizedFeaturesEpoch(image.version())
                 .setZkMigrationEnabled(false)
                 .setAlterFeatureLevel0(version < 4)

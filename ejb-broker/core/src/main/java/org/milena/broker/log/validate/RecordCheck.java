@@ -17,6 +17,7 @@ import org.milena.broker.log.LogConfig;
 final class RecordCheck {
     private TopicPartition partition;
     private int maxMessageBytes;
+    private int maxDecompressedBytes;
     private boolean keyRequired;
     private boolean checkTimestamps;
     private long baseTimestamp;
@@ -33,6 +34,7 @@ final class RecordCheck {
     void begin(TopicPartition partition, LogConfig config, BatchCursor batch, long nowMs) {
         this.partition = partition;
         this.maxMessageBytes = config.maxMessageBytes();
+        this.maxDecompressedBytes = config.maxDecompressedMessageBytes();
         this.keyRequired = config.cleanupCompact();
         this.checkTimestamps = config.timestampType() == TimestampType.CREATE_TIME;
         this.baseTimestamp = batch.baseTimestamp();
@@ -54,6 +56,11 @@ final class RecordCheck {
         if (length > maxMessageBytes && Topic.isInternal(partition.topic())) {
             throw new RecordTooLargeException("Record " + index + " of the batch for " + partition + " takes " + length
                 + " bytes when it is decompressed; in an internal topic it may take max.message.bytes, which is " + maxMessageBytes);
+        }
+        // A low limit for the whole cluster must not keep the coordinators from writing their state.
+        if (length > maxDecompressedBytes && !Topic.isInternal(partition.topic())) {
+            throw new InvalidRecordException("Invalid record size: " + length + " exceeds the configured maximum record size of "
+                + maxDecompressedBytes + ".");
         }
     }
 

@@ -190,6 +190,16 @@ class StreamsMembershipTest {
     }
 
     @Test
+    void aShutdownRequestEndsWhenAllStaticMembersHaveStopped() {
+        f.send(join("a").setInstanceId("i"));
+        f.send(join("b").setInstanceId("j"));
+        f.send(heartbeat("b", -2, null).setInstanceId("j").setShutdownApplication(true));
+        f.send(heartbeat("a", -2, null).setInstanceId("i").setShutdownApplication(true));
+
+        assertThat(statuses(f.send(join("a2").setInstanceId("i")))).isEmpty();
+    }
+
+    @Test
     void anInstancesThreadsShareOneEndpointEntryWhoseEpochSurvivesAFailover() {
         Endpoint endpoint = new Endpoint().setHost("h").setPort(80);
         int first = f.send(join("a").setProcessId("p").setUserEndpoint(endpoint)).memberEpoch();

@@ -67,10 +67,30 @@ class TopologyResolverTest {
     }
 
     @Test
+    void standbysCountAgainstTheLimitOfTasks() {
+        Subtopology wide = reading("0").setRepartitionSourceTopics(List.of(new TopicInfo().setName("wide").setPartitions(20_000)))
+                .setStateChangelogTopics(internal("log"));
+
+        assertThat(resolve(Map.of(), 1, wide).missingTopics()).hasSize(2);
+        assertThat(resolve(Map.of(), 2, wide).problem().statusDetail()).contains("60000 tasks including standbys");
+    }
+
+    @Test
+    void repartitionTopicsAreAcceptedWithTheWidthsOfEitherProtocolInKafka() {
+        Subtopology[] merge = {reading("0").setRepartitionSourceTopics(internal("merged")),
+            reading("1", "five").setRepartitionSinkTopics(List.of("keyed")),
+            reading("2", "two").setRepartitionSourceTopics(internal("keyed")).setRepartitionSinkTopics(List.of("merged"))};
+
+        assertThat(List.of(2, 3, 5)).filteredOn(width -> resolve(Map.of("two", 2, "five", 5, "keyed", 5, "merged", width), 0, merge).isReady())
+                .containsExactly(2, 5);
+    }
+
+    @Test
     void impossibleTopologiesAreRefusedWithTheReason() {
         Map.of("internal topic __consumer_offsets", reading("0", "__consumer_offsets"), "is invalid", reading("0", "no spaces"),
                 "has no source topic", reading("0"), "consumed twice", reading("0", "two", "two"),
                 "cannot be derived: loop", reading("0").setRepartitionSourceTopics(internal("loop")).setRepartitionSinkTopics(List.of("loop")),
+                "at most 100 characters", reading("0".repeat(101), "two"),
                 "does not have", reading("0", "two").setCopartitionGroups(JOIN),
                 "must not set", reading("0", "two").setStateChangelogTopics(List.of(new TopicInfo().setName("log").setPartitions(1))),
                 "at most 10000", reading("0", IntStream.rangeClosed(0, 10_000).mapToObj(index -> "t" + index).toArray(String[]::new)))
@@ -80,7 +100,11 @@ class TopologyResolverTest {
     }
 
     private static ResolvedTopology resolve(Subtopology... subtopologies) {
-        return TopologyResolver.resolve(Heartbeat.of(StreamsFixture.INFO, Topologies.join("g", "m", subtopologies)).topology(),
-                ShareGroupFixture.image(Map.of("two", 2, "five", 5), Map.of()));
+        return resolve(Map.of("two", 2, "five", 5), 0, subtopologies);
+    }
+
+    private static ResolvedTopology resolve(Map<String, Integer> topics, int standbyReplicas, Subtopology... subtopologies) {
+        return TopologyResolver.resolve(Heartbeat.of(StreamsFixture.INFO, Topologies.join("g", "m", subtopologies)).topology(), standbyReplicas,
+                ShareGroupFixture.image(topics, Map.of()));
     }
 }

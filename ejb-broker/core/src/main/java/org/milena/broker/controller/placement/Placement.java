@@ -23,7 +23,7 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 public final class Placement {
 
     /** Kafka's bound for one request (KAFKA-17870): a wrong digit must not take the memory of the server that we live in. */
-    private static final int MOST_PARTITIONS = 10_000;
+    public static final int MOST_PARTITIONS = 10_000;
 
     private static final int USUAL_REPLICAS = 3;
 

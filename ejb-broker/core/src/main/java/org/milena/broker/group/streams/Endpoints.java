@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -26,9 +27,16 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
  *                  the next coordinator
  * @param instances one entry for all threads of an instance, because clients before 4.4 keep only the last entry of an endpoint
  */
-record Endpoints(int epoch, List<EndpointToPartitions> instances) {
+record Endpoints(int epoch, Map<Endpoint, Instance> instances) {
 
-    static Endpoints of(StreamsGroup group, MetadataImage image) {
+    static final Endpoints NONE = new Endpoints(0, Map.of());
+
+    /** @param tasks those of each of the instance's threads */
+    record Instance(List<Tasks> tasks, EndpointToPartitions partitions, long hash) {
+    }
+
+    /** Rebuilds only the entries whose tasks have changed. The topology and its topics must be the same as before. */
+    Endpoints update(StreamsGroup group, MetadataImage image) {
         SortedMap<Endpoint, List<Tasks>> tasks = new TreeMap<>(Comparator.comparing(Endpoint::host).thenComparingInt(Endpoint::port));
         for (StreamsMember member : group.members()) {
             if (member.metadata().endpoint() != null) {
@@ -36,19 +44,35 @@ record Endpoints(int epoch, List<EndpointToPartitions> instances) {
             }
         }
         if (tasks.isEmpty()) {
-            return new Endpoints(0, List.of());
+            return NONE;
         }
         Map<String, List<String>> inputs = new HashMap<>();
         group.topology().subtopologies().forEach(subtopology -> inputs.put(subtopology.id(), subtopology.inputTopics()));
-        List<EndpointToPartitions> instances = new ArrayList<>();
-        tasks.forEach((endpoint, ofThreads) -> instances.add(new EndpointToPartitions()
+        Map<Endpoint, Instance> next = new LinkedHashMap<>();
+        tasks.forEach((endpoint, ofThreads) -> {
+            Instance known = instances.get(endpoint);
+            next.put(endpoint, known != null && known.tasks().equals(ofThreads) ? known : instance(endpoint, ofThreads, inputs, image));
+        });
+        return new Endpoints(1 + (int) (hash(next.values().stream().map(Instance::hash).toList()) % Integer.MAX_VALUE), next);
+    }
+
+    List<EndpointToPartitions> partitions() {
+        return instances.values().stream().map(Instance::partitions).toList();
+    }
+
+    private static Instance instance(Endpoint endpoint, List<Tasks> tasks, Map<String, List<String>> inputs, MetadataImage image) {
+        EndpointToPartitions partitions = new EndpointToPartitions()
                 .setUserEndpoint(new StreamsGroupHeartbeatResponseData.Endpoint().setHost(endpoint.host()).setPort(endpoint.port()))
-                .setActivePartitions(partitions(ofThreads.stream().flatMap(each -> each.active().stream()), inputs, image))
-                .setStandbyPartitions(partitions(ofThreads.stream().flatMap(each -> each.standby().stream()), inputs, image))));
-        // The messages' own hash codes collide when two instances swap tasks.
+                .setActivePartitions(partitions(tasks.stream().flatMap(each -> each.active().stream()), inputs, image))
+                .setStandbyPartitions(partitions(tasks.stream().flatMap(each -> each.standby().stream()), inputs, image));
+        return new Instance(tasks, partitions, hash(partitions));
+    }
+
+    /** Hashes the text, because the messages' own hash codes collide when two instances swap tasks. */
+    private static long hash(Object value) {
         CRC32C hash = new CRC32C();
-        hash.update(instances.toString().getBytes(StandardCharsets.UTF_8));
-        return new Endpoints(1 + (int) (hash.getValue() % Integer.MAX_VALUE), List.copyOf(instances));
+        hash.update(value.toString().getBytes(StandardCharsets.UTF_8));
+        return hash.getValue();
     }
 
     /** A task has no partition of a source topic that is narrower than its subtopology. */

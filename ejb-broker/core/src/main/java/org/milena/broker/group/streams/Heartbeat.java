@@ -95,6 +95,8 @@ record Heartbeat(RequestInfo info, StreamsGroupHeartbeatRequestData request, Str
     private static SortedSet<TaskId> tasks(List<TaskIds> reported) {
         check(reported.stream().mapToLong(ids -> ids.partitions().size()).sum() <= TopologyResolver.MAX_TASKS,
                 "A member cannot own more than " + TopologyResolver.MAX_TASKS + " tasks.");
+        check(reported.stream().allMatch(ids -> ids.subtopologyId().length() <= TopologyValidation.MAX_SUBTOPOLOGY_ID_LENGTH),
+                "A subtopology id is too long.");
         SortedSet<TaskId> tasks = new TreeSet<>();
         reported.forEach(ids -> ids.partitions().forEach(partition -> tasks.add(new TaskId(ids.subtopologyId(), partition))));
         return tasks;

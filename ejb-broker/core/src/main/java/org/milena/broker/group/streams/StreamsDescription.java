@@ -26,8 +26,8 @@ final class StreamsDescription {
     private StreamsDescription() {
     }
 
-    static DescribedGroup of(StreamsGroup group, MetadataImage image) {
-        Map<String, Integer> partitionCounts = group.transientState().resolve(group.topology(), image).partitionCounts();
+    static DescribedGroup of(StreamsGroup group, int standbyReplicas, MetadataImage image) {
+        Map<String, Integer> partitionCounts = group.transientState().resolve(group.topology(), standbyReplicas, image).partitionCounts();
         List<Subtopology> subtopologies = group.topology().subtopologies().stream().map(each -> new Subtopology().setSubtopologyId(each.id())
                 .setSourceTopics(each.sourceTopics()).setRepartitionSinkTopics(each.repartitionSinkTopics())
                 .setStateChangelogTopics(topics(each.changelogTopics(), partitionCounts))

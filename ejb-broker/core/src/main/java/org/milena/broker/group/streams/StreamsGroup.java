@@ -92,8 +92,17 @@ final class StreamsGroup implements Group {
             release(member);
             staticMembers.remove(member.metadata().instanceId(), memberId);
             members.remove(memberId);
-            transientState.memberRemoved(memberId, members.isEmpty());
+            transientState.memberRemoved(memberId);
         }
+        // A request to shut down ends with the last running member, so that the application can be started again.
+        if (transientState.shutdownRequester() != null && !hasRunningMember()) {
+            transientState.cancelShutdown();
+        }
+    }
+
+    /** A static member that has left until its restart is not running. */
+    boolean hasRunningMember() {
+        return members().stream().anyMatch(member -> member.epoch() != StreamsMember.STATIC_LEAVE_EPOCH);
     }
 
     private void release(StreamsMember member) {

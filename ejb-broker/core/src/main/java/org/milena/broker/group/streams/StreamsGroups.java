@@ -84,7 +84,7 @@ public final class StreamsGroups {
     }
 
     public DescribedGroup describe(String groupId) {
-        return StreamsDescription.of(existing(context, groupId), context.metadata().get());
+        return StreamsDescription.of(existing(context, groupId), StreamsSettings.of(context, groupId).standbyReplicas(), context.metadata().get());
     }
 
     /** Serves the LeaveGroup by which an operator removes members. A static member may be named by its instance id alone. */

@@ -102,7 +102,7 @@ final class StreamsHeartbeats {
         return result.answering(new HeartbeatOutcome(new StreamsGroupHeartbeatResponseData().setMemberId(member.memberId())
                 .setMemberEpoch(request.memberEpoch()).setStatus(List.of()), List.of())).whenReplayed(() -> {
                     result.replayed().run();
-                    if (request.shutdownApplication() && !group.isEmpty()) {
+                    if (request.shutdownApplication() && group.hasRunningMember()) {
                         group.transientState().requestShutdown(member.memberId());
                     }
                 });
@@ -150,7 +150,7 @@ final class StreamsHeartbeats {
                 converted.addTombstones(records);
             }
             StreamsMember member = updateMember();
-            ResolvedTopology resolved = group.transientState().resolve(updateTopology(), context.metadata().get());
+            ResolvedTopology resolved = group.transientState().resolve(updateTopology(), settings.standbyReplicas(), context.metadata().get());
             TaskOffsets offsets = heartbeat.taskOffsets(group.transientState().taskOffsets(stored.memberId()), resolved);
             int groupEpoch = updateGroupEpoch(member.metadata(), resolved);
             if (groupEpoch > group.assignmentEpoch() && !isDelayed()) {
@@ -292,7 +292,7 @@ final class StreamsHeartbeats {
             Endpoints endpoints = state.endpoints(changed, context.metadata().get());
             response.setEndpointInformationEpoch(endpoints.epoch());
             if (endpoints.epoch() != heartbeat.request().endpointInformationEpoch()) {
-                response.setPartitionsByUserEndpoint(endpoints.instances());
+                response.setPartitionsByUserEndpoint(endpoints.partitions());
             }
         }
 

@@ -36,10 +36,12 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
  * <li>Copartitioned topics get the same width: that of their source topics, or else a fixed one, or else the largest.
  * <li>A subtopology has as many tasks, and its changelogs as many partitions, as its widest input has partitions.
  * </ol>
+ *
+ * <p>Apache Kafka's coordinator applies the first rule in another order, which can give other widths. Existing topics that have those are accepted.
  */
 final class TopologyResolver {
 
-    /** Keeps the records of an assignment below the default size limit of a batch. */
+    /** Counts active and standby tasks. Keeps the records of an assignment below the default size limit of a batch. */
     static final int MAX_TASKS = 50_000;
     private static final int MAX_NAMED_TOPICS = 20;
 
@@ -53,32 +55,43 @@ final class TopologyResolver {
         }
     }
 
+    /** Adds the widths of the repartition topics to those of the source topics, and returns the topics that it cannot derive. */
+    private interface Derivation {
+        List<String> derive(StreamsTopology topology, Map<String, Integer> widths);
+    }
+
     private final StreamsTopology topology;
+    private final int standbyReplicas;
     private final MetadataImage image;
     /** The widths that are known so far. */
     private final Map<String, Integer> widths = new HashMap<>();
     private final SortedMap<String, InternalTopic> internalTopics = new TreeMap<>();
 
-    private TopologyResolver(StreamsTopology topology, MetadataImage image) {
+    private TopologyResolver(StreamsTopology topology, int standbyReplicas, MetadataImage image) {
         this.topology = topology;
+        this.standbyReplicas = standbyReplicas;
         this.image = image;
     }
 
     /** Never throws for a topology that {@link TopologyValidation} or Kafka has accepted. */
-    static ResolvedTopology resolve(StreamsTopology topology, MetadataImage image) {
+    static ResolvedTopology resolve(StreamsTopology topology, int standbyReplicas, MetadataImage image) {
         SortedSet<String> topics = topology.topics();
         long hash = TopicsHash.of(image, topics);
         try {
-            return new TopologyResolver(topology, image).resolve(topics, hash);
-        } catch (NotReadyException e) {
-            return new ResolvedTopology(topology, topics, hash, e.status, Map.of(), Map.of(), List.of());
+            return new TopologyResolver(topology, standbyReplicas, image).resolve(topics, hash, TopologyResolver::deriveRepartitionTopics);
+        } catch (NotReadyException first) {
+            try {
+                return new TopologyResolver(topology, standbyReplicas, image).resolve(topics, hash, TopologyResolver::deriveInWriterOrder);
+            } catch (NotReadyException second) {
+                return new ResolvedTopology(topology, topics, hash, first.status, Map.of(), Map.of(), List.of());
+            }
         }
     }
 
-    private ResolvedTopology resolve(SortedSet<String> topics, long hash) throws NotReadyException {
+    private ResolvedTopology resolve(SortedSet<String> topics, long hash, Derivation derivation) throws NotReadyException {
         readSourceTopics();
         topology.subtopologies().forEach(each -> each.repartitionSourceTopics().forEach(topic -> internalTopics.put(topic.name(), topic)));
-        List<String> underived = deriveRepartitionTopics(topology, widths);
+        List<String> underived = derivation.derive(topology, widths);
         if (!underived.isEmpty()) {
             throw incorrect("The number of partitions of these repartition topics cannot be derived: " + summarize(underived));
         }
@@ -156,6 +169,32 @@ final class TopologyResolver {
         return pending;
     }
 
+    /** As Kafka's coordinator derives them: the first writer of a topic that has a known input decides. */
+    private static List<String> deriveInWriterOrder(StreamsTopology topology, Map<String, Integer> widths) {
+        Set<String> pending = new TreeSet<>();
+        for (Subtopology subtopology : topology.subtopologies()) {
+            for (InternalTopic topic : subtopology.repartitionSourceTopics()) {
+                if (topic.partitions() > 0) {
+                    widths.put(topic.name(), topic.partitions());
+                } else {
+                    pending.add(topic.name());
+                }
+            }
+        }
+        for (int before = -1; before != pending.size();) {
+            before = pending.size();
+            for (Subtopology writer : topology.subtopologies()) {
+                int width = widest(writer.inputTopics(), widths);
+                for (String sink : writer.repartitionSinkTopics()) {
+                    if (width > 0 && pending.remove(sink)) {
+                        widths.put(sink, width);
+                    }
+                }
+            }
+        }
+        return List.copyOf(pending);
+    }
+
     private static int widest(List<String> topics, Map<String, Integer> widths) {
         return topics.stream().mapToInt(topic -> widths.getOrDefault(topic, 0)).max().orElse(0);
     }
@@ -190,7 +229,7 @@ final class TopologyResolver {
         for (Subtopology subtopology : topology.subtopologies()) {
             int tasks = widest(subtopology.inputTopics(), widths);
             taskCounts.put(subtopology.id(), tasks);
-            total += tasks;
+            total += tasks * (subtopology.isStateful() ? 1L + standbyReplicas : 1L);
             for (InternalTopic changelog : subtopology.changelogTopics()) {
                 if (!inputs.contains(changelog.name())) {
                     internalTopics.put(changelog.name(), changelog);
@@ -199,7 +238,7 @@ final class TopologyResolver {
             }
         }
         if (total > MAX_TASKS) {
-            throw incorrect("The topology has " + total + " tasks, but a Streams group can have at most " + MAX_TASKS + ".");
+            throw incorrect("The topology has " + total + " tasks including standbys, but a Streams group can have at most " + MAX_TASKS + ".");
         }
         return taskCounts;
     }

@@ -22,6 +22,9 @@ final class TopologyValidation {
     /** A topic counts once for each place in which the topology names it. */
     static final int MAX_TOPIC_REFERENCES = 10_000;
 
+    /** Kafka Streams uses a number. */
+    static final int MAX_SUBTOPOLOGY_ID_LENGTH = 100;
+
     private TopologyValidation() {
     }
 
@@ -65,6 +68,8 @@ final class TopologyValidation {
         if (!subtopology.sourceTopicRegex().isEmpty()) {
             throw new InvalidRequestException("Streams groups do not support patterns for source topics. Use group.protocol=classic.");
         }
+        check(subtopology.id().length() <= MAX_SUBTOPOLOGY_ID_LENGTH,
+                () -> "A subtopology id can have at most " + MAX_SUBTOPOLOGY_ID_LENGTH + " characters.");
         check(!subtopology.inputTopics().isEmpty(), () -> "Subtopology " + subtopology.id() + " has no source topic.");
         for (InternalTopic topic : subtopology.changelogTopics()) {
             check(topic.partitions() == 0, () -> "Changelog topic " + topic.name() + " must not set its number of partitions.");

@@ -24,28 +24,34 @@ final class TransientState {
 
     private final Map<String, TaskOffsets> taskOffsets = new HashMap<>();
     private ResolvedTopology resolved;
-    private Endpoints endpoints;
+    private int resolvedStandbyReplicas;
+    private Endpoints endpoints = Endpoints.NONE;
+    private boolean areEndpointsStale = true;
     private String shutdownRequester;
     private long assignedAtMs = Long.MIN_VALUE;
 
-    /** Resolves the topology again only if it or one of its topics has changed. */
-    ResolvedTopology resolve(StreamsTopology topology, MetadataImage image) {
-        if (resolved == null || resolved.topology() != topology || resolved.topicsHash() != TopicsHash.of(image, resolved.topics())) {
-            resolved = TopologyResolver.resolve(topology, image);
-            endpoints = null;
+    /** Resolves the topology again only if it, one of its topics or the number of standbys has changed. */
+    ResolvedTopology resolve(StreamsTopology topology, int standbyReplicas, MetadataImage image) {
+        if (resolved == null || resolved.topology() != topology || resolvedStandbyReplicas != standbyReplicas
+                || resolved.topicsHash() != TopicsHash.of(image, resolved.topics())) {
+            resolved = TopologyResolver.resolve(topology, standbyReplicas, image);
+            resolvedStandbyReplicas = standbyReplicas;
+            endpoints = Endpoints.NONE;
+            areEndpointsStale = true;
         }
         return resolved;
     }
 
     Endpoints endpoints(StreamsGroup group, MetadataImage image) {
-        if (endpoints == null) {
-            endpoints = Endpoints.of(group, image);
+        if (areEndpointsStale) {
+            endpoints = endpoints.update(group, image);
+            areEndpointsStale = false;
         }
         return endpoints;
     }
 
     void endpointsChanged() {
-        endpoints = null;
+        areEndpointsStale = true;
     }
 
     TaskOffsets taskOffsets(String memberId) {
@@ -65,12 +71,12 @@ final class TransientState {
         shutdownRequester = Objects.requireNonNullElse(shutdownRequester, memberId);
     }
 
-    /** A request to shut down ends with the last member, so that the application can be started again. */
-    void memberRemoved(String memberId, boolean wasLast) {
+    void cancelShutdown() {
+        shutdownRequester = null;
+    }
+
+    void memberRemoved(String memberId) {
         taskOffsets.remove(memberId);
-        if (wasLast) {
-            shutdownRequester = null;
-        }
     }
 
     boolean wasAssignedAfter(long monotonicMs) {

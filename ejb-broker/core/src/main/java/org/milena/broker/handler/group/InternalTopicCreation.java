@@ -13,6 +13,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
+import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.handler.ForwardingContext;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestProcessor;
@@ -64,8 +65,7 @@ final class InternalTopicCreation {
             }
             remember(groupId, TIMEOUT_MS, previous.failures(), previous.reason());
         }
-        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
-        topics.forEach(topic -> request.topics().add(topic.duplicate()));
+        CreateTopicsRequestData request = request(topics);
         CreateTopicsContext context = new CreateTopicsContext(heartbeat);
         heartbeat.executor().execute(() -> processor.process(context, request));
         return context.failure.thenApply(failure -> {
@@ -73,6 +73,20 @@ final class InternalTopicCreation {
             completed(groupId, previous.failures(), reason);
             return reason;
         });
+    }
+
+    /** Asks for as many of the topics as one request may create. Later heartbeats find the others still missing. */
+    static CreateTopicsRequestData request(List<CreatableTopic> topics) {
+        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
+        long partitions = 0;
+        for (CreatableTopic topic : topics) {
+            partitions += topic.numPartitions();
+            if (partitions > Placement.MOST_PARTITIONS && !request.topics().isEmpty()) {
+                break;
+            }
+            request.topics().add(topic.duplicate());
+        }
+        return request;
     }
 
     private synchronized void completed(String groupId, int earlierFailures, Optional<String> reason) {

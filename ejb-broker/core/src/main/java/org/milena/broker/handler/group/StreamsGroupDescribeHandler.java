@@ -66,7 +66,7 @@ final class StreamsGroupDescribeHandler implements RequestHandler<StreamsGroupDe
 
     @Override
     public void handle(RequestContext context, StreamsGroupDescribeRequestData request) {
-        Replies.reply(context, ShareGroupApis.each(request.groupIds(), id -> describe(id, request)),
+        Replies.reply(context, ShareGroupApis.each(request.groupIds().stream().distinct().toList(), id -> describe(id, request)),
                 described -> new StreamsGroupDescribeResponseData().setGroups(described));
     }
 

@@ -123,7 +123,7 @@ class AclReferenceTest {
             case "BOOLEAN" -> false;
             case "INT8" -> (byte) (field.equals("resource_type") ? 2 : 0); // a topic, for configs and for ACLs
             case "INT16" -> (short) 0;
-            case "INT32" -> 0;
+            case "UINT16", "INT32" -> 0;
             case "INT64" -> 0L;
             case "FLOAT64" -> 0d;
             case "UUID" -> Uuid.ZERO_UUID;

@@ -288,7 +288,7 @@ class OffsetsTest {
     @Test
     void recordsOfOtherKindsOfGroupsArePassedOver() {
         f.log.write(0, MemoryRecords.withRecords(Compression.gzip().build(), record("g", "t", 0, 10),
-                new SimpleRecord(ByteBuffer.allocate(2).putShort(0, (short) 17).array(), new byte[] {1, 2, 3}),
+                new SimpleRecord(ByteBuffer.allocate(2).putShort(0, (short) 99).array(), new byte[] {1, 2, 3}),
                 new SimpleRecord(ByteBuffer.allocate(2).putShort(0, (short) 15).array(), null)));
         f.restart();
         assertThat(f.committed("t", 0)).isEqualTo(10);

@@ -139,7 +139,7 @@ class GroupRecordCodecTest {
 
     @Test
     void whatNobodyKnowsIsPassedOver() {
-        for (short kind : new short[] {9, 15, 17, 23, 99, -3}) {
+        for (short kind : new short[] {9, 15, 18, 24, 99, -3}) {
             assertThat(GroupRecordCodec.decodeKey(ByteBuffer.allocate(17).putShort(0, kind))).isNull();
         }
         assertThat(GroupRecordCodec.decodeValue(GroupKeys.OFFSET, null)).isNull();

@@ -222,7 +222,7 @@ class MetadataHandlersTest {
                 assertThat(response.finalizedFeatures().find("group.version").maxVersionLevel()).isEqualTo((short) 1);
                 assertThat(response.finalizedFeatures().find("metadata.version").maxVersionLevel()).isEqualTo((short) 30);
                 assertThat(response.finalizedFeatures().find("transaction.version").maxVersionLevel()).isEqualTo((short) 2);
-                assertThat(response.finalizedFeatures()).hasSize(4);
+                assertThat(response.finalizedFeatures()).hasSize(5);
             }
         }
     }

@@ -20,10 +20,10 @@ import org.hibernate.Session;
 public record AccessRepository(EntityManager entities) {
 
     /** The name of the counter that numbers audit entries. */
-    public static final String AUDIT = "audit";
+    public static final String AUDIT_COUNTER = "audit";
 
     /** The name of the counter of changes to users and tokens. */
-    public static final String USER_CHANGES = "user-changes";
+    public static final String USER_CHANGE_COUNTER = "user-changes";
 
     /**
      * Increments the counter of changes to users and tokens. The counter's row stays locked until the transaction ends, which serializes such
@@ -31,12 +31,12 @@ public record AccessRepository(EntityManager entities) {
      */
     public void countUserChange() {
         disableBatching();
-        Supplier<Counter> find = () -> entities.find(Counter.class, USER_CHANGES, LockModeType.PESSIMISTIC_WRITE);
-        new ClusterRepository(entities).begun(find, () -> new Counter(USER_CHANGES, 1)).take(0, 1); // takes one number, with no lower bound
+        Supplier<Counter> find = () -> entities.find(Counter.class, USER_CHANGE_COUNTER, LockModeType.PESSIMISTIC_WRITE);
+        new ClusterRepository(entities).begun(find, () -> new Counter(USER_CHANGE_COUNTER, 1)).take(0, 1); // takes one number, with no lower bound
     }
 
     /** Returns the secret of this name. If there is none, {@code initial} is stored with the transaction and returned. */
-    public String secret(String name, String initial) {
+    public String findOrCreateSecret(String name, String initial) {
         disableBatching();
         return new ClusterRepository(entities).begun(() -> entities.find(SharedSecret.class, name), () -> new SharedSecret(name, initial))
             .getSecret();
@@ -49,7 +49,7 @@ public record AccessRepository(EntityManager entities) {
     }
 
     /** Returns the secrets whose names start with the prefix, by their full names. */
-    public Map<String, String> secrets(String prefix) {
+    public Map<String, String> secretsWithPrefix(String prefix) {
         return Rows.of(SharedSecret.class, entities).filter(stored -> stored.getName().startsWith(prefix))
             .collect(Collectors.toMap(SharedSecret::getName, SharedSecret::getSecret));
     }
@@ -148,7 +148,7 @@ public record AccessRepository(EntityManager entities) {
     }
 
     /** Records the time of a token's last use. Does nothing if the token has been deleted. */
-    public void tokenUsed(AccessToken.Key key, long at) {
+    public void recordTokenUse(AccessToken.Key key, long at) {
         AccessToken stored = entities.find(AccessToken.class, key);
         if (stored != null) {
             stored.setUsedAt(at);
@@ -160,8 +160,8 @@ public record AccessRepository(EntityManager entities) {
      * reader that polls for higher ids misses none.
      */
     public void append(List<AuditEntry> entries) {
-        Supplier<Counter> find = () -> entities.find(Counter.class, AUDIT, LockModeType.PESSIMISTIC_WRITE);
-        long id = new ClusterRepository(entities).begun(find, () -> new Counter(AUDIT, 1)).take(0, entries.size());
+        Supplier<Counter> find = () -> entities.find(Counter.class, AUDIT_COUNTER, LockModeType.PESSIMISTIC_WRITE);
+        long id = new ClusterRepository(entities).begun(find, () -> new Counter(AUDIT_COUNTER, 1)).take(0, entries.size());
         for (AuditEntry entry : entries) {
             entry.setId(id++);
             entities.persist(entry);
@@ -176,7 +176,7 @@ public record AccessRepository(EntityManager entities) {
      * @param until  the latest time in epoch milliseconds, inclusive
      * @param before only entries with a smaller id are returned
      */
-    public List<AuditEntry> audit(String text, long from, long until, long before, int limit) {
+    public List<AuditEntry> searchAudit(String text, long from, long until, long before, int limit) {
         StringBuilder jpql = new StringBuilder("select a from AuditEntry a where a.id < :before and a.changedAt between :from and :until");
         if (!text.isEmpty()) {
             jpql.append(" and (lower(a.user) like :text escape '!' or lower(a.operation) like :text escape '!'")
@@ -193,7 +193,7 @@ public record AccessRepository(EntityManager entities) {
 
     /** Deletes the audit entries that are older than {@code before}, in epoch milliseconds, and all but the newest {@code maxEntries}. */
     public void pruneAudit(long before, long maxEntries) {
-        Counter counter = entities.find(Counter.class, AUDIT);
+        Counter counter = entities.find(Counter.class, AUDIT_COUNTER);
         if (counter != null) {
             entities.createQuery("delete from AuditEntry a where a.changedAt < :before or a.id <= :last")
                 .setParameter("before", before).setParameter("last", counter.last() - maxEntries).executeUpdate();

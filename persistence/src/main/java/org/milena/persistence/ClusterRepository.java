@@ -44,13 +44,13 @@ public record ClusterRepository(EntityManager entities) {
      * @param wait false: {@link jakarta.persistence.PersistenceException} when it is another's
      */
     public Controller takeTurn(boolean wait) {
-        return entities.find(Controller.class, Controller.ONLY, LockModeType.PESSIMISTIC_WRITE,
+        return entities.find(Controller.class, Controller.ROW_ID, LockModeType.PESSIMISTIC_WRITE,
             wait ? Map.of() : Map.of("jakarta.persistence.lock.timeout", 0));
     }
 
     /** As it is, without waiting for anybody. */
     public Controller controller() {
-        return entities.find(Controller.class, Controller.ONLY);
+        return entities.find(Controller.class, Controller.ROW_ID);
     }
 
     /** Tells other brokers of a change that is made in this turn. */

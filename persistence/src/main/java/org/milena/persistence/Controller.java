@@ -17,10 +17,10 @@ public class Controller {
     public static final int NONE = -1;
 
     /** The primary key of the table's only row. */
-    static final int ONLY = 1;
+    static final int ROW_ID = 1;
 
     @Id
-    private int id = ONLY;
+    private int id = ROW_ID;
 
     @Column(nullable = false)
     private int broker;
@@ -71,7 +71,7 @@ public class Controller {
      * Raises the count of changes and the epoch above both their stored values and the given ones, which ends the current epoch. This is used after
      * the database was rolled back, for example to a backup, when brokers have already seen higher values than the stored ones.
      */
-    public void countAbove(long seenChanges, long seenEpoch) {
+    public void advanceCountersPast(long seenChanges, long seenEpoch) {
         changes = Math.max(changes, seenChanges) + 1;
         epoch = Math.max(epoch, seenEpoch) + 1;
     }

@@ -47,7 +47,7 @@ public record MemberRepository(EntityManager entities) {
 
     /** Permanently keeps releases without cluster support from starting on this database. Only for PostgreSQL. */
     public void refuseEarlierReleases() {
-        EarlierReleases.refuse(entities);
+        EarlierReleaseGuard.install(entities);
     }
 
     /**

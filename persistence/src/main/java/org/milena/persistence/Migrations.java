@@ -30,7 +30,7 @@ final class Migrations {
     static final List<String> SCRIPTS = List.of("V1__metadata.sql", "V2__deleted_topics.sql", "V3__access.sql", "V4__cluster.sql",
         "V5__credentials.sql", "V6__identities.sql");
 
-    /** Another than that of {@link EarlierReleases}. */
+    /** Another than that of {@link EarlierReleaseGuard}. */
     private static final String HISTORY = "milena_migration";
 
     /** Any number that other programs on the same database don't lock. */

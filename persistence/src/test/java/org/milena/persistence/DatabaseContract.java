@@ -187,8 +187,8 @@ abstract class DatabaseContract {
             database.call(e -> {
                 AccessRepository access = new AccessRepository(e);
                 access.deleteToken(first);
-                access.tokenUsed(first, 4);
-                access.tokenUsed(second, 5);
+                access.recordTokenUse(first, 4);
+                access.recordTokenUse(second, 5);
                 return null;
             });
         }
@@ -226,7 +226,7 @@ abstract class DatabaseContract {
     }
 
     private static List<String> subjects(Database database, String text, long from, long until, long before, int limit) {
-        return found(database, e -> new AccessRepository(e).audit(text, from, until, before, limit)).stream()
+        return found(database, e -> new AccessRepository(e).searchAudit(text, from, until, before, limit)).stream()
             .map(entry -> entry.getChange().subject()).toList();
     }
 
@@ -237,7 +237,7 @@ abstract class DatabaseContract {
             audit(database, "Anna", 10, "a%b", "axb");
             audit(database, "Bob", 20, "c_d", "Cxd");
             assertThat(subjects(database, "", 0, most, most, 3)).containsExactly("Cxd", "c_d", "axb");
-            long third = found(database, e -> new AccessRepository(e).audit("", 0, most, most, 2)).get(1).getId();
+            long third = found(database, e -> new AccessRepository(e).searchAudit("", 0, most, most, 2)).get(1).getId();
             assertThat(subjects(database, "", 0, most, third, 10)).containsExactly("axb", "a%b");
             assertThat(subjects(database, "%", 0, most, most, 10)).containsExactly("a%b");
             assertThat(subjects(database, "C_", 0, most, most, 10)).containsExactly("c_d");
@@ -258,7 +258,7 @@ abstract class DatabaseContract {
                 return null;
             });
             audit(database, "Anna", 30, "later");
-            assertThat(found(database, e -> new AccessRepository(e).audit("", 0, most, most, 10))).singleElement()
+            assertThat(found(database, e -> new AccessRepository(e).searchAudit("", 0, most, most, 10))).singleElement()
                 .satisfies(entry -> assertThat(entry.getId()).as("no id is given twice").isGreaterThan(third + 1));
             audit(database, "Anna", 0, "end");
             database.call(e -> {

@@ -108,15 +108,15 @@ class PostgreSqlTest extends DatabaseContract {
                     new AuditEntry.Change("topic " + i, null, "after", "done", "topic " + i, null))).toList());
                 return null;
             });
-            assertThat(AccessCopy.isNeeded(database)).isTrue();
-            assertThat(AccessCopy.run(h2, database)).isEqualTo(1);
-            assertThat(AccessCopy.isNeeded(database)).isFalse();
+            assertThat(AccessDataCopier.isNeeded(database)).isTrue();
+            assertThat(AccessDataCopier.copy(h2, database)).isEqualTo(1);
+            assertThat(AccessDataCopier.isNeeded(database)).isFalse();
             assertThat(database.<List<ConsoleUser>>call(e -> new AccessRepository(e).users())).singleElement()
                 .usingRecursiveComparison().ignoringFields("version")
                 .isEqualTo(h2.<ConsoleUser>call(e -> new AccessRepository(e).findOrCreateUser("anna")));
             assertThat(database.<List<AccessToken>>call(e -> new AccessRepository(e).tokens())).singleElement().usingRecursiveComparison()
                 .isEqualTo(h2.<List<AccessToken>>call(e -> new AccessRepository(e).tokens()).get(0));
-            List<AuditEntry> audit = database.call(e -> new AccessRepository(e).audit("", 0, Long.MAX_VALUE, Long.MAX_VALUE, 3000));
+            List<AuditEntry> audit = database.call(e -> new AccessRepository(e).searchAudit("", 0, Long.MAX_VALUE, Long.MAX_VALUE, 3000));
             assertThat(audit).extracting(AuditEntry::getChangedAt).hasSize(2500).isSortedAccordingTo(Comparator.reverseOrder());
             assertThat(audit.get(0).getChange().after()).isEqualTo("after");
         }

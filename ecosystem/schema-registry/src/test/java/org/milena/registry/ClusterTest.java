@@ -36,7 +36,7 @@ class ClusterTest {
                 first.get();
             }
             brokers.awaitInSync();
-            int leader = brokers.leader(SchemaStorage.TOPIC, 0);
+            int leader = brokers.awaitLeader(SchemaStorage.TOPIC, 0);
             ApiClient stopped = registries.remove(leader);
             AtomicBoolean done = new AtomicBoolean();
             List<Future<?>> writers = new ArrayList<>();

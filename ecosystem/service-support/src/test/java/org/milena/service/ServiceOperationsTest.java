@@ -20,7 +20,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.operation.Caller.Origin;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -126,7 +126,7 @@ class ServiceOperationsTest {
     }
 
     private EmbeddedBroker start() {
-        return EmbeddedBroker.startWithUsers(dir, new InMemoryMetadataStore(), Map.of(), InMemoryAccessStore.withAdministrator("anna"));
+        return EmbeddedBroker.startWithUsers(dir, new InMemoryMetadataStore(), Map.of(), FaultyAccessStore.withAdministrator("anna"));
     }
 
     private ServiceSettings settings(Map<String, String> values) {

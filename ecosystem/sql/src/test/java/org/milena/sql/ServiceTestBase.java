@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
@@ -25,7 +25,7 @@ abstract class ServiceTestBase {
     Path dir;
     volatile EmbeddedBroker broker;
     private final InMemoryMetadataStore metadata = new InMemoryMetadataStore();
-    private final InMemoryAccessStore users = InMemoryAccessStore.withAdministrator(TestServer.ADMIN);
+    private final FaultyAccessStore users = FaultyAccessStore.withAdministrator(TestServer.ADMIN);
     private final List<TestServer> servers = new ArrayList<>();
 
     @BeforeEach

@@ -89,7 +89,7 @@ class ClosedClusterTest {
 
         assertThat(application.call()).asInstanceOf(InstanceOfAssertFactories.LIST).containsExactlyInAnyOrder("confidential-plain-0",
                 "confidential-plain-1", "confidential-plain-2", "confidential-xa-0", "confidential-xa-1", "confidential-xa-2");
-        assertThat(List.of(0, 1, 2)).extracting(partition -> brokers.leader(topic, partition)).contains(2, 3);
+        assertThat(List.of(0, 1, 2)).extracting(partition -> brokers.awaitLeader(topic, partition)).contains(2, 3);
         assertThat(TAPS).noneMatch(tap -> tap.hasSeen("confidential") || tap.hasSeen("milena-broker") || tap.hasSeen("milena-c"));
     }
 

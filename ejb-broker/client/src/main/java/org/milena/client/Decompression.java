@@ -39,7 +39,7 @@ final class Decompression {
             return switch (type) {
                 case NONE -> new ByteArrayInputStream(bytes, from, bytes.length - from);
                 case GZIP -> new GZIPInputStream(new ByteArrayInputStream(bytes, from, bytes.length - from), 8 * 1024);
-                case ZSTD -> new Runtime2Io(type.name, ZstdFrames.open(bytes, from));
+                case ZSTD -> new Runtime2Io(type.name, ZstdDecompression.open(bytes, from));
                 case LZ4 -> new Runtime2Io(type.name, lz4(ByteBuffer.wrap(bytes, from, bytes.length - from).order(ByteOrder.LITTLE_ENDIAN)));
                 case SNAPPY -> new Runtime2Io(type.name, snappy(bytes, from));
             };

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.cache.store.CacheLink;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.Membership.MemberStatus;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.InterBrokerConfig;
@@ -24,8 +24,8 @@ import org.milena.broker.controller.role.Controllership;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.cluster.ControllerApis;
 import org.milena.broker.handler.cluster.EnvelopeApi;
+import org.milena.broker.handler.cluster.InterBrokerTransactionApis;
 import org.milena.broker.handler.cluster.ShareStateApi;
-import org.milena.broker.handler.cluster.TransactionPartitionApis;
 import org.milena.broker.handler.member.BrokerAuthenticator;
 import org.milena.broker.handler.transaction.NameClaims;
 import org.milena.broker.handler.transaction.RemoteNameLookup;
@@ -44,15 +44,15 @@ import org.milena.broker.network.peer.PeerLinks;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.platform.Caching;
 import org.milena.broker.registry.SchemaAppends;
+import org.milena.broker.replication.FlushRequests;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.LeaderContext;
 import org.milena.broker.replication.LeaderLease;
 import org.milena.broker.replication.Partition;
-import org.milena.broker.replication.PartitionRequests;
 import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.ReplicationQuota;
-import org.milena.broker.replication.TransactionPartitions;
+import org.milena.broker.replication.TransactionPartitionRouter;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.RemoteCoordinators;
@@ -75,7 +75,7 @@ final class Clustered implements Topology {
     private final Supplier<MetadataImage> image;
     private final MemberStore store;
     private final byte[] secret;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final BrokerSecurity security;
     private final CacheLink cacheLink;
     private final Caching.Replication cacheReplication;
@@ -128,7 +128,7 @@ final class Clustered implements Topology {
         BrokerConfig config = context.config().get();
         long maxLagMs = config.longValue("replica.lag.time.max.ms");
         LeaderContext leader = new LeaderContext(nodeId, context.clock(), change -> controllership.propose(change),
-                () -> maxLagMs, new PartitionRequests(peers), lease,
+                () -> maxLagMs, new FlushRequests(peers), lease,
                 ReplicationQuota.ofLeaders(context.config(), image, context.clock()));
         ReplicaFetchers fetchers = new ReplicaFetchers(() -> new Follower(nodeId, topics.incarnation()),
                 ReplicaFetchers.Limits.of(config, followerQuota), peers, timer, context.clock());
@@ -161,7 +161,7 @@ final class Clustered implements Topology {
     }
 
     @Override
-    public Peers peers() {
+    public InterBrokerSender peers() {
         return peers;
     }
 
@@ -216,7 +216,7 @@ final class Clustered implements Topology {
 
     @Override
     public TransactionRouting routeTransactions(TransactionMarkers markers, TransactionDurability durability) {
-        TransactionPartitions everywhere = new TransactionPartitions(nodeId, image, replicas, markers, durability, peers);
+        TransactionPartitionRouter everywhere = new TransactionPartitionRouter(nodeId, image, replicas, markers, durability, peers);
         return new TransactionRouting(everywhere, everywhere,
                 new RemoteCoordinators(nodeId, image, peers, () -> topics.internalTopic(TransactionTopic.NAME)));
     }
@@ -253,7 +253,7 @@ final class Clustered implements Topology {
         apis.register(ShareStateApi.of(transactions.shareStates()));
         apis.register(new SchemaAppends(replicas).api());
         ControllerApis.register(apis, controllership::handle);
-        TransactionPartitionApis.register(apis, replicas, transactions.durability(), transactions.coordinator(), transactions.names(),
+        InterBrokerTransactionApis.register(apis, replicas, transactions.durability(), transactions.coordinator(), transactions.names(),
                 context.environment().server());
     }
 

@@ -56,7 +56,8 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         StatisticsSources numbers = new StatisticsSources(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
                 quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel(), groupListeners);
         metrics.observeShares(shares.partitions()::statistics, shares.sessions()::count);
-        Operations operations = context.resources().add(new Operations(apis, context.metadata()::image, access.control()::limits, context.config(),
+        Operations operations = context.resources()
+                .add(new Operations(apis, context.metadata()::image, access.control()::nameLimits, context.config(),
                 logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers(),
                 access.control().authorizer()));
         topology.registerInterBrokerApis(apis, operations, transactions);

@@ -46,7 +46,7 @@ final class SaslMechanisms {
         }
         return new Authentication(policies, new Authentication.Limits(config.intValue("milena.max.unauthenticated.connections"),
                 config.intValue("milena.max.unauthenticated.connections.per.ip"), config.intValue("milena.authentication.timeout.ms")),
-                context.clock(), new Authentication.ForServices(access.mechanisms().forServices(), access.serviceLogins()::areInUse));
+                context.clock(), new Authentication.ForServices(access.passwordMechanisms().forServices(), access.serviceLogins()::areInUse));
     }
 
     private LoginPolicy policy(ListenerConfig listener) {
@@ -85,8 +85,8 @@ final class SaslMechanisms {
     /** @param config of this mechanism on its listener */
     private Mechanism mechanism(String name, ListenerConfig config) {
         return switch (name) {
-            case "PLAIN" -> access.mechanisms().plain(config);
-            case "SCRAM-SHA-256", "SCRAM-SHA-512" -> access.mechanisms().scram(name, config);
+            case "PLAIN" -> access.passwordMechanisms().plain(config);
+            case "SCRAM-SHA-256", "SCRAM-SHA-512" -> access.passwordMechanisms().scram(name, config);
             case "OAUTHBEARER" -> OAuthBearerMechanism.start(config, new StoredTokens(ServiceTokens::isToken, access.serviceTokens()::lookUp), pool(),
                     () -> context.resources().add("jwks", context.threads().scheduler("jwks")), context.clock());
             case "GSSAPI" -> new GssapiMechanism(config, pool());

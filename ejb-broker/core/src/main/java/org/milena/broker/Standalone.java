@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.milena.broker.access.AccessControl;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.cluster.NoPeers;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.transaction.NameClaims;
@@ -51,7 +51,7 @@ final class Standalone implements Topology {
     }
 
     @Override
-    public Peers peers() {
+    public InterBrokerSender peers() {
         return new NoPeers();
     }
 

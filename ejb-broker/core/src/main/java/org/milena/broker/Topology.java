@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.milena.broker.access.AccessControl;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Membership.MemberStatus;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.transaction.NameClaims;
@@ -37,7 +37,7 @@ sealed interface Topology permits Standalone, Clustered {
 
     TopicAdministration topics();
 
-    Peers peers();
+    InterBrokerSender peers();
 
     ClusterHealth health();
 

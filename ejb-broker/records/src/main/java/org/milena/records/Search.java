@@ -24,7 +24,7 @@ import org.milena.records.filter.Skipped;
 /**
  * A search for one page of records in a topic. It has one {@link PartitionCursor} per partition, and always reads from the cursor that is furthest
  * behind by record timestamp, so that early results are close to the final ones. It ends when no partition can contribute to the page. One thread at
- * a time calls {@link #advance}; any thread may read the results.
+ * a time calls {@link #runUntilYield}; any thread may read the results.
  */
 public final class Search {
 
@@ -193,7 +193,7 @@ public final class Search {
      * @param throttle pauses the search after each fetch
      * @return true if the search has yielded and must be continued later
      */
-    boolean advance(BooleanSupplier shouldYield, ScanThrottle throttle, LongSupplier nanoTime) throws InterruptedException {
+    boolean runUntilYield(BooleanSupplier shouldYield, ScanThrottle throttle, LongSupplier nanoTime) throws InterruptedException {
         if (!transitionTo(State.RUNNING)) {
             return false;
         }

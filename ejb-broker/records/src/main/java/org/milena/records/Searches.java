@@ -145,7 +145,7 @@ public final class Searches implements AutoCloseable {
         }
         long startNanos = nanoTime.getAsLong();
         try {
-            if (search.advance(() -> isAnyWaiting() && nanoTime.getAsLong() - startNanos > TIME_SLICE_NANOS, throttle, nanoTime)) {
+            if (search.runUntilYield(() -> isAnyWaiting() && nanoTime.getAsLong() - startNanos > TIME_SLICE_NANOS, throttle, nanoTime)) {
                 requeue(search);
             }
         } catch (InterruptedException e) {

@@ -40,7 +40,7 @@ public final class Tail {
     private final Set<Integer> unpositioned = new HashSet<>();
     /** The most recent matching records, newest first. */
     private final Deque<Message> retained = new ArrayDeque<>();
-    private int bytes;
+    private int retainedBytes;
     private long skipped;
     /** The partition at which a poll last reached its byte limit. Polls begin after it, so that busy partitions cannot starve the others. */
     private int lastPartitionAtLimit = -1;
@@ -49,11 +49,11 @@ public final class Tail {
      * The result of a poll.
      *
      * @param messages the most recent matching records, newest first, including those of earlier polls
-     * @param skipped the number of offsets skipped since the tail was created, because too many records arrived between two polls
-     * @param unavailable the number of partitions that could not be read in this poll
+     * @param skippedOffsets the number of offsets skipped since the tail was created, because too many records arrived between two polls
+     * @param unavailablePartitions the number of partitions that could not be read in this poll
      * @param unexamined the records that the filter could not fully examine, counted by reason
      */
-    public record View(List<Message> messages, long skipped, int unavailable, List<Skipped> unexamined) {
+    public record View(List<Message> messages, long skippedOffsets, int unavailablePartitions, List<Skipped> unexamined) {
     }
 
     /** @param query selects the topic, partitions, filter and limit; its start and end are ignored */
@@ -136,9 +136,9 @@ public final class Tail {
 
     private void retain(Message message) {
         retained.addFirst(message);
-        bytes += message.heapBytes();
-        while (retained.size() > query.limit() || bytes > MAX_RETAINED_BYTES && retained.size() > 1) {
-            bytes -= retained.removeLast().heapBytes();
+        retainedBytes += message.heapBytes();
+        while (retained.size() > query.limit() || retainedBytes > MAX_RETAINED_BYTES && retained.size() > 1) {
+            retainedBytes -= retained.removeLast().heapBytes();
         }
     }
 }

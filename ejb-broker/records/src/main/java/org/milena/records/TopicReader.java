@@ -24,7 +24,7 @@ public record TopicReader(TopicOperations topics, RecordOperations records, Call
     }
 
     /** Returns the position of the first record at or after {@code time}, or the log start offset if {@code time} is null. */
-    public CompletionStage<Position> start(int partition, Instant time) {
+    public CompletionStage<Position> startPosition(int partition, Instant time) {
         return (time == null ? offsets(partition).thenApply(Offsets::first) : offsetAt(partition, time))
                 .thenApply(offset -> new Position(partition, offset, false));
     }

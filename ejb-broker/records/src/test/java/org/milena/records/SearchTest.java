@@ -174,11 +174,11 @@ class SearchTest {
         MemoryTopic topic = orders(1, 5000);
         Search search = newSearch(topic, query(Start.OLDEST, 5000, new Filter("k", "", "", "", "")));
 
-        assertThat(search.advance(() -> false, busyNanos -> search.cancel(), System::nanoTime)).isFalse();
+        assertThat(search.runUntilYield(() -> false, busyNanos -> search.cancel(), System::nanoTime)).isFalse();
 
         assertThat(search.state()).isEqualTo(Search.State.CANCELLED);
         assertThat(search.messages()).hasSize(1000);
-        assertThat(search.advance(() -> false, busyNanos -> { }, System::nanoTime)).as("a cancelled search does not resume").isFalse();
+        assertThat(search.runUntilYield(() -> false, busyNanos -> { }, System::nanoTime)).as("a cancelled search does not resume").isFalse();
     }
 
     @Test
@@ -210,7 +210,7 @@ class SearchTest {
 
     static Search search(MemoryTopic topic, SearchQuery query) throws Exception {
         Search search = newSearch(topic, query);
-        assertThat(search.advance(() -> false, busyNanos -> { }, System::nanoTime)).isFalse();
+        assertThat(search.runUntilYield(() -> false, busyNanos -> { }, System::nanoTime)).isFalse();
         return search;
     }
 

@@ -23,7 +23,7 @@ class TailTest {
         Tail.View first = poll(Filter.NONE);
         assertThat(first.messages()).hasSize(20);
         assertThat(offsets(first)).startsWith("1:499", "0:499", "1:498");
-        assertThat(first.skipped()).isZero();
+        assertThat(first.skippedOffsets()).isZero();
 
         topic.add(1, record(500, "new", "1"));
         topic.add(0, record(500, "new", "2"));
@@ -41,7 +41,7 @@ class TailTest {
 
         Tail.View view = poll(Filter.NONE);
 
-        assertThat(view.skipped()).isEqualTo(4000);
+        assertThat(view.skippedOffsets()).isEqualTo(4000);
         assertThat(offsets(view)).hasSize(50).startsWith("0:5499", "0:5498");
     }
 
@@ -70,7 +70,7 @@ class TailTest {
 
         Tail.View view = poll(Filter.NONE);
 
-        assertThat(view.unavailable()).isEqualTo(1);
+        assertThat(view.unavailablePartitions()).isEqualTo(1);
         assertThat(offsets(view)).hasSize(20).allMatch(offset -> offset.startsWith("0:"));
     }
 
@@ -85,7 +85,7 @@ class TailTest {
 
         Tail.View view = poll(Filter.NONE);
 
-        assertThat(view.skipped()).isZero();
+        assertThat(view.skippedOffsets()).isZero();
         assertThat(offsets(view)).hasSize(30).startsWith("1:2999");
     }
 

@@ -145,12 +145,12 @@ public class BalancePage {
             throw new InputException(Texts.of("Brokers", "balance.changed"));
         }
         BalancePlan started = Await.result(brokers.balance(me.caller(), brokersToDrain()));
-        notices.done(Texts.of("Brokers", "balance.started", Format.count(started.moves().size())),
+        notices.addAndRedirect(Texts.of("Brokers", "balance.started", Format.count(started.moves().size())),
                 getEmptied().isEmpty() ? CurrentUrl.of("balance") : CurrentUrl.of("balance", "empty", getEmptied()));
     }
 
     public void cancel() {
         List<Move> cancelled = Await.result(brokers.cancelMoves(me.caller()));
-        notices.done(Texts.of("Brokers", "moves.cancelled", Format.count(cancelled.size())), CurrentUrl.of("balance"));
+        notices.addAndRedirect(Texts.of("Brokers", "moves.cancelled", Format.count(cancelled.size())), CurrentUrl.of("balance"));
     }
 }

@@ -53,11 +53,11 @@ public class BrokerSettings extends SettingsPage {
     private Boolean perBrokerChosen;
 
     @Override
-    protected List<Setting> read() {
+    protected List<Setting> fetchConfigs() {
         brokerIds = Await.result(brokers.cluster(me.caller())).brokers().stream().map(BrokerAddress::id).sorted().toList();
         String requested = Faces.getRequestParameter("broker");
         broker = requested == null || requested.isEmpty() ? configuration.nodeId()
-                : Amounts.count("broker", requested, 0, Integer.MAX_VALUE);
+                : Amounts.parseCount("broker", requested, 0, Integer.MAX_VALUE);
         if (!brokerIds.contains(broker) && Await.result(brokers.replication(me.caller())).offlineBrokers().contains(broker)) {
             throw new InputException(Texts.of("Settings", "offline", broker));
         }
@@ -143,8 +143,8 @@ public class BrokerSettings extends SettingsPage {
 
     /** Includes the scope, so that choosing another scope after the preview leads to a new preview instead of a saved change. */
     @Override
-    protected String input() {
-        return super.input() + isAlone();
+    protected String formInput() {
+        return super.formInput() + isAlone();
     }
 
     /** Returns the URL of this page for the displayed broker, without the form that edits a config. */
@@ -155,7 +155,7 @@ public class BrokerSettings extends SettingsPage {
 
     /** Returns the sorted ids of the running brokers. */
     public List<Integer> getBrokerIds() {
-        all(); // calls read() if the page has not been loaded yet
+        allConfigs(); // calls read() if the page has not been loaded yet
         return brokerIds;
     }
 
@@ -166,7 +166,7 @@ public class BrokerSettings extends SettingsPage {
 
     /** Returns the id of the broker whose configs are displayed. */
     public int getBroker() {
-        all(); // calls read() if the page has not been loaded yet
+        allConfigs(); // calls read() if the page has not been loaded yet
         return broker;
     }
 

@@ -70,6 +70,6 @@ public class MembersPage {
     public void remove() {
         int brokerId = Faces.getRequestParameter("removed", Integer::valueOf, () -> -1);
         Await.result(brokers.unregister(me.caller(), brokerId));
-        notices.done(Texts.of("Brokers", "removed", String.valueOf(brokerId)), CurrentUrl.of("brokers"));
+        notices.addAndRedirect(Texts.of("Brokers", "removed", String.valueOf(brokerId)), CurrentUrl.of("brokers"));
     }
 }

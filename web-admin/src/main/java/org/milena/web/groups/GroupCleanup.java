@@ -60,14 +60,14 @@ public class GroupCleanup {
     public void removeMember() {
         String member = selectedValue("member:id");
         Await.result(groups.removeMember(me.caller(), name, member));
-        notices.done(Texts.of("Groups", "member.removed", member), CurrentUrl.of("group", "name", name));
+        notices.addAndRedirect(Texts.of("Groups", "member.removed", member), CurrentUrl.of("group", "name", name));
     }
 
     /** Deletes the group's committed offsets for the selected topic. */
     public void forget() {
         String topic = selectedValue("topic:name");
         Await.result(groups.forgetOffsets(me.caller(), name, topic));
-        notices.done(getKind().text("forgotten", name, topic), CurrentUrl.of("group-cleanup", "name", name));
+        notices.addAndRedirect(getKind().text("forgotten", name, topic), CurrentUrl.of("group-cleanup", "name", name));
     }
 
     private static String selectedValue(String field) {
@@ -80,7 +80,7 @@ public class GroupCleanup {
         }
         String notice = getKind().text("deleted", name);
         Await.result(groups.delete(me.caller(), name));
-        notices.done(notice, CurrentUrl.of("groups"));
+        notices.addAndRedirect(notice, CurrentUrl.of("groups"));
     }
 
     /**

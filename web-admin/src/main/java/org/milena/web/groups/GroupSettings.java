@@ -32,7 +32,7 @@ public class GroupSettings extends SettingsPage {
     private CurrentUser me;
 
     @Override
-    protected List<Setting> read() {
+    protected List<Setting> fetchConfigs() {
         if (getName().isEmpty()) {
             throw new InputException(Texts.of("Groups", "name.missing"));
         }

@@ -65,7 +65,7 @@ public class NewGroupForm {
             Await.result(groups.setOffsets(me.caller(), group, OffsetPlanner.offsets(planned), Members.NEW_GROUP));
         }
         List<String> adjusted = OffsetPlanner.adjusted(planned);
-        notices.done(getKind().text(adjusted.isEmpty() ? "created" : "created.adjusted", group, PartitionNames.abbreviate(adjusted)),
+        notices.addAndRedirect(getKind().text(adjusted.isEmpty() ? "created" : "created.adjusted", group, PartitionNames.abbreviate(adjusted)),
                 CurrentUrl.of("group", "name", group));
     }
 

@@ -161,7 +161,7 @@ public class OffsetForm {
             throw new InputException(Texts.of(TEXTS, "refused.adjusted", PartitionNames.abbreviate(adjusted)));
         }
         int removed = Await.result(groups.setOffsets(me.caller(), name, offsets, parameter("rejoin").equals("true") ? Members.REJOIN : Members.NONE));
-        notices.done(getKind().text(removed == 0 ? "offsets.set" : "offsets.set.rejoin", name, changed, removed),
+        notices.addAndRedirect(getKind().text(removed == 0 ? "offsets.set" : "offsets.set.rejoin", name, changed, removed),
                 CurrentUrl.of("group", "name", name));
     }
 

@@ -43,7 +43,7 @@ record OffsetPlanner(GroupOperations groups, RecordOperations records, Caller ca
         List<OffsetRow> open = new ArrayList<>();
         for (OffsetRow row : selected) {
             if (target.strategy().equals(Target.MANUAL) || keepFields && !row.field().isEmpty()) {
-                planned.add(row.clamped(Target.offset(row.field(), row.name())));
+                planned.add(row.clamped(Target.parseOffset(row.field(), row.name())));
             } else if (target.strategy().equals(Target.SKIP)) {
                 planned.add(skip(row));
             } else {
@@ -52,7 +52,7 @@ record OffsetPlanner(GroupOperations groups, RecordOperations records, Caller ca
         }
         if (!open.isEmpty()) {
             List<PartitionName> partitions = open.stream().map(row -> new PartitionName(row.topic(), row.partition())).toList();
-            List<PlannedOffset> offsets = Await.result(groups.planOffsets(caller, group, partitions, target.resolve()));
+            List<PlannedOffset> offsets = Await.result(groups.planOffsets(caller, group, partitions, target.toOffsetTarget()));
             IntStream.range(0, open.size()).forEach(i -> planned.add(open.get(i).planned(offsets.get(i).after(), offsets.get(i).remark())));
         }
         return planned;

@@ -11,7 +11,7 @@ import org.milena.web.page.Texts;
 import org.milena.web.page.Times;
 
 /**
- * The position to which a group's offsets are reset, as the unparsed text that the user entered in a form. {@link #resolve} parses the text.
+ * The position to which a group's offsets are reset, as the unparsed text that the user entered in a form. {@link #toOffsetTarget} parses the text.
  *
  * @param strategy one of {@link #STRATEGIES}, if the input is valid
  * @param time     the time to reset to, for the strategy {@code time}
@@ -59,13 +59,13 @@ public record Target(String strategy, String time, String number, String group) 
      *
      * @throws InputException if a field is invalid, or the broker has no such strategy
      */
-    OffsetTarget resolve() {
+    OffsetTarget toOffsetTarget() {
         return switch (strategy) {
             case "earliest" -> new OffsetTarget.Earliest();
             case "latest" -> new OffsetTarget.Latest();
             case "time" -> new OffsetTarget.AtTime(Times.parse(time));
-            case "offset" -> new OffsetTarget.AtOffset(offset(number, Texts.of("Groups", "to.offset")));
-            case "shift" -> new OffsetTarget.ShiftedBy(integer(number, "number.wrong", Texts.of("Groups", "to.shift")));
+            case "offset" -> new OffsetTarget.AtOffset(parseOffset(number, Texts.of("Groups", "to.offset")));
+            case "shift" -> new OffsetTarget.ShiftedBy(parseInteger(number, "number.wrong", Texts.of("Groups", "to.shift")));
             case "group" -> {
                 if (group.isEmpty()) {
                     throw new InputException(Texts.of("Groups", "group.missing"));
@@ -81,15 +81,15 @@ public record Target(String strategy, String time, String number, String group) 
      *
      * @param field the label of the input field, for the error message
      */
-    static long offset(String input, String field) {
-        long offset = integer(input, "offset.wrong", field);
+    static long parseOffset(String input, String field) {
+        long offset = parseInteger(input, "offset.wrong", field);
         if (offset < 0) {
             throw new InputException(Texts.of("Groups", "offset.wrong", field, input));
         }
         return offset;
     }
 
-    private static long integer(String input, String errorKey, String field) {
+    private static long parseInteger(String input, String errorKey, String field) {
         String text = input.replace('−', '-');
         if (!INTEGER.matcher(text).matches()) {
             throw new InputException(Texts.of("Groups", input.isEmpty() ? "number.missing" : errorKey, field, input));

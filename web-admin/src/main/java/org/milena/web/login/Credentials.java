@@ -43,7 +43,7 @@ record Credentials(String scheme, String value) {
      * Authenticates the credentials of a schema registry client. Returns empty if the request has none. Unlike {@link #login}, this method also
      * admits users without a role.
      */
-    Optional<User> loginClient(Users users, String address) throws LoginRefusedException {
+    Optional<User> loginToRegistry(Users users, String address) throws LoginRefusedException {
         return switch (scheme) {
             case "" -> Optional.empty();
             case "bearer" -> Optional.of(users.loginClient(null, value, address));

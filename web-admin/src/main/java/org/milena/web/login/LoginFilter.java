@@ -60,7 +60,7 @@ public class LoginFilter extends HttpFilter {
             return;
         }
         boolean api = isApi(request) || path.equals(METRICS) && !isPublic(path);
-        if (!SameSite.accepts(request)) {
+        if (!CrossSiteCheck.accepts(request)) {
             Refusal.CROSS_SITE.send(response, api);
             return;
         }

@@ -32,7 +32,7 @@ import org.milena.web.oidc.PendingLogin;
  * Single sign-on: sends the browser to the identity provider, and starts a session when it returns. Every failure leads to the login page, which
  * shows the cause and still accepts passwords.
  *
- * <p>The session cookie is {@code SameSite=Strict} and does not come back with the provider's redirect, so the pending login has a {@code Lax}
+ * <p>The session cookie is {@code CrossSiteCheck=Strict} and does not come back with the provider's redirect, so the pending login has a {@code Lax}
  * cookie of its own, which only the callback receives.
  */
 @WebServlet({OidcServlet.START, OidcClient.CALLBACK})
@@ -117,7 +117,7 @@ public class OidcServlet extends HttpServlet {
                 .flatMap(cookie -> PendingLogin.decode(cookie.getValue()).stream()).findFirst().orElse(null);
     }
 
-    /** Writes the header itself, because the servers differ in how they set {@code SameSite}. */
+    /** Writes the header itself, because the servers differ in how they set {@code CrossSiteCheck}. */
     private void setCookie(HttpServletRequest request, HttpServletResponse response, String value, Duration lifetime) {
         URI callback = URI.create(consoleUrl(request) + OidcClient.CALLBACK);
         response.addHeader("Set-Cookie", COOKIE + "=" + value + "; Path=" + callback.getRawPath() + "; Max-Age=" + lifetime.toSeconds()

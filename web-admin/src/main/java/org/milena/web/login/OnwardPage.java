@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /**
  * A page that immediately navigates to another one, where an HTTP redirect would not work. A redirect that continues a navigation from the identity
- * provider lacks the {@code SameSite=Strict} session cookie, and the content security policy forbids redirecting a form to the provider.
+ * provider lacks the {@code CrossSiteCheck=Strict} session cookie, and the content security policy forbids redirecting a form to the provider.
  */
 final class OnwardPage {
 

@@ -37,14 +37,14 @@ final class RegistryLogin {
     }
 
     void filter(HttpServletRequest request, HttpServletResponse response, FilterChain chain) throws IOException, ServletException {
-        if (!SameSite.accepts(request)) {
+        if (!CrossSiteCheck.accepts(request)) {
             Refusal.CROSS_SITE.sendToRegistryClient(response);
             return;
         }
         Optional<User> user;
         try {
             user = users.loginByHeaders(name -> Collections.list(request.getHeaders(name)), request.getRemoteAddr());
-            user = user.isPresent() ? user : Credentials.of(request).loginClient(users, request.getRemoteAddr());
+            user = user.isPresent() ? user : Credentials.of(request).loginToRegistry(users, request.getRemoteAddr());
         } catch (LoginRefusedException e) {
             Refusal.of(e).sendToRegistryClient(response);
             return;

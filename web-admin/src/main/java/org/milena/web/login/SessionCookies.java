@@ -5,7 +5,7 @@ import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 
 /**
- * Sets {@code SameSite=Strict} on the session cookie, so that browsers omit the cookie from cross-site requests. This listener takes effect on
+ * Sets {@code CrossSiteCheck=Strict} on the session cookie, so that browsers omit the cookie from cross-site requests. This listener takes effect on
  * WildFly 39. WildFly 38 gets the attribute from {@code undertow-handlers.conf}, and Payara gets it from {@code glassfish-web.xml}.
  */
 @WebListener

@@ -38,13 +38,13 @@ public class MigrationPage {
         String action = Faces.isPostback() ? form.getOrDefault("migration:action", "") : "";
         if (action.equals("remove")) {
             migrations.delete(name);
-            notices.done(Texts.of("Migration", "done.removed", name), CurrentUrl.of("migration"));
+            notices.addAndRedirect(Texts.of("Migration", "done.removed", name), CurrentUrl.of("migration"));
             return;
         }
         migration = migrations.status(name);
         if (action.equals("cutover")) {
             migrations.cutOver(name, form.containsKey("migration:force"));
-            notices.done(Texts.of("Migration", "done.cutover"), CurrentUrl.of("migration-progress", "name", name));
+            notices.addAndRedirect(Texts.of("Migration", "done.cutover"), CurrentUrl.of("migration-progress", "name", name));
         } else if (action.equals("preview")) {
             access = migrations.access(name);
         } else if (action.equals("access")) {
@@ -58,7 +58,7 @@ public class MigrationPage {
             throw new InputException(Texts.of("Migration", "access.changed"));
         }
         access.apply();
-        notices.done(Texts.of("Migration", "done.access", access.getAcls().size(), access.getQuotas().size(), access.getSkipped().size()),
+        notices.addAndRedirect(Texts.of("Migration", "done.access", access.getAcls().size(), access.getQuotas().size(), access.getSkipped().size()),
                 CurrentUrl.of("migration-progress", "name", name));
     }
 

@@ -95,7 +95,7 @@ public class MigrationWizard implements Serializable {
                 groups.stream().mapToObj(i -> inventory.groups().get(i).name()).toList(), schemas);
         source.clear();
         inventory = null;
-        notices.done(Texts.of("Migration", "done.started"), CurrentUrl.of("migration-progress", "name", name));
+        notices.addAndRedirect(Texts.of("Migration", "done.started"), CurrentUrl.of("migration-progress", "name", name));
     }
 
     /** The rows' numbers come in one parameter, because servers limit how many parameters a form can have. */

@@ -96,7 +96,7 @@ public class Attention {
     /** Returns the problems, the severe ones first. */
     public List<Point> getPoints() {
         if (points == null) {
-            points = find();
+            points = findProblems();
         }
         return points;
     }
@@ -115,7 +115,7 @@ public class Attention {
         return checks;
     }
 
-    private List<Point> find() {
+    private List<Point> findProblems() {
         List<Point> problems = new ArrayList<>();
         Totals totals = monitoring.totals();
         checks().forEach((name, check) -> {

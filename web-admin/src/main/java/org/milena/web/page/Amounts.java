@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class Amounts {
 
-    private static final int MAX_LENGTH = 100;
+    private static final int MAX_INPUT_LENGTH = 100;
     /** A positive number without a unit is rejected below this value: a user who types 7 is unlikely to mean milliseconds or bytes. */
     private static final long MIN_WITHOUT_UNIT = 1000;
 
@@ -29,18 +29,18 @@ public final class Amounts {
     private static final Pattern QUANTITY = Pattern.compile("(" + NUMBER + ") ?(\\p{L}*+)");
     private static final Pattern DURATION_PART = Pattern.compile(QUANTITY.pattern() + "(?:,? and |, ?| )?");
     /** Matches a number with thousands separators, all of the same kind. */
-    private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}([,._' ])\\d{3}(\\1\\d{3})*");
+    private static final Pattern THOUSANDS_GROUPS = Pattern.compile("[1-9]\\d{0,2}([,._' ])\\d{3}(\\1\\d{3})*");
     /** Matches months and years, which are rejected because their length varies. */
     private static final Pattern CALENDAR_UNIT = Pattern.compile("mos?|mon|months?|y|yrs?|years?|개월|달|월|년");
 
-    private static final Map<String, Long> TIME_UNITS = units(Map.of(
+    private static final Map<String, Long> TIME_UNITS = indexBySpelling(Map.of(
             "ms msec msecs milli millis millisecond milliseconds 밀리초", 1L,
             "s sec secs second seconds 초", 1000L,
             "m min mins minute minutes 분", 60_000L,
             "h hr hrs hour hours 시간", 3_600_000L,
             "d day days 일", 86_400_000L,
             "w wk wks week weeks 주 주일", 604_800_000L));
-    private static final Map<String, Long> SIZE_UNITS = units(Map.ofEntries(
+    private static final Map<String, Long> SIZE_UNITS = indexBySpelling(Map.ofEntries(
             Map.entry("b byte bytes 바이트", 1L),
             Map.entry("kb kilobyte kilobytes 킬로바이트", 1000L),
             Map.entry("mb megabyte megabytes 메가바이트", 1_000_000L),
@@ -52,21 +52,21 @@ public final class Amounts {
             Map.entry("gib gi gibibyte gibibytes", 1L << 30),
             Map.entry("tib ti tebibyte tebibytes", 1L << 40),
             Map.entry("pib pi pebibyte pebibytes", 1L << 50)));
-    private static final List<String> EXACT_SIZES = List.of("TB", "TiB", "GB", "GiB", "MB", "MiB", "KB", "KiB");
-    private static final Set<String> UNLIMITED = Set.of("forever", "for ever", "infinite", "infinity", "inf", "unlimited", "no limit", "∞",
+    private static final List<String> OUTPUT_SIZE_UNITS = List.of("TB", "TiB", "GB", "GiB", "MB", "MiB", "KB", "KiB");
+    private static final Set<String> UNLIMITED_WORDS = Set.of("forever", "for ever", "infinite", "infinity", "inf", "unlimited", "no limit", "∞",
             "무기한", "무제한", "영구", "제한 없음");
 
     private Amounts() {
     }
 
     /** Parses a duration into milliseconds. Accepts units in descending order, ISO 8601 ({@code P7D}), or a number of milliseconds. */
-    public static long time(String input) {
-        String text = normalizeBounded(input, "wrong.time");
+    public static long parseDurationMs(String input) {
+        String text = checkLengthAndNormalize(input, "wrong.time");
         if (text.matches("(?i)PT?\\d[\\d.,DTHMS]*")) {
-            return isoDuration(text, input);
+            return parseIsoDuration(text, input);
         }
         if (text.matches(NUMBER)) {
-            return withoutUnit(input, "wrong.time.unit");
+            return parseWithoutUnit(input, "wrong.time.unit");
         }
         BigDecimal millis = BigDecimal.ZERO;
         long previousUnit = Long.MAX_VALUE;
@@ -83,21 +83,21 @@ public final class Amounts {
             if (unit == null || unit >= previousUnit) {
                 throw invalidInput(CALENDAR_UNIT.matcher(name).matches() ? "wrong.time.calendar" : "wrong.time", input);
             }
-            millis = millis.add(number(part.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)));
+            millis = millis.add(parseNumber(part.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)));
             previousUnit = unit;
         } while (part.region(part.end(), text.length()).regionStart() < text.length());
         return toLong(millis, input);
     }
 
     /** Parses a size into bytes. KB, MB and GB are powers of 1000; KiB, MiB and GiB are powers of 1024. */
-    public static long size(String input) {
-        Matcher quantity = QUANTITY.matcher(normalizeBounded(input, "wrong.size"));
+    public static long parseBytes(String input) {
+        Matcher quantity = QUANTITY.matcher(checkLengthAndNormalize(input, "wrong.size"));
         if (!quantity.matches()) {
             throw invalidInput("wrong.size", input);
         }
         String name = quantity.group(2);
         if (name.isEmpty()) {
-            return withoutUnit(input, "wrong.size.unit");
+            return parseWithoutUnit(input, "wrong.size.unit");
         }
         if (name.matches("(?i)[KMGTP]")) {
             throw new InputException(Texts.of("Settings", "wrong.size.base", input.strip(), name.toUpperCase(Locale.ROOT)));
@@ -105,24 +105,24 @@ public final class Amounts {
         if (name.matches("[KMGTP]i?b")) {
             throw invalidInput("wrong.size.bits", input);
         }
-        long unit = sizeUnit(name.toLowerCase(Locale.ROOT)).orElseThrow(() -> invalidInput("wrong.size", input));
-        return toLong(number(quantity.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)), input);
+        long unit = bytesPerUnit(name.toLowerCase(Locale.ROOT)).orElseThrow(() -> invalidInput("wrong.size", input));
+        return toLong(parseNumber(quantity.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)), input);
     }
 
     /** Parses a whole number, with or without thousands separators. */
-    public static long count(String input) {
-        String text = normalizeBounded(input, "wrong.count");
+    public static long parseCount(String input) {
+        String text = checkLengthAndNormalize(input, "wrong.count");
         if (!text.matches(NUMBER)) {
             throw invalidInput("wrong.count", input);
         }
-        return toLong(number(text, true, input), input);
+        return toLong(parseNumber(text, true, input), input);
     }
 
     /** Parses a whole number from {@code min} to {@code max}. An error message starts with the label of the field. */
-    public static int count(String label, String input, int min, int max) {
+    public static int parseCount(String label, String input, int min, int max) {
         long count;
         try {
-            count = count(input);
+            count = parseCount(input);
         } catch (InputException e) {
             throw new InputException(label + ": " + e.getMessage());
         }
@@ -133,18 +133,18 @@ public final class Amounts {
     }
 
     /** Parses a number with a decimal point or comma, or a percentage. */
-    public static BigDecimal decimal(String input) {
-        String text = normalizeBounded(input, "wrong.number");
+    public static BigDecimal parseDecimal(String input) {
+        String text = checkLengthAndNormalize(input, "wrong.number");
         String digits = text.replaceFirst(" ?%$", "");
         if (!digits.matches(NUMBER)) {
             throw invalidInput("wrong.number", input);
         }
-        return number(digits, false, input).movePointLeft(text.endsWith("%") ? 2 : 0);
+        return parseNumber(digits, false, input).movePointLeft(text.endsWith("%") ? 2 : 0);
     }
 
     /** Whether the input is a word for no limit, such as {@code forever}. The caller chooses the number that means "no limit" for its config. */
     public static boolean isUnlimited(String input) {
-        return UNLIMITED.contains(normalized(input).toLowerCase(Locale.ROOT));
+        return UNLIMITED_WORDS.contains(normalized(input).toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -156,15 +156,15 @@ public final class Amounts {
         return Normalizer.normalize(marked, Normalizer.Form.NFKC).replace('−', '-').replace('–', '-').replaceAll("\\s+", " ").strip();
     }
 
-    /** Formats a duration so that {@link #time} parses it back without rounding. */
-    public static String exactTime(long millis) {
+    /** Formats a duration so that {@link #parseDurationMs} parses it back without rounding. */
+    public static String formatExactDuration(long millis) {
         String readable = Format.duration(millis);
-        return time(readable) == millis ? readable : millis + " ms";
+        return parseDurationMs(readable) == millis ? readable : millis + " ms";
     }
 
-    /** Formats a size so that {@link #size} parses it back without rounding. */
-    public static String exactSize(long bytes) {
-        for (String name : EXACT_SIZES) {
+    /** Formats a size so that {@link #parseBytes} parses it back without rounding. */
+    public static String formatExactSize(long bytes) {
+        for (String name : OUTPUT_SIZE_UNITS) {
             long unit = SIZE_UNITS.get(name.toLowerCase(Locale.ROOT));
             if (bytes > 0 && bytes % unit == 0) {
                 return bytes / unit + " " + name;
@@ -174,18 +174,18 @@ public final class Amounts {
     }
 
     /** Returns the number of bytes in a unit. The name of the unit must be in lower case, such as {@code mib}. */
-    static Optional<Long> sizeUnit(String unit) {
+    static Optional<Long> bytesPerUnit(String unit) {
         return Optional.ofNullable(SIZE_UNITS.get(unit));
     }
 
-    private static String normalizeBounded(String input, String errorKey) {
-        if (input.length() > MAX_LENGTH) {
-            throw invalidInput(errorKey, input.substring(0, MAX_LENGTH) + "…");
+    private static String checkLengthAndNormalize(String input, String errorKey) {
+        if (input.length() > MAX_INPUT_LENGTH) {
+            throw invalidInput(errorKey, input.substring(0, MAX_INPUT_LENGTH) + "…");
         }
         return normalized(input);
     }
 
-    private static long isoDuration(String text, String input) {
+    private static long parseIsoDuration(String text, String input) {
         try {
             return Duration.parse(text).toMillis();
         } catch (DateTimeParseException | ArithmeticException e) {
@@ -193,8 +193,8 @@ public final class Amounts {
         }
     }
 
-    private static long withoutUnit(String input, String errorKey) {
-        long number = count(input);
+    private static long parseWithoutUnit(String input, String errorKey) {
+        long number = parseCount(input);
         if (number > 0 && number < MIN_WITHOUT_UNIT) {
             throw invalidInput(errorKey, input);
         }
@@ -207,11 +207,11 @@ public final class Amounts {
      * @param mustBeInteger if true, {@code 1,500} is 1500; if false, it is rejected as ambiguous
      * @param input         the user's complete input, for error messages
      */
-    private static BigDecimal number(String digits, boolean mustBeInteger, String input) {
+    private static BigDecimal parseNumber(String digits, boolean mustBeInteger, String input) {
         if (digits.matches("\\d+")) {
             return new BigDecimal(digits);
         }
-        boolean grouped = GROUPED.matcher(digits).matches();
+        boolean grouped = THOUSANDS_GROUPS.matcher(digits).matches();
         boolean fraction = digits.matches("\\d*[.,]\\d+");
         if (grouped && (!fraction || mustBeInteger && digits.contains(","))) {
             return new BigDecimal(digits.replaceAll("\\D", ""));
@@ -239,7 +239,7 @@ public final class Amounts {
         return new InputException(Texts.of("Settings", key, input.strip()));
     }
 
-    private static Map<String, Long> units(Map<String, Long> bySpellings) {
+    private static Map<String, Long> indexBySpelling(Map<String, Long> bySpellings) {
         Map<String, Long> units = new HashMap<>();
         bySpellings.forEach((spellings, unit) -> List.of(spellings.split(" ")).forEach(name -> units.put(name, unit)));
         return Map.copyOf(units);

@@ -14,22 +14,22 @@ public class Notices implements Serializable {
 
     private static final long serialVersionUID = 1L;
 
-    private final ArrayList<String> waiting = new ArrayList<>();
+    private final ArrayList<String> pending = new ArrayList<>();
 
     public synchronized void add(String text) {
-        waiting.add(text);
+        pending.add(text);
     }
 
     /** Adds a success message and redirects to a page, so that reloading that page does not repeat the action. */
-    public void done(String text, String url) {
+    public void addAndRedirect(String text, String url) {
         add(text);
         Faces.redirect(url);
     }
 
     /** Returns and removes the messages that have not been shown yet. */
     public synchronized List<String> take() {
-        List<String> taken = List.copyOf(waiting);
-        waiting.clear();
+        List<String> taken = List.copyOf(pending);
+        pending.clear();
         return taken;
     }
 }

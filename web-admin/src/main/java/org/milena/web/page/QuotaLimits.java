@@ -29,7 +29,7 @@ public final class QuotaLimits {
         if (unit.isEmpty() || unit.equals("%") && type == QuotaType.REQUEST_PERCENTAGE) {
             limit = Optional.of(number);
         } else if (type.isByteRate() && !isInBits(type, text)) {
-            limit = Amounts.sizeUnit(unit).map(bytes -> new BigDecimal(number.multiply(BigDecimal.valueOf(bytes)).toBigInteger()));
+            limit = Amounts.bytesPerUnit(unit).map(bytes -> new BigDecimal(number.multiply(BigDecimal.valueOf(bytes)).toBigInteger()));
         } else {
             limit = Optional.empty();
         }
@@ -48,7 +48,7 @@ public final class QuotaLimits {
             return number + (type == QuotaType.REQUEST_PERCENTAGE ? " %" : "/s");
         }
         for (String unit : EXACT_UNITS) {
-            long bytes = Amounts.sizeUnit(unit.toLowerCase(Locale.ROOT)).orElseThrow();
+            long bytes = Amounts.bytesPerUnit(unit.toLowerCase(Locale.ROOT)).orElseThrow();
             if (limit % bytes == 0) {
                 return (long) (limit / bytes) + " " + unit + "/s";
             }

@@ -77,7 +77,7 @@ public final class Times {
         }
         Matcher ago = AGO.matcher(typed);
         if (ago.matches()) {
-            return now.minusMillis(Amounts.time(ago.group(1) == null ? ago.group(2) : ago.group(1)));
+            return now.minusMillis(Amounts.parseDurationMs(ago.group(1) == null ? ago.group(2) : ago.group(1)));
         }
         Matcher dateTime = DATE_TIME.matcher(typed);
         if (!dateTime.matches()) {

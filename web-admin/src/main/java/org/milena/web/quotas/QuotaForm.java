@@ -74,7 +74,7 @@ public class QuotaForm {
             throw new InputException(Texts.of("Quotas", "wrong.no.limit"));
         }
         Await.result(quotas.alter(me.caller(), entity, set, remove));
-        notices.done(Texts.of("Quotas", set.isEmpty() ? "removed" : "saved", QuotaRow.describe(entity.names())), CurrentUrl.of("quotas"));
+        notices.addAndRedirect(Texts.of("Quotas", set.isEmpty() ? "removed" : "saved", QuotaRow.describe(entity.names())), CurrentUrl.of("quotas"));
     }
 
     private static double limit(Entity entity, QuotaType type, String text) {

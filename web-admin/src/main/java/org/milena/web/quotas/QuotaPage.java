@@ -84,7 +84,7 @@ public class QuotaPage {
     public void remove() {
         QuotaRow row = find(Faces.getRequestParameter("remove"));
         Await.result(quotas.alter(me.caller(), row.quota().entity(), Map.of(), row.quota().limits().keySet()));
-        notices.done(Texts.of("Quotas", "removed", row.getEntity()), CurrentUrl.of("quotas"));
+        notices.addAndRedirect(Texts.of("Quotas", "removed", row.getEntity()), CurrentUrl.of("quotas"));
     }
 
     public QuotaRow find(String id) {

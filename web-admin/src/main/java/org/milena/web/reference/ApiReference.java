@@ -16,17 +16,17 @@ import org.omnifaces.util.Faces;
 @ApplicationScoped
 public class ApiReference {
 
-    private List<Subject> subjects;
+    private List<ApiSection> subjects;
 
     @PostConstruct
     void load() {
         try (JsonReader reader = JsonProvider.provider().createReader(Faces.getResourceAsStream("/openapi.json"))) {
-            subjects = new OpenApi(reader.readObject()).subjects();
+            subjects = new OpenApi(reader.readObject()).sections();
         }
     }
 
     /** Returns the sections of the reference, one for each OpenAPI tag. */
-    public List<Subject> getSubjects() {
+    public List<ApiSection> getSubjects() {
         return subjects;
     }
 

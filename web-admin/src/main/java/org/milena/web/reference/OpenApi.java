@@ -25,7 +25,7 @@ final class OpenApi {
     }
 
     /** Returns the operations grouped by their first tag, in the order in which the document declares the tags. */
-    List<Subject> subjects() {
+    List<ApiSection> sections() {
         List<Operation> all = new ArrayList<>();
         List<String> tags = new ArrayList<>();
         document.getJsonObject("paths").forEach((path, item) -> item.asJsonObject().forEach((method, value) -> {
@@ -34,7 +34,7 @@ final class OpenApi {
                 tags.add(value.asJsonObject().getJsonArray("tags").getString(0));
             }
         }));
-        return document.getJsonArray("tags").getValuesAs(JsonObject.class).stream().map(tag -> tag.getString("name")).map(name -> new Subject(name,
+        return document.getJsonArray("tags").getValuesAs(JsonObject.class).stream().map(tag -> tag.getString("name")).map(name -> new ApiSection(name,
                 Stream.iterate(0, i -> i < all.size(), i -> i + 1).filter(i -> tags.get(i).equals(name)).map(all::get).toList())).toList();
     }
 

@@ -11,16 +11,17 @@ import org.milena.broker.api.access.Role;
  * @param parameters  the query parameters
  * @param body        the fields of the request body
  * @param answer      the fields of the response body
- * @param example     an example path, with its query parameters
- * @param content     an example request body; empty if the operation takes none
+ * @param examplePath     an example path, with its query parameters
+ * @param exampleBody     an example request body; empty if the operation takes none
  */
 public record Operation(String id, String method, String path, String summary, String description, Role role, List<Field> parameters,
-                        List<Field> body, List<Field> answer, String example, String content) {
+                        List<Field> body, List<Field> answer, String examplePath, String exampleBody) {
 
     /** Returns a curl command for the example request. The command expects a token in {@code $TOKEN}. */
     public String command(String baseUrl) {
         return "curl -H \"Authorization: Bearer $TOKEN\""
-                + (method.equals("GET") || method.equals("POST") && !content.isEmpty() ? "" : " -X " + method)
-                + (content.isEmpty() ? "" : " -H 'Content-Type: application/json' \\\n  -d '" + content + "'") + " \\\n  '" + baseUrl + example + "'";
+                + (method.equals("GET") || method.equals("POST") && !exampleBody.isEmpty() ? "" : " -X " + method)
+                + (exampleBody.isEmpty() ? "" : " -H 'Content-Type: application/json' \\\n  -d '" + exampleBody + "'") + " \\\n  '" + baseUrl
+                + examplePath + "'";
     }
 }

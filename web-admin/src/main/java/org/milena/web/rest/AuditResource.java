@@ -39,8 +39,8 @@ public class AuditResource {
     public AuditPage search(@QueryParam("q") String text, @QueryParam("from") String from, @QueryParam("until") String until,
                             @QueryParam("before") String before, @QueryParam("size") String size, @Context UriInfo uriInfo) {
         int limit = Parameters.number("size", size, DEFAULT_SIZE, 1, MAX_SIZE);
-        List<Entry> found = audit.search(me.caller(), new Query(text == null ? "" : text.strip(), Parameters.time("from", from),
-                Parameters.time("until", until), Parameters.number("before", before, Long.MAX_VALUE, 0, Long.MAX_VALUE), limit));
+        List<Entry> found = audit.search(me.caller(), new Query(text == null ? "" : text.strip(), Parameters.parseTimestamp("from", from),
+                Parameters.parseTimestamp("until", until), Parameters.number("before", before, Long.MAX_VALUE, 0, Long.MAX_VALUE), limit));
         return new AuditPage(found.stream().map(AuditView::of).toList(), found.size() < limit ? Optional.empty()
                 : Optional.of(Links.withParameter(uriInfo, "before", String.valueOf(found.get(found.size() - 1).id()))));
     }

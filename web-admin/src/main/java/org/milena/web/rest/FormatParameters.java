@@ -21,11 +21,11 @@ public class FormatParameters {
     @QueryParam("keyFormat")
     private String keyFormat;
 
-    private ContentFormat keys() {
+    private ContentFormat parseKeyFormat() {
         return Parameters.enumValue("keyFormat", keyFormat, ContentFormat.class, ContentFormat.TEXT);
     }
 
-    private ContentFormat values() {
+    private ContentFormat parseValueFormat() {
         return Parameters.enumValue("format", format, ContentFormat.class, ContentFormat.TEXT);
     }
 
@@ -34,8 +34,8 @@ public class FormatParameters {
      * request thread has returned.
      */
     Function<Records, RecordPageView> toPageView(SchemaDecoder decoder) {
-        ContentFormat keys = keys();
-        ContentFormat values = values();
+        ContentFormat keys = parseKeyFormat();
+        ContentFormat values = parseValueFormat();
         return found -> new RecordPageView(found.items().stream()
                 .map(record -> RecordView.of(record.partition(), record.stored(), keys, values, decoder)).toList(),
                 found.end(), found.next(), found.previous(), found.truncated() ? Optional.of(true) : Optional.empty());
@@ -43,6 +43,6 @@ public class FormatParameters {
 
     /** @param field the record's path in the request body, for error messages */
     NewRecord toNewRecord(String field, NewRecordInput record, SchemaEncoder encoder) {
-        return record.record(field, keys(), values(), encoder);
+        return record.toNewRecord(field, parseKeyFormat(), parseValueFormat(), encoder);
     }
 }

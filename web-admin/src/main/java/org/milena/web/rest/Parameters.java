@@ -47,8 +47,8 @@ final class Parameters {
     }
 
     /** Returns null if the parameter is absent. Spaces are read as "+", because URL decoding turns an unescaped "+" of a zone offset into a space. */
-    static Instant time(String name, String text) {
-        return text == null ? null : JsonInput.time(name, text.replace(' ', '+'));
+    static Instant parseTimestamp(String name, String text) {
+        return text == null ? null : JsonInput.parseTimestamp(name, text.replace(' ', '+'));
     }
 
     /**

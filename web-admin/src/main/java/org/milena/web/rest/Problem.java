@@ -18,7 +18,7 @@ public record Problem(String title, int status, String detail, Optional<String> 
                       Optional<List<SentRecordView>> sent) {
 
     static Problem of(int status, String detail) {
-        return new Problem(Statuses.title(status), status, detail, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        return new Problem(HttpStatuses.reasonPhrase(status), status, detail, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     Problem withField(String invalidField) {

@@ -43,7 +43,7 @@ final class Problems {
         if (cause instanceof ProblemException problemException) {
             return problemException.problem();
         } else if (cause instanceof OperationException refused) {
-            int status = Statuses.of(refused);
+            int status = HttpStatuses.of(refused);
             return Problem.of(status, refused.getMessage()).withKafkaError(refused.error(), refused.retriable() && status != NOT_FOUND);
         } else if (cause instanceof InvalidFieldException invalid) {
             return Problem.of(400, invalid.getMessage()).withField(invalid.field());

@@ -92,8 +92,8 @@ public class RecordResource {
                                                        @QueryParam("beforeOffset") String beforeOffset, @QueryParam("beforeTime") String beforeTime,
                                                        @QueryParam("all") String all) {
         Caller caller = me.caller();
-        Integer selected = RecordSelection.partition(partition);
-        Instant time = Parameters.time("beforeTime", beforeTime);
+        Integer selected = RecordSelection.parsePartition(partition);
+        Instant time = Parameters.parseTimestamp("beforeTime", beforeTime);
         Function<Integer, CompletionStage<Long>> cutoffOffset;
         if (beforeOffset != null && time == null && all == null) {
             if (selected == null) {
@@ -110,7 +110,7 @@ public class RecordResource {
         }
         // The reader only lists the partitions, so its isolation level (the last argument) has no effect.
         TopicReader reader = new TopicReader(topics, records, caller, topic, false);
-        return replies.respond(RecordSelection.partitions(reader, selected)
+        return replies.respond(RecordSelection.selectedPartitions(reader, selected)
                 .thenCompose(partitions -> Stages.all(partitions, index -> cutoffOffset.apply(index)
                 .thenCompose(offset -> records.deleteBefore(caller, topic, index, offset)).thenApply(first -> new RemainderView(index, first)))),
                 Listed::unpaged);

@@ -63,7 +63,7 @@ public class RecordSelection {
     }
 
     /** Parses the {@code partition} parameter; returns null if it is absent. */
-    static Integer partition(String text) {
+    static Integer parsePartition(String text) {
         return text == null ? null : (Integer) Parameters.number("partition", text, 0, 0, Integer.MAX_VALUE);
     }
 
@@ -72,7 +72,7 @@ public class RecordSelection {
      *
      * @param selected a single partition, or null for all partitions of the topic
      */
-    static CompletionStage<List<Integer>> partitions(TopicReader reader, Integer selected) {
+    static CompletionStage<List<Integer>> selectedPartitions(TopicReader reader, Integer selected) {
         return selected != null ? CompletableFuture.completedStage(List.of(selected)) : reader.partitions().thenApply(all -> {
             if (all.size() > MAX_PARTITIONS) {
                 throw new ProblemException(Problem.of(400, "partition is required: topic " + reader.topic() + " has " + all.size()
@@ -107,13 +107,14 @@ public class RecordSelection {
 
     private CompletionStage<Records> readNewest(TopicReader reader, NewestRecords newest) {
         String urlPrefix = Links.withParameter(uriInfo, BEFORE, "", "partition");
-        return (before == null ? partitions(reader, partition(partition)).thenCompose(newest::of) : newest.before(Positions.parse(BEFORE, before)))
+        return (before == null ? selectedPartitions(reader, parsePartition(partition)).thenCompose(newest::of)
+                : newest.before(Positions.parse(BEFORE, before)))
                 .thenApply(page -> new Records(page.records(), true, Optional.empty(),
                         Links.onlyIf(!page.older().isEmpty(), urlPrefix + Positions.format(page.older())), page.truncated()));
     }
 
     private CompletionStage<List<Position>> startPositions(TopicReader reader) {
-        Integer selected = partition(partition);
+        Integer selected = parsePartition(partition);
         if (positions != null) {
             return CompletableFuture.completedStage(Positions.parse(Positions.PARAMETER, positions));
         } else if (offset != null) {
@@ -123,7 +124,7 @@ public class RecordSelection {
             return CompletableFuture.completedStage(
                     List.of(new Position(selected, Parameters.number("offset", offset, 0, 0, Long.MAX_VALUE), false)));
         }
-        Instant from = Parameters.time("time", time);
-        return partitions(reader, selected).thenCompose(all -> Stages.all(all, each -> reader.start(each, from)));
+        Instant from = Parameters.parseTimestamp("time", time);
+        return selectedPartitions(reader, selected).thenCompose(all -> Stages.all(all, each -> reader.startPosition(each, from)));
     }
 }

@@ -74,7 +74,7 @@ public class SecurityResource {
                                                       NewAclModeInput wanted) {
         AclMode mode = Typed.keyword("mode", wanted.mode(), AclMode.class);
         boolean change = !Parameters.bool("dryRun", dryRun, false);
-        Instant start = Parameters.time("since", since);
+        Instant start = Parameters.parseTimestamp("since", since);
         Caller caller = me.caller();
         List<ClientConnections> connected = connected();
         CompletionStage<EnforcementImpact> impact = !change ? EnforcementImpact.assess(acls, caller, connected, users, start)
@@ -86,7 +86,7 @@ public class SecurityResource {
     @GET
     @Path("denials")
     public CompletionStage<DenialPageView> denials(@QueryParam("q") String search, @QueryParam("since") String since, @BeanParam Paging paging) {
-        Instant start = Parameters.time("since", since);
+        Instant start = Parameters.parseTimestamp("since", since);
         Function<Page<Denial>, Listed<DenialView>> listed = paging.toResponse(DenialView::of);
         return replies.respond(acls.denials(me.caller()).thenApply(all -> DenialSearch.since(all, start, Instant.now())),
                 recent -> DenialPageView.of(listed.apply(paging.slice(DenialSearch.filter(recent.denials(), search))), recent.missingBrokers()));

@@ -77,7 +77,7 @@ public class TopicResource {
     public CompletionStage<Response> create(NewTopicInput topic, @Context UriInfo uriInfo) {
         Caller caller = me.caller();
         String location = Links.itemUrl(uriInfo, topic.name());
-        return replies.respond(topics.create(caller, topic.topic()).thenCompose(done -> topics.summary(caller, topic.name())),
+        return replies.respond(topics.create(caller, topic.toNewTopic()).thenCompose(done -> topics.summary(caller, topic.name())),
                 created -> Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, location).entity(TopicView.of(created)).build());
     }
 

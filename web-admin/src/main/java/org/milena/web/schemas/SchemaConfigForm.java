@@ -139,7 +139,8 @@ public class SchemaConfigForm {
     }
 
     private void done(String key) {
-        notices.done(SchemaTexts.of(key), isGlobal() ? CurrentUrl.of("schema-config") : CurrentUrl.of("schema-config", "subject", subject()));
+        notices.addAndRedirect(SchemaTexts.of(key), isGlobal() ? CurrentUrl.of("schema-config")
+                : CurrentUrl.of("schema-config", "subject", subject()));
     }
 
     private String subject() {

@@ -81,7 +81,8 @@ public class SchemaDeletion {
             editor.deleteVersion(subject, number, permanent);
         }
         boolean remains = !permanent || service.registry().view(me.caller()).subjects(true).contains(subject);
-        notices.done(number == null ? SchemaTexts.of("deleted.subject." + kind, subject) : SchemaTexts.of("deleted.version." + kind, subject, number),
+        notices.addAndRedirect(number == null ? SchemaTexts.of("deleted.subject." + kind, subject)
+                : SchemaTexts.of("deleted.version." + kind, subject, number),
                 remains ? CurrentUrl.of("schema", "subject", subject) : CurrentUrl.of("schemas"));
     }
 

@@ -88,7 +88,7 @@ public class SchemaEditor {
             if (!warnings.isEmpty()) {
                 notices.add(SchemaTexts.of("verdict.warnings") + " " + String.join(" ", warnings));
             }
-            notices.done(SchemaTexts.of("saved", saved.version(), saved.id()), SchemaLinks.of(saved.subject(), saved.version()));
+            notices.addAndRedirect(SchemaTexts.of("saved", saved.version(), saved.id()), SchemaLinks.of(saved.subject(), saved.version()));
         }
     }
 

@@ -76,13 +76,13 @@ public final class ConfigValues {
         } else if (Amounts.isUnlimited(text)) {
             return unlimited(name, text);
         } else if (name.endsWith(".ratio")) {
-            return Amounts.decimal(text).toPlainString();
+            return Amounts.parseDecimal(text).toPlainString();
         } else if (unit == Unit.NONE || text.matches("[\\d.,_' ]+")) {
-            return String.valueOf(Amounts.count(text));
+            return String.valueOf(Amounts.parseCount(text));
         } else if (!unit.isTime()) {
-            return String.valueOf(Amounts.size(unit == Unit.BYTES ? text : text.replaceFirst("(?i) ?/ ?s(ec)?$", "")));
+            return String.valueOf(Amounts.parseBytes(unit == Unit.BYTES ? text : text.replaceFirst("(?i) ?/ ?s(ec)?$", "")));
         }
-        long millis = Amounts.time(text);
+        long millis = Amounts.parseDurationMs(text);
         if (millis % unit.millis != 0) {
             throw new InputException(Texts.of("Settings", "wrong.multiple", text, Format.duration(unit.millis)));
         }
@@ -114,9 +114,9 @@ public final class ConfigValues {
         long number = Long.parseLong(value);
         if (unit.isTime()) {
             String readable = Format.duration(number * unit.millis);
-            return readable.equals(Amounts.exactTime(number * unit.millis)) ? readable : "≈ " + readable;
+            return readable.equals(Amounts.formatExactDuration(number * unit.millis)) ? readable : "≈ " + readable;
         }
-        String exact = Amounts.exactSize(number);
+        String exact = Amounts.formatExactSize(number);
         return (exact.matches("\\d{1,4} .*") ? exact : "≈ " + Format.bytes(number)) + (unit == Unit.BYTES ? "" : "/s");
     }
 

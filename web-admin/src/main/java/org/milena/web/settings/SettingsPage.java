@@ -22,8 +22,8 @@ import org.omnifaces.util.Faces;
  */
 public abstract class SettingsPage {
 
-    /** A section of the list of configs. The title is empty if the list shows none of the {@link #common} configs. */
-    public record Group(String title, List<Setting> entries) {
+    /** A section of the list of configs. The title is empty if the list shows none of the {@link #commonConfigNames} configs. */
+    public record ConfigSection(String title, List<Setting> entries) {
     }
 
     private static final Pattern MARKUP = Pattern.compile("</?(a|b|br|code|div|i|li|p|pre|ul)\\b[^>]*>");
@@ -35,16 +35,16 @@ public abstract class SettingsPage {
     private Notices notices;
 
     private String value;
-    private String shown;
-    private List<Setting> all;
-    private List<Group> groups;
+    private String previewedInput;
+    private List<Setting> allConfigs;
+    private List<ConfigSection> groups;
     private List<String> effect = List.of();
     private List<String> resetEffect = List.of();
 
     // ---- what differs between topics and brokers
 
     /** Fetches all configs of the topic or broker, with their current values. */
-    protected abstract List<Setting> read();
+    protected abstract List<Setting> fetchConfigs();
 
     /** Throws the error that {@link #alter} would throw for this change, but changes nothing. */
     protected abstract void validate(Setting before, String after);
@@ -75,7 +75,7 @@ public abstract class SettingsPage {
     /**
      * Returns the form's input as one string. If the string differs from the previewed one, {@link #save} shows a new preview and saves nothing.
      */
-    protected String input() {
+    protected String formInput() {
         return value;
     }
 
@@ -85,7 +85,7 @@ public abstract class SettingsPage {
     }
 
     /** The names of the configs that are listed first. */
-    protected List<String> common() {
+    protected List<String> commonConfigNames() {
         return List.of();
     }
 
@@ -93,40 +93,40 @@ public abstract class SettingsPage {
 
     /** Fetches the configs again. */
     public void load() {
-        all = List.of(); // if the read fails, the page still renders the error
-        all = read();
+        allConfigs = List.of(); // if the read fails, the page still renders the error
+        allConfigs = fetchConfigs();
     }
 
-    protected final List<Setting> all() {
-        if (all == null) {
+    protected final List<Setting> allConfigs() {
+        if (allConfigs == null) {
             load();
         }
-        return all;
+        return allConfigs;
     }
 
     /** The configs that match the search: the common ones, then the overridden ones, then the rest. */
-    public List<Group> getGroups() {
+    public List<ConfigSection> getGroups() {
         if (groups == null) {
             String search = parameters.getSearch().toLowerCase(Locale.ROOT);
-            groups = grouped(all().stream()
+            groups = grouped(allConfigs().stream()
                     .filter(config -> isListed(config)
                             && (config.name().contains(search) || description(config).toLowerCase(Locale.ROOT).contains(search)))
                     .sorted(Comparator.comparing((Setting config) -> !isChanged(config)).thenComparing(config -> !config.name().contains(search))
-                            .thenComparing(Setting::name)).toList(), common());
+                            .thenComparing(Setting::name)).toList(), commonConfigNames());
         }
         return groups;
     }
 
     /** Splits the configs into a section of the common ones and a section of the others. An empty section is omitted. */
-    static List<Group> grouped(List<Setting> found, List<String> common) {
+    static List<ConfigSection> grouped(List<Setting> found, List<String> common) {
         List<Setting> first = found.stream().filter(config -> common.contains(config.name()))
                 .sorted(Comparator.comparing(config -> common.indexOf(config.name()))).toList();
         List<Setting> others = found.stream().filter(config -> !common.contains(config.name())).toList();
         if (first.isEmpty()) {
-            return others.isEmpty() ? List.of() : List.of(new Group("", others));
+            return others.isEmpty() ? List.of() : List.of(new ConfigSection("", others));
         }
-        Group top = new Group(Texts.of("Settings", "common"), first);
-        return others.isEmpty() ? List.of(top) : List.of(top, new Group(Texts.of("Settings", "others"), others));
+        ConfigSection top = new ConfigSection(Texts.of("Settings", "common"), first);
+        return others.isEmpty() ? List.of(top) : List.of(top, new ConfigSection(Texts.of("Settings", "others"), others));
     }
 
     /** Whether the value is set anywhere, as opposed to the built-in default. */
@@ -164,10 +164,10 @@ public abstract class SettingsPage {
     /** The config that is being changed; null if it does not exist or the user cannot change it. */
     public Setting getCurrent() {
         String name = getSetting();
-        return all().stream().filter(config -> config.name().equals(name) && isChangeable(config)).findFirst().orElse(null);
+        return allConfigs().stream().filter(config -> config.name().equals(name) && isChangeable(config)).findFirst().orElse(null);
     }
 
-    private Setting current() {
+    private Setting requireCurrent() {
         Setting current = getCurrent();
         if (current == null) {
             throw new InputException(Texts.of("Settings", "none", getSetting()));
@@ -183,7 +183,7 @@ public abstract class SettingsPage {
 
     /** Validates the entered value, and describes the change in {@link #getEffect}. Changes no config. */
     public void preview() {
-        Setting before = current();
+        Setting before = requireCurrent();
         String after = ConfigValues.parse(before.name(), before.type(), value);
         validate(before, after);
         List<String> sentences = new ArrayList<>();
@@ -192,20 +192,20 @@ public abstract class SettingsPage {
                 : Texts.of("Settings", "effect.change", before.name(), describe(before, before.value()), describe(before, after)));
         sentences.addAll(consequences(before, after));
         effect = sentences;
-        shown = input();
+        previewedInput = formInput();
     }
 
     /** Applies the previewed change and redirects to the list. If the input has changed since the preview, shows a new preview instead. */
     public void save() {
-        if (!input().equals(shown)) {
+        if (!formInput().equals(previewedInput)) {
             preview();
             effect.add(Texts.of("Settings", "effect.again"));
             return;
         }
-        Setting before = current();
+        Setting before = requireCurrent();
         String after = ConfigValues.parse(before.name(), before.type(), value);
         alter(before, after);
-        notices.done(Texts.of("Settings", "saved", before.name(), describe(before, after)), getAddress());
+        notices.addAndRedirect(Texts.of("Settings", "saved", before.name(), describe(before, after)), getAddress());
     }
 
     private static String describe(Setting setting, String value) {
@@ -214,16 +214,16 @@ public abstract class SettingsPage {
 
     /** A reset has a preview too, because returning to a default, such as a shorter retention, can delete messages. */
     public void previewReset() {
-        Setting before = current();
+        Setting before = requireCurrent();
         validate(before, null);
         resetEffect = resetConsequences(before);
     }
 
     /** Removes the override of the config and redirects to the list. */
     public void reset() {
-        Setting before = current();
+        Setting before = requireCurrent();
         alter(before, null);
-        notices.done(Texts.of("Settings", "reset.done", before.name()), getAddress());
+        notices.addAndRedirect(Texts.of("Settings", "reset.done", before.name()), getAddress());
     }
 
     /** The previewed change and its consequences; empty before a preview. */
@@ -263,12 +263,12 @@ public abstract class SettingsPage {
         this.value = value == null ? "" : value.strip();
     }
 
-    /** The {@link #input} of the last preview. A hidden form field carries it to the request that saves the change. */
+    /** The {@link #formInput} of the last preview. A hidden form field carries it to the request that saves the change. */
     public String getShown() {
-        return shown;
+        return previewedInput;
     }
 
     public void setShown(String shown) {
-        this.shown = shown;
+        this.previewedInput = shown;
     }
 }

@@ -114,12 +114,12 @@ public class SqlQueryPage {
     public void changeStateTtl() {
         StateTtl ttl = new StateTtl(new SqlFields(Faces.getRequest(), "ttl:").number("ms", "ttl.invalid"));
         api.send("PUT", SqlApi.queryPath(getName()) + "/state-ttl", ttl, SqlApi.ENGINE_TIMEOUT);
-        notices.done(Texts.of("Sql", "ttl.done", getName()), CurrentUrl.of("sql-query", "name", getName()));
+        notices.addAndRedirect(Texts.of("Sql", "ttl.done", getName()), CurrentUrl.of("sql-query", "name", getName()));
     }
 
     private void change(String action, String parameters) {
         api.send("POST", SqlApi.queryPath(getName()) + "/" + action + parameters, null, SqlApi.ENGINE_TIMEOUT);
-        notices.done(Texts.of("Sql", action + ".done", getName()), CurrentUrl.of("sql-query", "name", getName()));
+        notices.addAndRedirect(Texts.of("Sql", action + ".done", getName()), CurrentUrl.of("sql-query", "name", getName()));
     }
 
     public void drop() {
@@ -127,6 +127,6 @@ public class SqlQueryPage {
             throw new InputException(Texts.of("Sql", "drop.mismatch", getName()));
         }
         api.send("DELETE", SqlApi.queryPath(getName()), null, SqlApi.ENGINE_TIMEOUT);
-        notices.done(Texts.of("Sql", "drop.done", getName()), CurrentUrl.ofPath("sql-queries"));
+        notices.addAndRedirect(Texts.of("Sql", "drop.done", getName()), CurrentUrl.ofPath("sql-queries"));
     }
 }

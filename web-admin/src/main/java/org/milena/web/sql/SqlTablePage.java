@@ -101,11 +101,11 @@ public class SqlTablePage {
 
     private void store(Correction correction) {
         api.send("PUT", SqlApi.tablePath(getName()), correction, SqlApi.ENGINE_TIMEOUT);
-        notices.done(Texts.of("Sql", "correct.done", getName()), CurrentUrl.of("sql-table", "name", getName()));
+        notices.addAndRedirect(Texts.of("Sql", "correct.done", getName()), CurrentUrl.of("sql-table", "name", getName()));
     }
 
     public void reset() {
         api.send("DELETE", SqlApi.tablePath(getName()), null, SqlApi.ENGINE_TIMEOUT);
-        notices.done(Texts.of("Sql", "correct.removed", getName()), CurrentUrl.of("sql-table", "name", getName()));
+        notices.addAndRedirect(Texts.of("Sql", "correct.removed", getName()), CurrentUrl.of("sql-table", "name", getName()));
     }
 }

@@ -66,6 +66,6 @@ public class MoreCopies {
     public void start() {
         List<String> previewed = List.of(Objects.requireNonNullElse(Faces.getRequestParameter("more:topics"), "").split(" "));
         ReplicaPlan started = Await.result(topics.addReplicas(me.caller(), previewed));
-        notices.done(Texts.of("Topics", "more.started", started.partitions()), CurrentUrl.of("topics"));
+        notices.addAndRedirect(Texts.of("Topics", "more.started", started.partitions()), CurrentUrl.of("topics"));
     }
 }

@@ -93,7 +93,7 @@ public class NewTopicForm {
             return "";
         }
         long value = Long.parseLong(configs.remove(name));
-        return value < 0 ? ConfigValues.inWords(name, "-1") : name.equals(TIME) ? Amounts.exactTime(value) : Amounts.exactSize(value);
+        return value < 0 ? ConfigValues.inWords(name, "-1") : name.equals(TIME) ? Amounts.formatExactDuration(value) : Amounts.formatExactSize(value);
     }
 
     public void create() {
@@ -107,7 +107,7 @@ public class NewTopicForm {
         List<String> messages = warnings(configs, replicas, getDefaults());
         Await.result(topics.create(me.caller(), new NewTopic(topic, partitionCount, replicas, configs)));
         messages.add(0, Texts.of("Topics", configs.isEmpty() ? "created" : "created.with", topic, describe(configs)));
-        notices.done(String.join(" ", messages), CurrentUrl.of("topic", "name", topic));
+        notices.addAndRedirect(String.join(" ", messages), CurrentUrl.of("topic", "name", topic));
     }
 
     /**
@@ -152,7 +152,7 @@ public class NewTopicForm {
             return "-1";
         }
         try {
-            return String.valueOf(name.equals(TIME) ? Amounts.time(input) : Amounts.size(input));
+            return String.valueOf(name.equals(TIME) ? Amounts.parseDurationMs(input) : Amounts.parseBytes(input));
         } catch (InputException e) {
             throw new InputException(name + ": " + e.getMessage());
         }
@@ -166,7 +166,7 @@ public class NewTopicForm {
     /** Parses a positive number. Empty input results in -1, which selects the broker's default. */
     private static int countOrDefault(String label, String input, int max) {
         String text = Amounts.normalized(input);
-        return text.isEmpty() || text.equals("-1") ? -1 : Amounts.count(Texts.of("Topics", label), input, 1, max);
+        return text.isEmpty() || text.equals("-1") ? -1 : Amounts.parseCount(Texts.of("Topics", label), input, 1, max);
     }
 
     public TopicDefaults getDefaults() {

@@ -94,8 +94,8 @@ public class TopicCleanup {
     }
 
     private Cut planByOffset() {
-        int partition = Amounts.count(Texts.of("Topics", "partition"), parameter("partition"), 0, overview.partitions() - 1);
-        long before = Amounts.count(parameter("offset"));
+        int partition = Amounts.parseCount(Texts.of("Topics", "partition"), parameter("partition"), 0, overview.partitions() - 1);
+        long before = Amounts.parseCount(parameter("offset"));
         Offsets offsets = Await.result(records.offsets(me.caller(), getTopic(), partition));
         if (before > offsets.end()) {
             throw new InputException(Texts.of("Topics", "cleanup.offset.beyond", Format.count(before), partition, Format.count(offsets.end())));
@@ -114,7 +114,7 @@ public class TopicCleanup {
                 .map(cut -> new Cut(Integer.parseInt(cut.group(1)), Long.parseLong(cut.group(2)), Long.parseLong(cut.group(3)))).toList();
         deletions().requireSameTopic(getTopic(), parameter("topic:id"));
         deletions().deleteMessages(getTopic(), cuts);
-        notices.done(Texts.of("Topics", "cleanup.done", getTopic(), Format.count(Deletions.messages(cuts))),
+        notices.addAndRedirect(Texts.of("Topics", "cleanup.done", getTopic(), Format.count(Deletions.messages(cuts))),
                 CurrentUrl.of("topic", "name", getTopic()));
     }
 
@@ -126,7 +126,7 @@ public class TopicCleanup {
         }
         deletions().requireSameTopic(getTopic(), parameter("topic:id"));
         Await.result(topics.delete(me.caller(), getTopic()));
-        notices.done(Texts.of("Topics", "deleted", getTopic()), CurrentUrl.of("topics"));
+        notices.addAndRedirect(Texts.of("Topics", "deleted", getTopic()), CurrentUrl.of("topics"));
     }
 
     /**

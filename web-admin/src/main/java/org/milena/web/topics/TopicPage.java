@@ -102,12 +102,12 @@ public class TopicPage {
 
     public void addPartitions() {
         load(); // needed to render the page again if the form is rejected
-        int total = Amounts.count(Texts.of("Topics", "partitions.total"), wantedPartitions, 1, Integer.MAX_VALUE);
+        int total = Amounts.parseCount(Texts.of("Topics", "partitions.total"), wantedPartitions, 1, Integer.MAX_VALUE);
         if (total <= overview.partitions()) {
             throw new InputException(Texts.of("Topics", "partitions.fewer", Format.count(overview.partitions())));
         }
         Await.result(topics.addPartitions(me.caller(), getName(), total));
-        notices.done(Texts.of("Topics", "partitions.added", getName(), Format.count(total)), CurrentUrl.of("topic", "name", getName()));
+        notices.addAndRedirect(Texts.of("Topics", "partitions.added", getName(), Format.count(total)), CurrentUrl.of("topic", "name", getName()));
     }
 
     /** Formats broker ids as a comma-separated list, as Kafka's tools do. */

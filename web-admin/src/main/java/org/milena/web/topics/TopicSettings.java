@@ -38,14 +38,14 @@ public class TopicSettings extends SettingsPage {
     private boolean mayAlter;
 
     @Override
-    protected List<Setting> read() {
+    protected List<Setting> fetchConfigs() {
         List<Setting> configs = Await.result(topics.settings(me.caller(), getTopic()));
         mayAlter = Await.result(topics.authorizedOperations(me.caller(), getTopic())).contains("ALTER_CONFIGS");
         return configs;
     }
 
     @Override
-    protected List<String> common() {
+    protected List<String> commonConfigNames() {
         return COMMON;
     }
 
@@ -61,7 +61,7 @@ public class TopicSettings extends SettingsPage {
 
     @Override
     protected List<String> consequences(Setting before, String after) {
-        return new ConfigEffects(topics, records, me.caller(), Instant.now()).of(getTopic(), all(), before.name(), after);
+        return new ConfigEffects(topics, records, me.caller(), Instant.now()).of(getTopic(), allConfigs(), before.name(), after);
     }
 
     @Override

@@ -78,7 +78,7 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         if (topic == null || topic.isEmpty()) {
             return Obstacle.NO_ORIGIN;
         }
-        if (connectorHeader(LAST_OFFSET) != null) {
+        if (adapterHeader(LAST_OFFSET) != null) {
             return Obstacle.UNREADABLE;
         }
         // The values of the framework's headers must not count as truncated, so they are emptied. The headers themselves stay in the list, because
@@ -96,7 +96,7 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
     }
 
     /** Returns a header that the resource adapter wrote; null if it is missing or the dead letter has another format. */
-    private String connectorHeader(String name) {
+    private String adapterHeader(String name) {
         return format == DeadLetterFormat.CONNECTOR ? DeadLetterFormat.text(record.headers(), List.of(name)) : null;
     }
 
@@ -109,7 +109,7 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
     NewRecord toReplayRecord(int partitions) {
         List<Header> headers = new ArrayList<>(record.headers());
         headers.removeIf(format::owns);
-        String time = connectorHeader(TIMESTAMP);
+        String time = adapterHeader(TIMESTAMP);
         if (time != null) {
             headers.add(new Header(TIMESTAMP, time.getBytes(StandardCharsets.UTF_8)));
         }

@@ -56,9 +56,9 @@ public class DeadLetterPage {
 
     private DeadLetterReader reader;
     private String name;
-    private boolean all;
+    private boolean includeReplayed;
     /** The cursor of the page to show; "" for the first page. See {@link DeadLetterReader}. */
-    private String from;
+    private String cursor;
     private DeadLetterReader.LetterPage page;
 
     /**
@@ -66,7 +66,7 @@ public class DeadLetterPage {
      *
      * @param alone whether there are no such groups
      */
-    public record Readers(boolean alone, String sentence) {
+    public record OtherGroupsNotice(boolean alone, String sentence) {
     }
 
     /** Reads the parameters from the URL, which the forms preserve. View parameters would be set too late: after Faces has evaluated the forms. */
@@ -74,8 +74,8 @@ public class DeadLetterPage {
     void readRequest() {
         reader = new DeadLetterReader(topics, records, groups);
         name = parameter("name").strip();
-        all = parameter("all").equals("true");
-        from = parameter("from");
+        includeReplayed = parameter("all").equals("true");
+        cursor = parameter("from");
     }
 
     private static String parameter(String name) {
@@ -87,7 +87,7 @@ public class DeadLetterPage {
         if (name.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "letters.topic.missing"));
         }
-        page = reader.read(me.caller(), name, all, from, parameters.getSize());
+        page = reader.read(me.caller(), name, includeReplayed, cursor, parameters.getSize());
     }
 
     private DeadLetterReader.LetterPage page() {
@@ -117,13 +117,13 @@ public class DeadLetterPage {
     }
 
     /** Returns a notice about other consumer groups for each original topic of the dead letters on this page. */
-    public List<Readers> getReaders() {
-        return getLetters().stream().map(DeadLetter::topic).filter(Objects::nonNull).distinct().map(this::readers).filter(Objects::nonNull)
+    public List<OtherGroupsNotice> getReaders() {
+        return getLetters().stream().map(DeadLetter::topic).filter(Objects::nonNull).distinct().map(this::otherGroupsNotice).filter(Objects::nonNull)
                 .toList();
     }
 
     /** Returns the notice for one original topic, or null if the topic no longer exists or the user may not see it. */
-    private Readers readers(String topic) {
+    private OtherGroupsNotice otherGroupsNotice(String topic) {
         TopicQuery query = new TopicQuery(new ListQuery(topic, 0, ListQuery.MAX_SIZE), TopicQuery.Order.NAME, /* descending */ false,
                 /* internal */ true);
         TopicOverview found = Await.result(topics.overview(me.caller(), query, me.limits())).entries().stream()
@@ -136,8 +136,8 @@ public class DeadLetterPage {
         List<String> others = found.readers().stream().map(Reader::group).filter(group -> !failedGroups.contains(group)).sorted().toList();
         int unlistedGroups = found.readerCount() - found.readers().size();
         String noOthersKey = me.isLimited() ? "replay.alone.limited" : "replay.alone";
-        return others.isEmpty() && unlistedGroups == 0 ? new Readers(true, Texts.of(TEXTS, noOthersKey, topic))
-                : new Readers(false, Texts.of(TEXTS, "replay.others", topic, String.join(", ", others))
+        return others.isEmpty() && unlistedGroups == 0 ? new OtherGroupsNotice(true, Texts.of(TEXTS, noOthersKey, topic))
+                : new OtherGroupsNotice(false, Texts.of(TEXTS, "replay.others", topic, String.join(", ", others))
                         + (unlistedGroups == 0 ? "" : " " + Texts.of(TEXTS, "replay.more", unlistedGroups)));
     }
 
@@ -182,6 +182,6 @@ public class DeadLetterPage {
 
     /** Whether the list includes dead letters that have already been replayed. */
     public boolean isAll() {
-        return all;
+        return includeReplayed;
     }
 }

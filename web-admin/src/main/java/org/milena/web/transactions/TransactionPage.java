@@ -141,7 +141,7 @@ public class TransactionPage {
     }
 
     private void reportSuccess(String key, String name) {
-        notices.done(Texts.of(TEXTS, key, name), CurrentUrl.of("transactions"));
+        notices.addAndRedirect(Texts.of(TEXTS, key, name), CurrentUrl.of("transactions"));
     }
 
     /**

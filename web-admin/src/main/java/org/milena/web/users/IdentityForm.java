@@ -53,7 +53,7 @@ public class IdentityForm {
 
     private void change(String user, OidcIdentity identity, String notice) {
         users.setOidcIdentity(me.caller(), user, identity, me.loginExpiry());
-        notices.done(Texts.of("Users", notice, user), CurrentUrl.of("user", "name", user));
+        notices.addAndRedirect(Texts.of("Users", notice, user), CurrentUrl.of("user", "name", user));
     }
 
     public String getSubject() {

@@ -46,7 +46,7 @@ public class KafkaLoginForm {
 
     public void link(String user, boolean linked) {
         users.setLinked(me.caller(), user, linked);
-        notices.done(Texts.of(TEXTS, linked ? "link.added" : "link.removed", user), CurrentUrl.of("user", "name", user));
+        notices.addAndRedirect(Texts.of(TEXTS, linked ? "link.added" : "link.removed", user), CurrentUrl.of("user", "name", user));
     }
 
     /** Does not redirect, because only the response to this request shows the password. */

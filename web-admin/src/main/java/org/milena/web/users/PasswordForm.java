@@ -26,47 +26,47 @@ public class PasswordForm {
     @Inject
     private Notices notices;
 
-    private String old;
+    private String oldPassword;
     /** The new password. */
-    private String wanted;
+    private String newPassword;
     /** The confirmation of the new password. */
-    private String again;
+    private String confirmation;
 
     public void save() {
-        if (!wanted.equals(again)) {
+        if (!newPassword.equals(confirmation)) {
             throw new InputException(Texts.of("Users", "password.differs"));
         }
         try {
-            users.login(me.getName(), old, me.caller().address());
+            users.login(me.getName(), oldPassword, me.caller().address());
         } catch (LoginRefusedException e) {
             throw new InputException(e.getWait().isZero() ? Texts.of("Users", "password.wrong") : e.getMessage());
         }
-        users.setPassword(me.caller(), me.getName(), wanted);
+        users.setPassword(me.caller(), me.getName(), newPassword);
         me.stayLoggedIn();
-        notices.done(Texts.of("Users", "password.changed"), CurrentUrl.of("account"));
+        notices.addAndRedirect(Texts.of("Users", "password.changed"), CurrentUrl.of("account"));
     }
 
     public String getOld() {
-        return old;
+        return oldPassword;
     }
 
     public void setOld(String old) {
-        this.old = old;
+        this.oldPassword = old;
     }
 
     public String getWanted() {
-        return wanted;
+        return newPassword;
     }
 
     public void setWanted(String wanted) {
-        this.wanted = wanted;
+        this.newPassword = wanted;
     }
 
     public String getAgain() {
-        return again;
+        return confirmation;
     }
 
     public void setAgain(String again) {
-        this.again = again;
+        this.confirmation = again;
     }
 }

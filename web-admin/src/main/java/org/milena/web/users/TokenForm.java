@@ -57,7 +57,7 @@ public class TokenForm {
     public void revoke(String owner) {
         String token = Faces.getRequestParameter("revoke");
         users.revokeToken(me.caller(), owner, token);
-        notices.done(Texts.of("Users", "token.revoked", token),
+        notices.addAndRedirect(Texts.of("Users", "token.revoked", token),
                 owner.equals(userForm.getName()) ? CurrentUrl.of("user", "name", owner) : CurrentUrl.of("account"));
     }
 

@@ -113,7 +113,7 @@ public class UserForm {
     /** Redirects to the user's page, with a notice that states how the prefixes were parsed. */
     private void notifySaved(String textKey, User user) {
         String limits = user.role() != Role.NONE && user.isLimited() ? describe("topics", user.topics()) + describe("groups", user.groups()) : "";
-        notices.done(Texts.of(TEXTS, textKey, name) + limits, CurrentUrl.of("user", "name", name));
+        notices.addAndRedirect(Texts.of(TEXTS, textKey, name) + limits, CurrentUrl.of("user", "name", name));
     }
 
     private static String describe(String kind, List<String> prefixes) {
@@ -127,7 +127,7 @@ public class UserForm {
         if (name.equals(me.getName())) {
             me.stayLoggedIn();
         }
-        notices.done(Texts.of(TEXTS, "password.set", name), CurrentUrl.of("user", "name", name));
+        notices.addAndRedirect(Texts.of(TEXTS, "password.set", name), CurrentUrl.of("user", "name", name));
     }
 
     /** Deletes the user. The user's name must have been typed into the confirmation field. */
@@ -136,7 +136,7 @@ public class UserForm {
             throw new InputException(Texts.of(TEXTS, "delete.wrong", name));
         }
         users.delete(me.caller(), name);
-        notices.done(Texts.of(TEXTS, "deleted", name), CurrentUrl.of("users"));
+        notices.addAndRedirect(Texts.of(TEXTS, "deleted", name), CurrentUrl.of("users"));
     }
 
     public List<Role> getRoles() {

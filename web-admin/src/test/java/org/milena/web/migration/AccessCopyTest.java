@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
@@ -37,7 +37,7 @@ class AccessCopyTest {
     @Test
     void onlyAnAdministratorCopiesAndSeesTheEffectsFirst(@TempDir Path directory) {
         try (EmbeddedBroker milena = EmbeddedBroker.startWithUsers(directory, new InMemoryMetadataStore(),
-                Map.of("allow.everyone.if.no.acl.found", "true"), InMemoryAccessStore.withAdministrator("anna"))) {
+                Map.of("allow.everyone.if.no.acl.found", "true"), FaultyAccessStore.withAdministrator("anna"))) {
             var acls = milena.broker().operations().acls();
             var quotas = milena.broker().operations().quotas();
             Caller anna = new Caller("anna", Caller.Origin.CONSOLE, null);

@@ -13,11 +13,11 @@ import org.milena.broker.api.access.Role;
 
 class OpenApiTest {
 
-    private final List<Subject> subjects = read();
+    private final List<ApiSection> subjects = read();
 
-    private static List<Subject> read() {
+    private static List<ApiSection> read() {
         try (JsonReader reader = Json.createReader(Files.newBufferedReader(Path.of("src/main/webapp/openapi.json")))) {
-            return new OpenApi(reader.readObject()).subjects();
+            return new OpenApi(reader.readObject()).sections();
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -39,7 +39,7 @@ class OpenApiTest {
               'http://h/api/v1/topics/orders/records?last=10'""");
         assertThat(operation("abortTransaction").command("http://h/api/v1")).contains(" -X POST ");
         assertThat(subjects).allSatisfy(subject -> assertThat(subject.operations()).isNotEmpty()
-                .allSatisfy(operation -> assertThat(operation.example() + operation.content()).doesNotContain("'", "{topic}")));
+                .allSatisfy(operation -> assertThat(operation.examplePath() + operation.exampleBody()).doesNotContain("'", "{topic}")));
     }
 
     @Test

@@ -29,7 +29,7 @@ class RequestTest {
         assertRefused(() -> Parameters.bool("all", "yes", false), "all must be true or false");
         assertRefused(() -> Parameters.enumValue("format", "avro", ContentFormat.class, ContentFormat.TEXT),
                 "format must be one of: text, json, base64");
-        assertThat(Parameters.time("time", "2026-12-24T18:00:00 09:00")).as("an unencoded + in a URL").isEqualTo("2026-12-24T09:00:00Z");
+        assertThat(Parameters.parseTimestamp("time", "2026-12-24T18:00:00 09:00")).as("an unencoded + in a URL").isEqualTo("2026-12-24T09:00:00Z");
         assertThat(Parameters.sort("-lag", Map.of("lag", 1), 0)).isEqualTo(new Parameters.Sort<>(1, true));
         assertRefused(() -> Parameters.sort("age", Map.of("lag", 1, "name", 0), 0), "sort must be one of lag, name. A leading minus sign");
         assertRefused(() -> Positions.parse("positions", "0:1,x"), "positions must be partition:offset");

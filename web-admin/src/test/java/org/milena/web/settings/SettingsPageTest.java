@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.Setting;
-import org.milena.web.settings.SettingsPage.Group;
+import org.milena.web.settings.SettingsPage.ConfigSection;
 
 /** The grouping and descriptions of the config list. */
 class SettingsPageTest {
@@ -15,16 +15,16 @@ class SettingsPageTest {
 
     @Test
     void commonConfigsComeFirstInAFixedOrder() {
-        List<Group> groups = SettingsPage.grouped(settings("flush.ms", "delete.retention.ms", "retention.bytes", "retention.ms"), COMMON);
-        assertThat(groups).extracting(Group::title).containsExactly("Common configs", "Other configs");
+        List<ConfigSection> groups = SettingsPage.grouped(settings("flush.ms", "delete.retention.ms", "retention.bytes", "retention.ms"), COMMON);
+        assertThat(groups).extracting(ConfigSection::title).containsExactly("Common configs", "Other configs");
         assertThat(names(groups.get(0))).containsExactly("retention.ms", "retention.bytes");
         assertThat(names(groups.get(1))).as("in their original order").containsExactly("flush.ms", "delete.retention.ms");
     }
 
     @Test
     void anEmptyGroupIsOmitted() {
-        assertThat(SettingsPage.grouped(settings("retention.ms"), COMMON)).extracting(Group::title).containsExactly("Common configs");
-        assertThat(SettingsPage.grouped(settings("flush.ms"), COMMON)).extracting(Group::title).containsExactly("");
+        assertThat(SettingsPage.grouped(settings("retention.ms"), COMMON)).extracting(ConfigSection::title).containsExactly("Common configs");
+        assertThat(SettingsPage.grouped(settings("flush.ms"), COMMON)).extracting(ConfigSection::title).containsExactly("");
         assertThat(SettingsPage.grouped(List.of(), COMMON)).isEmpty();
     }
 
@@ -38,7 +38,7 @@ class SettingsPageTest {
         return Stream.of(names).map(name -> new Setting(name, "1", "DEFAULT_CONFIG", false, false, "LONG", null, null)).toList();
     }
 
-    private static List<String> names(Group group) {
+    private static List<String> names(ConfigSection group) {
         return group.entries().stream().map(Setting::name).toList();
     }
 }

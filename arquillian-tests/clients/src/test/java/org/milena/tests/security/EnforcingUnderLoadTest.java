@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
@@ -95,7 +95,7 @@ class EnforcingUnderLoadTest {
         authority.writePemTruststore(dir.resolve("ca.pem"));
         Path keystore = CertificateAuthority.writePkcs12Keystore(authority.issue("CN=broker"), dir.resolve("broker.p12"));
         InMemoryMetadataStore metadata = new InMemoryMetadataStore();
-        InMemoryAccessStore users = InMemoryAccessStore.withAdministrator("anna");
+        FaultyAccessStore users = FaultyAccessStore.withAdministrator("anna");
         for (String id : List.of("1", "2", "3")) {
             BrokerConfig config = BrokerConfig.of(Map.of("node.id", id, "milena.data.dir", dir.resolve("data").resolve(id).toString(),
                     "listeners", "SASL_SSL://127.0.0.1:0", "group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3",

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
@@ -89,7 +89,7 @@ class MigrationTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         milena = EmbeddedBroker.startWithUsers(directory.resolve("milena"), new InMemoryMetadataStore(),
-                Map.of("group.initial.rebalance.delay.ms", "0"), InMemoryAccessStore.withAdministrator("anna"));
+                Map.of("group.initial.rebalance.delay.ms", "0"), FaultyAccessStore.withAdministrator("anna"));
         registry = new TestRegistry(milena);
         String password = milena.broker().access().users().generatePassword(new Caller("anna", Caller.Origin.CONSOLE, null), "anna", null);
         ServiceSettings settings = ServiceSettings.of(ServiceKind.CONNECT, Map.of("registry.url", registry.url()), directory);

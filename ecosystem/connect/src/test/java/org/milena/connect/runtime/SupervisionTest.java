@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connect.monitor.ConnectStatus;
@@ -41,7 +41,7 @@ import org.milena.testing.Wait;
 @SecondTier
 class SupervisionTest {
     private final InMemoryMetadataStore metadata = new InMemoryMetadataStore();
-    private final InMemoryAccessStore users = InMemoryAccessStore.withAdministrator("anna");
+    private final FaultyAccessStore users = FaultyAccessStore.withAdministrator("anna");
     private final Set<Thread> threadsBefore = Thread.getAllStackTraces().keySet();
     @TempDir
     private Path directory;

@@ -26,7 +26,7 @@ class XaLoadTest {
             PGXADataSource database = new PGXADataSource();
             database.setUrl(server.url());
             database.setUser(server.user());
-            brokers.create("booked");
+            brokers.createTopic("booked");
             try (XaLoad load = new XaLoad(brokers.properties().getProperty("bootstrap.servers"), "booked", 3, database,
                     Seeds.one())) {
                 load.awaitProgress();

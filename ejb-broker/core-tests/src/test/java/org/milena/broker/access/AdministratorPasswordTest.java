@@ -25,7 +25,7 @@ class AdministratorPasswordTest {
     @TempDir
     Path dir;
     private final Logged log = new Logged(AdministratorPassword.class.getName());
-    private final InMemoryAccessStore store = new InMemoryAccessStore();
+    private final FaultyAccessStore store = new FaultyAccessStore();
 
     @AfterEach
     void close() {
@@ -33,7 +33,7 @@ class AdministratorPasswordTest {
     }
 
     private UserDirectory users(AdministratorPassword administrator) {
-        return new UserDirectory(store, new ManualClock(), new AuditLog(), CompanyLogin.of(BrokerConfig.of(Map.of())), new Passwords(2),
+        return new UserDirectory(store, new ManualClock(), new AuditLog(), SingleSignOnRules.of(BrokerConfig.of(Map.of())), new Passwords(2),
                 new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run,
                 administrator::onPasswordChanged);
     }

@@ -30,11 +30,11 @@ class CredentialsTest {
     private static final String GARBLED_NAME = "JÃ¼rgen";
     private static final String PASSWORD = "Köln 5 € lang";
     private static final String GARBLED_PASSWORD = "KÃ¶ln 5 â\u0082¬ lang";
-    private static final CompanyLogin COMPANY = CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.user.header", "X-User",
+    private static final SingleSignOnRules COMPANY = SingleSignOnRules.of(BrokerConfig.of(Map.of("milena.login.user.header", "X-User",
             "milena.login.proxies", HERE, "milena.login.roles", "*:operator")));
 
     private final ManualClock clock = new ManualClock();
-    private final InMemoryAccessStore store = new InMemoryAccessStore();
+    private final FaultyAccessStore store = new FaultyAccessStore();
     private final List<AuditedChange> audit = new ArrayList<>();
     private final UserDirectory users = open();
 

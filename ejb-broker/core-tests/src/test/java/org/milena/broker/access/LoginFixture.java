@@ -32,7 +32,7 @@ final class LoginFixture implements SecurityLevel {
     static final String NONCE = "client-nonce";
 
     final ManualClock clock = new ManualClock();
-    final InMemoryAccessStore store;
+    final FaultyAccessStore store;
     final UserDirectory users;
     final ScramCredentials credentials;
     /** The tasks that were given to the hashing pool. */
@@ -40,10 +40,10 @@ final class LoginFixture implements SecurityLevel {
     volatile List<Integer> olderBrokers = List.of();
     private final PasswordMechanisms mechanisms;
 
-    LoginFixture(InMemoryAccessStore store) {
+    LoginFixture(FaultyAccessStore store) {
         this.store = store;
         Passwords passwords = new Passwords(Passwords.GENERATED_ITERATIONS + 1);
-        users = new UserDirectory(store, clock, new AuditLog(), CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.roles", "ops:operator"))),
+        users = new UserDirectory(store, clock, new AuditLog(), SingleSignOnRules.of(BrokerConfig.of(Map.of("milena.login.roles", "ops:operator"))),
                 passwords, this, this, Runnable::run, name -> { });
         credentials = new ScramCredentials(users.accounts(), users.changes(), name -> { });
         mechanisms = new PasswordMechanisms(store, users, passwords, task -> {
@@ -53,7 +53,7 @@ final class LoginFixture implements SecurityLevel {
     }
 
     LoginFixture() {
-        this(InMemoryAccessStore.withAdministrator("admin"));
+        this(FaultyAccessStore.withAdministrator("admin"));
     }
 
     @Override

@@ -177,7 +177,7 @@ final class MatrixRequests {
         delete.topics().add(new OffsetDeleteRequestData.OffsetDeleteRequestTopic().setName(topic));
         add(variant, delete);
         shareOffsets(variant, group, topic);
-        add(variant, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, OffsetResetMessages.request(group, OffsetReset.MemberHandling.NONE,
+        add(variant, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, OffsetResetMessages.request(group, OffsetReset.MemberHandling.REQUIRE_EMPTY,
                 List.of(new OffsetResetMessages.Entry(new TopicPartition(topic, 0), 0)))));
     }
 

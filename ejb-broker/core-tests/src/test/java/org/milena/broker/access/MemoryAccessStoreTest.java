@@ -15,7 +15,7 @@ class MemoryAccessStoreTest {
     @Test
     void aSearchIsLimitedToItsTimeRangeIncludingBothBounds() {
         MemoryAccessStore store = new MemoryAccessStore();
-        store.append(LongStream.rangeClosed(1, 4).mapToObj(second -> new AuditedChange(new Entry(0, Instant.ofEpochSecond(second), "admin", "",
+        store.appendAudit(LongStream.rangeClosed(1, 4).mapToObj(second -> new AuditedChange(new Entry(0, Instant.ofEpochSecond(second), "admin", "",
                 "console", "CreateTopics", "orders", null, null, "done"), "orders", null)).toList());
         assertThat(store.searchAudit(new Query("", Instant.ofEpochSecond(2), Instant.ofEpochSecond(3), Long.MAX_VALUE, 10)))
                 .extracting(entry -> entry.at().getEpochSecond()).containsExactly(3L, 2L);

@@ -43,7 +43,7 @@ class PasswordUpgradeTest {
     private void setAtOldBroker(String password) throws Exception {
         String hash = oldHash(password, "c2l4dGVlbiBieXRlcyEhIQ==", 4096);
         broker.clock.advance(Duration.ofSeconds(1));
-        broker.store.update("anna", stored -> stored.withPassword(hash, stored.scram(), broker.clock.instant()));
+        broker.store.update("anna", stored -> stored.withPassword(hash, stored.scramKeys(), broker.clock.instant()));
     }
 
     private StoredUser stored() {
@@ -51,16 +51,16 @@ class PasswordUpgradeTest {
     }
 
     private void assertOldBrokerAccepts(String password) throws Exception {
-        String[] parts = stored().password().split(":");
-        assertThat(stored().password()).isEqualTo(oldHash(password, parts[2], Integer.parseInt(parts[1])));
+        String[] parts = stored().legacyPasswordHash().split(":");
+        assertThat(stored().legacyPasswordHash()).isEqualTo(oldHash(password, parts[2], Integer.parseInt(parts[1])));
     }
 
     @Test
     void anOldPasswordWorksAtOnceAndWithSha256AfterAPasswordLogin() throws Exception {
-        String hash = stored().password();
+        String hash = stored().legacyPasswordHash();
         assertThat(broker.accepting("anna", PASSWORD)).containsExactly("SCRAM-SHA-512", "PLAIN");
         assertThat(broker.accepting("anna", PASSWORD)).isEqualTo(ALL);
-        assertThat(stored().password()).as("an old broker must not see a changed password").isEqualTo(hash);
+        assertThat(stored().legacyPasswordHash()).as("an old broker must not see a changed password").isEqualTo(hash);
         broker.users.passwordChanges().convertLegacyHashes();
         assertOldBrokerAccepts(PASSWORD);
     }
@@ -89,19 +89,19 @@ class PasswordUpgradeTest {
     void afterTheUpgradeTheHashIsRemovedAndTheNextLoginChangesTheSalt() throws Exception {
         Login login = loginOf(broker.login("SCRAM-SHA-512", "anna", PASSWORD));
         Instant changedAt = broker.users.passwordChangedAt("anna");
-        String[] old = stored().password().split(":");
+        String[] old = stored().legacyPasswordHash().split(":");
         broker.clock.advance(Duration.ofSeconds(1));
         broker.olderBrokers = List.of();
 
         broker.users.passwordChanges().convertLegacyHashes();
-        assertThat(stored().password()).isNull();
-        assertThat(stored().scram()).contains(old[2]).doesNotContain(old[3]);
+        assertThat(stored().legacyPasswordHash()).isNull();
+        assertThat(stored().scramKeys()).contains(old[2]).doesNotContain(old[3]);
 
         broker.users.login("anna", PASSWORD, HERE);
-        String renewed = stored().scram();
+        String renewed = stored().scramKeys();
         assertThat(renewed).doesNotContain(old[2]);
         assertThat(broker.accepting("anna", PASSWORD)).isEqualTo(ALL);
-        assertThat(stored().scram()).as("renewed only once").isEqualTo(renewed);
+        assertThat(stored().scramKeys()).as("renewed only once").isEqualTo(renewed);
         assertThat(broker.users.passwordChangedAt("anna")).isEqualTo(changedAt);
         assertThat(login.revoked().getAsBoolean()).isFalse();
     }

@@ -38,8 +38,8 @@ class PasswordsTest {
     @Test
     void eachPasswordHasItsOwnSaltsAndStatesItsIterations() {
         StoredUser stored = stored(false);
-        assertThat(stored.password()).isNull();
-        assertThat(stored.scram()).contains("SCRAM-SHA-512:2:", "SCRAM-SHA-256:2:").isNotEqualTo(stored(false).scram());
+        assertThat(stored.legacyPasswordHash()).isNull();
+        assertThat(stored.scramKeys()).contains("SCRAM-SHA-512:2:", "SCRAM-SHA-256:2:").isNotEqualTo(stored(false).scramKeys());
         assertThat(stored.toString()).doesNotContain("SCRAM");
         assertThat(new Passwords(3).matches(TEXT, Password.decode(stored))).isTrue();
     }
@@ -48,8 +48,8 @@ class PasswordsTest {
     void keysAreValidOnlyWithTheLegacyHashTheyWereDerivedWith() {
         StoredUser stored = stored(true);
         assertThat(Password.decode(stored).keys()).hasSize(2);
-        assertThat(Password.decode(stored.withPassword(stored(true).password(), stored.scram(), Instant.EPOCH)).keys()).hasSize(1);
-        assertThat(Password.decode(stored.withPassword(null, stored.scram(), Instant.EPOCH))).isNull();
+        assertThat(Password.decode(stored.withPassword(stored(true).legacyPasswordHash(), stored.scramKeys(), Instant.EPOCH)).keys()).hasSize(1);
+        assertThat(Password.decode(stored.withPassword(null, stored.scramKeys(), Instant.EPOCH))).isNull();
     }
 
     @Test

@@ -21,7 +21,7 @@ class SharedUserStoreTest {
     @TempDir
     Path dir;
 
-    private final InMemoryAccessStore store = InMemoryAccessStore.withAdministrator("anna");
+    private final FaultyAccessStore store = FaultyAccessStore.withAdministrator("anna");
 
     private AccessControl open() {
         return new AccessControl(store, BrokerConfig.of(Map.of("milena.data.dir", dir.toString())), BrokerClock.SYSTEM, Thread::new,

@@ -29,7 +29,7 @@ class SingleSignOnTest {
     private static final OidcIdentity ONE = new OidcIdentity("idp", "one");
     private static final OidcIdentity TWO = new OidcIdentity("idp", "two");
 
-    private final InMemoryAccessStore store = InMemoryAccessStore.withAdministrator("admin");
+    private final FaultyAccessStore store = FaultyAccessStore.withAdministrator("admin");
     private final ManualClock clock = new ManualClock();
     private final List<AuditedChange> audit = new ArrayList<>();
     private final LoginFixture securityLevel = new LoginFixture();
@@ -37,7 +37,8 @@ class SingleSignOnTest {
     private final UserDirectory users = broker();
 
     private UserDirectory broker() {
-        CompanyLogin company = CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.roles", "viewers:viewer,readers:reader,admins:administrator")));
+        SingleSignOnRules company =
+                SingleSignOnRules.of(BrokerConfig.of(Map.of("milena.login.roles", "viewers:viewer,readers:reader,admins:administrator")));
         return new UserDirectory(store, clock, new AuditLog(PreviousState.UNKNOWN, audit::addAll), company, new Passwords(2), securityLevel,
                 bindingLevel, Runnable::run, name -> { });
     }

@@ -22,7 +22,7 @@ class StoredAuditTest {
 
     private static final Query ALL = new Query("", null, null, Long.MAX_VALUE, 100);
 
-    private final InMemoryAccessStore store = new InMemoryAccessStore();
+    private final FaultyAccessStore store = new FaultyAccessStore();
     private final List<Runnable> scheduledWrites = new ArrayList<>();
     private final StoredAudit audit = new StoredAudit(store, new RoleAuthorizer(principal -> user(principal.name()), () -> 0), scheduledWrites::add);
 

@@ -29,11 +29,11 @@ class UserDirectoryTest {
     private static final String ADDRESS = "192.0.2.1";
     private static final Caller ADMIN = new Caller("admin", Caller.Origin.CONSOLE, ADDRESS);
     private static final Caller ANNA = new Caller("anna", Caller.Origin.REST, ADDRESS);
-    private static final CompanyLogin SINGLE_SIGN_ON = CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.user.header", "X-User",
+    private static final SingleSignOnRules SINGLE_SIGN_ON = SingleSignOnRules.of(BrokerConfig.of(Map.of("milena.login.user.header", "X-User",
             "milena.login.proxies", ADDRESS, "milena.login.roles", "ops:operator,*:viewer")));
 
     private final ManualClock clock = new ManualClock();
-    private final InMemoryAccessStore store = new InMemoryAccessStore();
+    private final FaultyAccessStore store = new FaultyAccessStore();
     private final List<AuditedChange> audit = new ArrayList<>();
     private UserDirectory users = open();
 

@@ -53,8 +53,8 @@ class AclClusterTest {
     @Test
     void everyBrokerChangesAclsEnforcesThemAndReportsAllDenials(@TempDir Path dir) throws Exception {
         try (Brokers brokers = new Brokers(dir); Admin anonymous = Admin.create(brokers.properties())) {
-            brokers.create("orders");
-            List<AclOperations> all = brokers.all().stream().map(broker -> broker.broker().operations().acls()).toList();
+            brokers.createTopic("orders");
+            List<AclOperations> all = brokers.runningBrokers().stream().map(broker -> broker.broker().operations().acls()).toList();
             for (AclOperations acls : all) {
                 acls.create(ADMIN, List.of(KEPT, REVOKED)).toCompletableFuture().join();
                 assertThat(acls.delete(ADMIN, List.of(REVOKED)).toCompletableFuture().join()).isEqualTo(1);
@@ -70,7 +70,7 @@ class AclClusterTest {
                 assertThat(recent.missingBrokers()).isEmpty();
                 assertThat(recent.denials()).singleElement().satisfies(denial -> {
                     assertThat(denial.verdict().grant()).isEqualTo(describe("orders"));
-                    assertThat(denial.count()).isEqualTo(brokers.all().stream()
+                    assertThat(denial.count()).isEqualTo(brokers.runningBrokers().stream()
                             .mapToLong(broker -> broker.broker().access().authorizer().denials().shadowCount()).sum()).isGreaterThan(2);
                 });
             });

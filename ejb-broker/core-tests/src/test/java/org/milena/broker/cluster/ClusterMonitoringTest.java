@@ -46,12 +46,12 @@ class ClusterMonitoringTest {
     @BeforeEach
     void start() throws Exception {
         brokers = new Brokers(dir, id -> Map.of("offsets.topic.num.partitions", "1", "milena.segment.cache.bytes", "0"));
-        brokers.create("orders");
+        brokers.createTopic("orders");
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.createTopics(List.of(new NewTopic("single", Map.of(0, List.of(3))), new NewTopic("pair", Map.of(0, List.of(1, 3))))).all().get();
         }
         Wait.until("all brokers know the topics",
-                () -> brokers.all().stream().allMatch(each -> each.broker().metadata().image().topicsById().size() == 3));
+                () -> brokers.runningBrokers().stream().allMatch(each -> each.broker().metadata().image().topicsById().size() == 3));
         brokers.awaitInSync();
     }
 
@@ -130,7 +130,7 @@ class ClusterMonitoringTest {
     }
 
     private void theLossOfTheDatabaseIsVisibleAndLeavesBrokersReady() throws Exception {
-        List<InMemoryMetadataStore> stores = brokers.all().stream()
+        List<InMemoryMetadataStore> stores = brokers.runningBrokers().stream()
                 .map(each -> (InMemoryMetadataStore) each.broker().environment().store().get()).toList();
         stores.forEach(store -> store.failWith(new IllegalStateException("Verbindung zurückgesetzt")));
         Wait.until("all heartbeats fail", () -> sum("milena_metadata_heartbeat_failing ") == 3);

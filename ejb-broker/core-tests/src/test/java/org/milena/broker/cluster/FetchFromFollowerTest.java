@@ -34,7 +34,7 @@ class FetchFromFollowerTest {
                 KafkaProducer<String, String> producer = new KafkaProducer<>(cluster.properties("transactional.id", "shop"), new StringSerializer(),
                         new StringSerializer())) {
             brokers = cluster;
-            brokers.create("orders");
+            brokers.createTopic("orders");
             brokers.awaitInSync();
             producer.initTransactions();
             write(producer, "aborted").abortTransaction();

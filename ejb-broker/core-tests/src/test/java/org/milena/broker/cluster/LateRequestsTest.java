@@ -82,7 +82,7 @@ class LateRequestsTest {
         change.set(ControllerSchemas.VERSION.name, topics.state("orders").version() + 1);
         CompletableFuture<Struct> response = cluster.node(1).serve(2, PrivateApiKey.ALTER_ISR, request);
         cluster.world.advance(10);
-        assertThat(ControllerMessages.errors(response.getNow(null))).containsExactly(Errors.NOT_CONTROLLER);
+        assertThat(ControllerMessages.readErrors(response.getNow(null))).containsExactly(Errors.NOT_CONTROLLER);
     }
 
     /** After the rejection the leader commits records without the follower, so the follower must not become electable. */

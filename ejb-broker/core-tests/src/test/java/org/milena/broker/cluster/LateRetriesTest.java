@@ -38,7 +38,7 @@ class LateRetriesTest {
                         : Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port, "advertised.listeners", "PLAINTEXT://127.0.0.1:" + proxy.port()));
                 KafkaProducer<String, String> producer = new KafkaProducer<>(brokers.properties("batch.size", "1", "metadata.max.age.ms", "100",
                         "enable.metrics.push", "false", "request.timeout.ms", "100000"), new StringSerializer(), new StringSerializer())) {
-            brokers.create(PARTITION.topic());
+            brokers.createTopic(PARTITION.topic());
             brokers.awaitInSync();
             assertThat(offsets(send(producer, 1, "first"))).containsExactly(0L);
             producer.send(new ProducerRecord<>(PARTITION.topic(), 1, null, "opens another connection to ask for metadata")).get();
@@ -59,7 +59,7 @@ class LateRetriesTest {
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.alterPartitionReassignments(Map.of(PARTITION, Optional.of(new NewPartitionReassignment(List.of(2, 1, 3))))).all().get();
             admin.electLeaders(ElectionType.PREFERRED, Set.of(PARTITION)).partitions().get();
-            assertThat(brokers.leader(PARTITION.topic(), PARTITION.partition())).isEqualTo(2);
+            assertThat(brokers.awaitLeader(PARTITION.topic(), PARTITION.partition())).isEqualTo(2);
         }
         // Waits until the new leader serves requests: after an error, the producer would hold back new batches until the earlier ones complete.
         try (Admin admin = Admin.create(brokers.properties())) {

@@ -51,7 +51,7 @@ class MembershipTest {
         }
 
         @Override
-        public long endedEpoch() {
+        public long resignedControllerEpoch() {
             return resignedEpoch;
         }
     }

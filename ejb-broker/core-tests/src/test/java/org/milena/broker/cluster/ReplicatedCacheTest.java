@@ -45,7 +45,7 @@ class ReplicatedCacheTest {
         try (Brokers cluster = new Brokers(dir)) {
             brokers = cluster;
             alterConfig("", ALWAYS, "true");
-            brokers.create("orders");
+            brokers.createTopic("orders");
             brokers.awaitInSync();
             awaitSharedCache();
             Wait.until("all brokers fill their caches", () -> ALL.stream().allMatch(id -> cache(id).isCachingAppends()));

@@ -107,7 +107,7 @@ class RollingEncryptionTest {
     void theFirstTlsListenerEncryptsAllLinksAndTheyStayEncrypted() throws Exception {
         keystore = CertificateAuthority.writePemKeystore(authority.issue("CN=broker"), dir.resolve("keystore.pem"));
         brokers = new Brokers(dir, this::configs);
-        brokers.create(TOPIC);
+        brokers.createTopic(TOPIC);
         awaitLinks(false);
         produce(plaintext(1), "before-tls");
         assertThat(taps).as("replication uses the inter-broker listener").anyMatch(tap -> tap.hasSeen("before-tls"));

@@ -22,11 +22,11 @@ import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.RequestProcessor;
-import org.milena.broker.log.BootMark;
 import org.milena.broker.log.CleanShutdown;
 import org.milena.broker.log.Flushes;
 import org.milena.broker.log.IncarnationMarks;
 import org.milena.broker.log.LastShutdown;
+import org.milena.broker.log.MachineCrashDetector;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.SimulatedDisk;
 import org.milena.broker.log.clean.CleanerSettings;
@@ -313,7 +313,7 @@ final class SimNode {
 
     /** Reads the boot mark from the disk, for {@link SimPlatform}. Reporting the loss to a controller also resets {@link #hasUnreportedLoss}. */
     LastShutdown lastStop(List<Path> logDirs) {
-        LastShutdown mark = BootMark.read(disk, logDirs, "boot " + boots);
+        LastShutdown mark = MachineCrashDetector.read(disk, logDirs, "boot " + boots);
         return new LastShutdown() {
             @Override
             public boolean isIntact() {

@@ -24,7 +24,7 @@ import org.milena.protocol.PrivateApiKey;
  * @param from the id of the sending broker
  * @param process the sender's process, which completes the futures; it completes none while it is hung or after it has ended
  */
-record SimPeers(int from, SimThreads process, PeerListener listener, SimCluster cluster) implements Peers {
+record SimPeers(int from, SimThreads process, PeerListener listener, SimCluster cluster) implements InterBrokerSender {
 
     private static final long TIMEOUT_MS = 2_000;
 

@@ -154,7 +154,7 @@ final class SimPlatform implements Platform, Threads, Network {
     }
 
     @Override
-    public Peers newPeers(Supplier<MetadataImage> image, List<byte[]> secrets, PeerListener listener) {
+    public InterBrokerSender newPeers(Supplier<MetadataImage> image, List<byte[]> secrets, PeerListener listener) {
         return new SimPeers(node.id, process, listener, cluster);
     }
 

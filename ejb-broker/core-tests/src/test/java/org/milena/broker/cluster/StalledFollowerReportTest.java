@@ -55,7 +55,7 @@ class StalledFollowerReportTest {
                     .toCompletableFuture().join();
             first.brokers().alterSettings(ANNA, null, Map.of("follower.replication.throttled.rate", "1")).toCompletableFuture().join();
             brokers.stop(3);
-            brokers.leader("orders", 0);
+            brokers.awaitLeader("orders", 0);
             for (int i = 0; i < 5; i++) {
                 first.records().send(ANNA, "orders", new NewRecord(0, Instant.now(), null, new byte[2_000], List.of())).toCompletableFuture().join();
             }

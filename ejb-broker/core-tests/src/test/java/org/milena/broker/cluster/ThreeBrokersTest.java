@@ -29,12 +29,12 @@ class ThreeBrokersTest {
     @Test
     void producersAndConsumersContinueWhenALeaderStops() throws Exception {
         try (Brokers brokers = new Brokers(dir)) {
-            brokers.create("orders");
+            brokers.createTopic("orders");
             Set<String> acknowledged = new HashSet<>();
             try (KafkaProducer<String, String> producer =
                     new KafkaProducer<>(brokers.properties("linger.ms", "5"), new StringSerializer(), new StringSerializer())) {
                 send(producer, 0, 1000, acknowledged);
-                int stopped = brokers.leader("orders", 0);
+                int stopped = brokers.awaitLeader("orders", 0);
                 brokers.stop(stopped);
                 send(producer, 1000, 2000, acknowledged);
                 brokers.start(stopped);

@@ -50,8 +50,8 @@ class TransactionsAcrossBrokersTest {
     @BeforeEach
     void start() throws Exception {
         brokers = Brokers.withoutSegmentCache(dir);
-        brokers.create("orders");
-        brokers.create("consumed");
+        brokers.createTopic("orders");
+        brokers.createTopic("consumed");
     }
 
     @AfterEach
@@ -60,9 +60,9 @@ class TransactionsAcrossBrokersTest {
     }
 
     private int coordinator(String transactionalId) throws InterruptedException {
-        EmbeddedBroker any = brokers.all().get(0);
+        EmbeddedBroker any = brokers.runningBrokers().get(0);
         Wait.until("__transaction_state is known", () -> any.broker().metadata().image().topic(TransactionTopic.NAME) != null);
-        return brokers.leader(TransactionTopic.NAME, any.broker().transactions().partitionFor(transactionalId));
+        return brokers.awaitLeader(TransactionTopic.NAME, any.broker().transactions().partitionFor(transactionalId));
     }
 
     private KafkaProducer<String, String> producer() {
@@ -73,7 +73,7 @@ class TransactionsAcrossBrokersTest {
     /** The console's overview makes this call. If the call created the transaction log, the log would not be loaded in time for the response. */
     @Test
     void recoveryBeforeTheFirstTransactionListsNoBranchesAndCreatesNoTopic() throws Exception {
-        for (EmbeddedBroker each : brokers.all()) {
+        for (EmbeddedBroker each : brokers.runningBrokers()) {
             assertThat(each.broker().transactions().branches().recover(null).get()).isEmpty();
             assertThat(each.broker().metadata().image().topic(TransactionTopic.NAME)).isNull();
         }
@@ -102,7 +102,7 @@ class TransactionsAcrossBrokersTest {
                     brokers.start(stopped);
                     brokers.awaitInSync();
                 } else if (i == 3 * TRANSACTIONS / 5) {
-                    stopped = brokers.leader("orders", 1);
+                    stopped = brokers.awaitLeader("orders", 1);
                     brokers.stop(stopped);
                 }
                 if (i % 4 == 3) {
@@ -178,7 +178,7 @@ class TransactionsAcrossBrokersTest {
         assertThat(recoverOnEachBroker()).containsExactly(branch, branch);
         brokers.start(coordinator);
         brokers.awaitInSync();
-        int leader = brokers.leader("orders", 2);
+        int leader = brokers.awaitLeader("orders", 2);
         brokers.stop(leader);
         assertThat(recoverOnEachBroker()).containsExactly(branch, branch);
         assertThat(commit(branch)).isEqualTo(XaAnswer.OK);
@@ -192,7 +192,7 @@ class TransactionsAcrossBrokersTest {
     /** Returns the prepared branches that each running broker lists, concatenated. */
     private List<BranchRequest> recoverOnEachBroker() throws Exception {
         List<BranchRequest> listed = new ArrayList<>();
-        for (EmbeddedBroker broker : brokers.all()) {
+        for (EmbeddedBroker broker : brokers.runningBrokers()) {
             List<List<RecoveredBranch>> result = new ArrayList<>();
             Wait.until("all coordinators are available", () -> {
                 try {

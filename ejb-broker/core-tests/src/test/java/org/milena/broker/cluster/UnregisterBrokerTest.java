@@ -27,9 +27,9 @@ class UnregisterBrokerTest {
             assertThatThrownBy(() -> unregister(admin)).hasCauseInstanceOf(InvalidRequestException.class).hasMessageContaining("Broker 3 is running");
             brokers.stop(3);
             Wait.until("all brokers see broker 3 stopped",
-                    () -> brokers.all().stream().allMatch(each -> members(each).get(2).state() == MemberState.STOPPED));
+                    () -> brokers.runningBrokers().stream().allMatch(each -> members(each).get(2).state() == MemberState.STOPPED));
             unregister(admin);
-            Wait.until("no broker lists broker 3", () -> brokers.all().stream().allMatch(each -> members(each).size() == 2));
+            Wait.until("no broker lists broker 3", () -> brokers.runningBrokers().stream().allMatch(each -> members(each).size() == 2));
             assertThatThrownBy(() -> unregister(admin)).hasCauseInstanceOf(BrokerIdNotRegisteredException.class);
         }
     }

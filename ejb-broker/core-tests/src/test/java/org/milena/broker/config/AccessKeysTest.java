@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.access.AccessControl;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
 import org.milena.broker.api.access.Role;
@@ -29,7 +29,7 @@ class AccessKeysTest {
     @TempDir
     Path dir;
 
-    private AccessControl open(InMemoryAccessStore store, Map<String, String> configs) {
+    private AccessControl open(FaultyAccessStore store, Map<String, String> configs) {
         Map<String, String> allConfigs = new java.util.HashMap<>(configs);
         allConfigs.put("milena.data.dir", dir.toString());
         AccessControl access = new AccessControl(store, BrokerConfig.of(allConfigs), BrokerClock.SYSTEM, Thread::new, PreviousState.UNKNOWN,
@@ -43,13 +43,13 @@ class AccessKeysTest {
     @Test
     @Proves("milena.admin.password")
     void theFirstAdministratorHasTheConfiguredPassword() throws Exception {
-        try (AccessControl access = open(new InMemoryAccessStore(), Map.of("milena.admin.password", "12345678"))) {
+        try (AccessControl access = open(new FaultyAccessStore(), Map.of("milena.admin.password", "12345678"))) {
             assertThat(access.users().login("admin", "12345678", PROXY).role()).isEqualTo(Role.ADMINISTRATOR);
         }
-        try (AccessControl access = open(new InMemoryAccessStore(), Map.of())) {
+        try (AccessControl access = open(new FaultyAccessStore(), Map.of())) {
             assertThatThrownBy(() -> access.users().login("admin", "12345678", PROXY)).hasMessageContaining("wrong");
         }
-        assertThatThrownBy(() -> open(new InMemoryAccessStore(), Map.of("milena.admin.password", "1234567")))
+        assertThatThrownBy(() -> open(new FaultyAccessStore(), Map.of("milena.admin.password", "1234567")))
                 .hasMessage("Invalid value [hidden] for configuration milena.admin.password: It must have at least 8 characters");
     }
 
@@ -60,7 +60,7 @@ class AccessKeysTest {
         Map<String, String> configs = Map.of("milena.login.user.header", "X-User", "milena.login.groups.header", "X-Groups",
                 "milena.login.proxies", PROXY, "milena.login.roles", "ops:operator,*:viewer");
         Function<String, List<String>> headersOrEmpty = name -> headers.apply(name) == null ? List.of() : headers.apply(name);
-        InMemoryAccessStore store = InMemoryAccessStore.withAdministrator("anna");
+        FaultyAccessStore store = FaultyAccessStore.withAdministrator("anna");
         try (AccessControl access = open(store, configs)) {
             assertThat(access.users().loginByHeaders(headersOrEmpty, PROXY))
                     .hasValueSatisfying(user -> assertThat(user.role()).isEqualTo(Role.OPERATOR));
@@ -91,9 +91,9 @@ class AccessKeysTest {
     }
 
     private int retainedEntries(Map<String, String> configs) throws Exception {
-        InMemoryAccessStore store = InMemoryAccessStore.withAdministrator("anna");
+        FaultyAccessStore store = FaultyAccessStore.withAdministrator("anna");
         Entry entry = new Entry(0, Instant.now().minusSeconds(1), "anna", "", "console", "CreateTopics", "t", null, null, "done");
-        store.append(List.of(new AuditedChange(entry, "t", null), new AuditedChange(entry, "t", null), new AuditedChange(entry, "t", null)));
+        store.appendAudit(List.of(new AuditedChange(entry, "t", null), new AuditedChange(entry, "t", null), new AuditedChange(entry, "t", null)));
         try (AccessControl access = open(store, configs)) {
             access.runHousekeeping();
             return store.searchAudit(new Query("", null, null, Long.MAX_VALUE, 10)).size();

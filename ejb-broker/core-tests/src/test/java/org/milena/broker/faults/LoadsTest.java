@@ -46,7 +46,7 @@ class LoadsTest {
     void workloadsSurviveTheStopOfABrokerAndPassVerification() throws Exception {
         List<String> topics = List.of("left", "right", "classic", "consumer", "queue");
         for (String topic : topics) {
-            brokers.create(topic);
+            brokers.createTopic(topic);
         }
         long seed = Seeds.one();
         try (TransactionalLoad transactions = new TransactionalLoad(bootstrap(), "left", "right", 3, 2, "consumer", seed);

@@ -51,7 +51,7 @@ class ShareFaultsTest {
     @Test
     void everyBrokerRestartsAndPartitionsAreReassigned() throws Exception {
         try (Brokers brokers = new Brokers(dir); Admin admin = Admin.create(brokers.properties())) {
-            brokers.create(TOPIC);
+            brokers.createTopic(TOPIC);
             try (ShareLoad load = new ShareLoad(brokers.properties().getProperty("bootstrap.servers"), TOPIC, PARTITIONS, 3, random.nextLong())) {
                 for (int broker = 1; broker <= 3; broker++) {
                     load.awaitProgress();
@@ -72,7 +72,7 @@ class ShareFaultsTest {
     private void moveAwayFromItsLeader(Brokers brokers, Admin admin, TopicPartition partition) throws Exception {
         List<Integer> all = new ArrayList<>(List.of(1, 2, 3));
         Collections.shuffle(all, random);
-        int leader = brokers.leader(TOPIC, partition.partition());
+        int leader = brokers.awaitLeader(TOPIC, partition.partition());
         for (List<Integer> replicas : List.of(all.stream().filter(id -> id != leader).toList(), all)) {
             admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(replicas)))).all().get();
             Wait.until("replicas " + replicas, () -> admin.describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC).partitions()

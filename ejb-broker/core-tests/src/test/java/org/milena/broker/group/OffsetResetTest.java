@@ -204,16 +204,17 @@ class OffsetResetTest {
 
     @Test
     void aResetCanCreateTheGroup() {
-        assertRefused(reset(MemberHandling.NONE, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
+        assertRefused(reset(MemberHandling.REQUIRE_EMPTY, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
         assertRefused(reset(MemberHandling.REJOIN, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
         assertThat(reset(MemberHandling.NEW_GROUP, 3)).isCompletedWithValue(new OffsetReset.ResetResult(0, Map.of()));
         assertRefused(reset(MemberHandling.NEW_GROUP, 4), Errors.INVALID_REQUEST, "Group g already exists");
         assertThat(f.state()).isEqualTo("Empty");
-        assertThat(reset(MemberHandling.NONE, 4)).isCompletedWithValue(new OffsetReset.ResetResult(0, Map.of(FIRST, 3L)));
+        assertThat(reset(MemberHandling.REQUIRE_EMPTY, 4)).isCompletedWithValue(new OffsetReset.ResetResult(0, Map.of(FIRST, 3L)));
         f.restart();
         assertThat(f.committed("t", 0)).isEqualTo(4);
         f.stable(2);
-        assertRefused(reset(MemberHandling.NONE, 5), Errors.NON_EMPTY_GROUP, "Group g has 2 active members. Stop them first, or remove them as part "
+        assertRefused(reset(MemberHandling.REQUIRE_EMPTY, 5), Errors.NON_EMPTY_GROUP,
+                "Group g has 2 active members. Stop them first, or remove them as part "
                 + "of the reset");
         assertThat(f.committed("t", 0)).isEqualTo(4);
     }

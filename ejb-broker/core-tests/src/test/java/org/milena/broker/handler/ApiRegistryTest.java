@@ -326,7 +326,8 @@ class ApiRegistryTest {
             case DESCRIBE_BACKLOGS -> backlogRequest("open");
             case XA_BRANCHES -> forgetRequest("open");
             case OPERATE_XA_BRANCHES -> new StructMessage(key, OperatorMessages.request(XaAdminSchemas.Action.LIST));
-            case RESET_GROUP_OFFSETS -> new StructMessage(key, OffsetResetMessages.request("open", OffsetReset.MemberHandling.NONE, List.of()));
+            case RESET_GROUP_OFFSETS ->
+                    new StructMessage(key, OffsetResetMessages.request("open", OffsetReset.MemberHandling.REQUIRE_EMPTY, List.of()));
             case TXN_SHARE_ACKNOWLEDGE -> new StructMessage(key, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
                     .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, "open").set(TxnShareAcknowledgeSchemas.GROUP.name, "open"));
             case REPORT_LISTENER -> ListenerReports.request("open", ListenerReports.RUNNING);

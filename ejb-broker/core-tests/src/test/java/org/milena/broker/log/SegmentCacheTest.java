@@ -278,7 +278,7 @@ class SegmentCacheTest {
         replica.flushCache();
         MapStore next = new MapStore();
         replica.cache.setStoreSelector((topicId, partition) -> next);
-        replica.cache.rearrange();
+        replica.cache.moveChunksToSelectedStores();
         replica.runWorker();
         assertThat(replica.store.chunks()).isEmpty();
         assertThat(fileReadsForFullScan(replica)).isZero();

@@ -71,21 +71,21 @@ class SeveralDirectoriesTest {
         SegmentedLog created = fixture.log(tp(0));
         SegmentedLog deleted = fixture.log(tp(1));
         SegmentedLog untracked = fixture.log(tp(2));
-        TopicConfigs configs = new TopicConfigs();
+        LocalTopicConfigStore configs = new LocalTopicConfigStore();
         AtomicBoolean done = new AtomicBoolean();
         CompletableFuture<Void> otherDirectory = CompletableFuture.runAsync(() -> {
             while (!done.get()) {
-                configs.add(deleted);
-                configs.delete(deleted);
+                configs.trackLog(deleted);
+                configs.untrackDeletedLog(deleted);
             }
         });
         try {
             for (int i = 0; i < 200_000; i++) {
-                configs.add(created);
-                configs.remember(LogFixture.TOPIC_ID, Map.of());
-                configs.delete(untracked); // drops the configs if the topic has no tracked log
-                assertThat(configs.get(LogFixture.TOPIC_ID)).isNotNull();
-                configs.remove(created);
+                configs.trackLog(created);
+                configs.cacheConfigs(LogFixture.TOPIC_ID, Map.of());
+                configs.untrackDeletedLog(untracked); // drops the configs if the topic has no tracked log
+                assertThat(configs.cachedConfigs(LogFixture.TOPIC_ID)).isNotNull();
+                configs.untrackLog(created);
             }
         } finally {
             done.set(true);

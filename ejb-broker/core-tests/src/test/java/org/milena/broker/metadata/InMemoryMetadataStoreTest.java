@@ -11,9 +11,9 @@ class InMemoryMetadataStoreTest extends SharedStoreContract {
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
 
     @Override
-    protected Access access() {
+    protected StoreConnection connect() {
         InMemoryMetadataStore another = store.forAnother();
-        return new Access(another, another);
+        return new StoreConnection(another, another);
     }
 
     @Test

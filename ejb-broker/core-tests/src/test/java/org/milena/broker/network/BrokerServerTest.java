@@ -210,9 +210,9 @@ class BrokerServerTest {
             }).anySatisfy(client -> assertThat(client.software() + " " + client.version()).isEqualTo("apache-kafka-java 4.3.1"))
                     .anySatisfy(client -> {
                         assertThat(client.software()).isEmpty();
-                        assertThat(client.version(ApiKeys.API_VERSIONS)).isEqualTo(2);
-                        assertThat(client.version(ApiKeys.PRODUCE)).isEqualTo(7);
-                        assertThat(client.version(ApiKeys.FETCH)).isEqualTo(-1);
+                        assertThat(client.highestApiVersion(ApiKeys.API_VERSIONS)).isEqualTo(2);
+                        assertThat(client.highestApiVersion(ApiKeys.PRODUCE)).isEqualTo(7);
+                        assertThat(client.highestApiVersion(ApiKeys.FETCH)).isEqualTo(-1);
                     });
         }
     }

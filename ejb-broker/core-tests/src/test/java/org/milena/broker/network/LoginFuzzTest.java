@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.broker.handler.member.MemberMessages;
+import org.milena.broker.handler.member.HandshakeMessages;
 import org.milena.broker.handler.member.MembershipHandshake;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
@@ -132,8 +132,9 @@ class LoginFuzzTest {
                     case "requests" -> sendFrames(socket, random, apiVersions(random), handshake(random.nextInt(2), "PLAIN"),
                             authenticate(random, "\0alice\0" + SECRET));
                     case "proof" -> sendFrames(socket, random,
-                            PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, 1, MemberMessages.challenge(2, MembershipHandshake.newChallenge())),
-                            PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, 2, MemberMessages.proof(2, new byte[32])));
+                            PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, 1,
+                                    HandshakeMessages.challengeRequest(2, MembershipHandshake.newChallenge())),
+                            PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, 2, HandshakeMessages.proofRequest(2, new byte[32])));
                     case "tls" -> socket.getOutputStream().write(mutate(clientHello(random).getBytes(ISO_8859_1), random));
                     default -> sendTokens(socket, random, target);
                 }

@@ -48,7 +48,7 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.admin.SaslApis;
-import org.milena.broker.handler.member.MemberMessages;
+import org.milena.broker.handler.member.HandshakeMessages;
 import org.milena.broker.handler.produce.ProduceApi;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.ManualTime;
@@ -440,7 +440,7 @@ class LoginGateTest {
     }
 
     private static ByteBuffer proof(int correlationId) {
-        return PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, correlationId, MemberMessages.proof(2, new byte[32]));
+        return PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, correlationId, HandshakeMessages.proofRequest(2, new byte[32]));
     }
 
     private static void assertClosedBy(WireClient client, ByteBuffer frame) throws IOException {

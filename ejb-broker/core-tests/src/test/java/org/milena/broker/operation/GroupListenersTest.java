@@ -37,7 +37,7 @@ import org.milena.broker.api.operation.GroupOperations.NewOffset;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.authorizer.Authorizer;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.operation.group.GroupListeners;
 import org.milena.broker.operation.routing.CoordinatorClient;
@@ -155,7 +155,7 @@ class GroupListenersTest {
 
     /** Reads listeners as a broker that is not the coordinator, and whose requests to other brokers fail. */
     private static CompletableFuture<List<GroupListener>> fromAnotherBroker(RuntimeException failure) {
-        Peers peers = new Peers() {
+        InterBrokerSender peers = new InterBrokerSender() {
             @Override
             public CompletableFuture<ApiMessage> send(int id, ApiKeys api, short version, ApiMessage request) {
                 return CompletableFuture.failedFuture(failure);

@@ -36,7 +36,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.api.operation.UnfinishedTransaction.HeldPartition;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.group.GroupSummary.Readable;
@@ -71,7 +71,7 @@ class RemoteBrokersTest extends OperationsFixture {
 
     @BeforeEach
     void createOperations() {
-        Peers peers = new Peers() {
+        InterBrokerSender peers = new InterBrokerSender() {
             @Override
             public CompletableFuture<ApiMessage> send(int id, ApiKeys api, short version, ApiMessage request) {
                 return new CompletableFuture<>();
@@ -167,7 +167,7 @@ class RemoteBrokersTest extends OperationsFixture {
         get(operations().groups().setOffsets(ANNA, "shop", List.of(new NewOffset("orders", 0, 0)), Members.NEW_GROUP));
         Uuid id = Uuid.randomUuid();
         simulateTopic("bills", id, new PartitionImage(0, 2, 0, List.of(2), List.of(2)), new PartitionImage(1, 2, 0, List.of(2), List.of(2)));
-        get(broker.broker().groups().resetOffsets(new OffsetReset("shop", OffsetReset.MemberHandling.NONE, Map.of(
+        get(broker.broker().groups().resetOffsets(new OffsetReset("shop", OffsetReset.MemberHandling.REQUIRE_EMPTY, Map.of(
                 new TopicPartition("bills", 0), new TargetOffset(id, 7), new TopicPartition("bills", 1), new TargetOffset(Uuid.randomUuid(), 1)))));
         simulatedBrokers.removeIf(each -> each.id() == 3);
         responses.put(PrivateApiKey.GROUP_STATISTICS, CompletableFuture.completedFuture(StatisticsMessages.groupsResponse(List.of())));

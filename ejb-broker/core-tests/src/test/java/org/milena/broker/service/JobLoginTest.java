@@ -10,7 +10,7 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.security.Acl;
@@ -36,7 +36,7 @@ class JobLoginTest {
     void aLoginEndsWithItsJobOnEveryBrokerAndIsNotRevived() throws Exception {
         InMemoryMetadataStore store = new InMemoryMetadataStore();
         store.raiseLevel(Membership.LEVEL, Set.of()); // the brokers would take 30 s
-        InMemoryAccessStore users = InMemoryAccessStore.withAdministrator("anna");
+        FaultyAccessStore users = FaultyAccessStore.withAdministrator("anna");
         try (EmbeddedBroker first = EmbeddedBroker.startMemberWithUsers(dir.resolve("1"), store.forAnother(), Map.of("node.id", "1"), users);
              EmbeddedBroker second = EmbeddedBroker.startMemberWithUsers(dir.resolve("2"), store.forAnother(), Map.of("node.id", "2"), users)) {
             ServiceFixture one = new ServiceFixture(first);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.security.AclMode;
 import org.milena.broker.metadata.InMemoryMetadataStore;
@@ -225,7 +225,7 @@ class ServiceLoginTest {
     @Test
     void everyBrokerOfAClusterAcceptsALoginAndForwardsItsRights() throws Exception {
         InMemoryMetadataStore store = new InMemoryMetadataStore();
-        InMemoryAccessStore users = InMemoryAccessStore.withAdministrator("anna");
+        FaultyAccessStore users = FaultyAccessStore.withAdministrator("anna");
         try (EmbeddedBroker first = EmbeddedBroker.startMemberWithUsers(dir.resolve("1"), store.forAnother(), Map.of("node.id", "1"), users);
              EmbeddedBroker second = EmbeddedBroker.startMemberWithUsers(dir.resolve("2"), store.forAnother(), Map.of("node.id", "2"), users)) {
             Wait.until("both brokers know each other", () -> first.broker().metadata().image().brokers().size() == 2

@@ -110,7 +110,7 @@ class QueriesTest {
         assertThat(Errors.forCode(f.world.get(f.coordinator.list(request())).errorCode())).isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS);
     }
 
-    /** Rules 15; what is known is {@link ClientMarkersTest}'s. */
+    /** Rules 15; what is known is {@link ClientMarkerWriterTest}'s. */
     @Test
     void aClientsMarkerIsWrittenWhereNoTransactionIsKnown() {
         f.topicExists();

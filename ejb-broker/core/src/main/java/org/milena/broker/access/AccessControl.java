@@ -65,7 +65,7 @@ public final class AccessControl implements AutoCloseable {
     /** Turns administrative requests into audit entries, and passes them to {@link #trail}. */
     private final AuditLog audit;
     private final UserDirectory users;
-    private final PasswordMechanisms mechanisms;
+    private final PasswordMechanisms passwordMechanisms;
     private final AclAuthorizer authorizer;
     /** The last-use time of each token that has been written to the store, by token hash. */
     private final Map<String, Instant> storedTokenUse = new HashMap<>();
@@ -89,7 +89,7 @@ public final class AccessControl implements AutoCloseable {
         this.store = store;
         this.config = config;
         this.clock = clock;
-        CompanyLogin companyLogin = CompanyLogin.of(config);
+        SingleSignOnRules companyLogin = SingleSignOnRules.of(config);
         adminPassword = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath,
                 config.listenerConfigs().stream().anyMatch(listener -> listener.usesTls() || listener.usesSasl()));
         scheduler = new ScheduledThreadPoolExecutor(1, threads);
@@ -97,13 +97,13 @@ public final class AccessControl implements AutoCloseable {
         hashing = Executors.newFixedThreadPool(HASHING_THREADS, threads);
         userRefreshThreads = new ScheduledThreadPoolExecutor(2, threads);
         userRefreshThreads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        authorizer = new AclAuthorizer(new RoleAuthorizer(this::userOf, this::version), AuthorizerKeys.policy(config, AclSet.EMPTY), clock);
+        authorizer = new AclAuthorizer(new RoleAuthorizer(this::userOf, this::userVersion), AuthorizerKeys.policy(config, AclSet.EMPTY), clock);
         trail = new StoredAudit(store, authorizer, scheduler);
         audit = new AuditLog(previousState, trail::add);
         Passwords passwords = new Passwords(passwordIterations);
         users = new UserDirectory(store, clock, audit, companyLogin, passwords, securityLevel, release04Gate, credentialChanges,
                 adminPassword::onPasswordChanged);
-        mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
+        passwordMechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }
 
     /** Creates the first administrator if there are no users, and starts the periodic maintenance. */
@@ -180,7 +180,7 @@ public final class AccessControl implements AutoCloseable {
      * Returns a number that changes whenever the result of {@link #userOf} may have changed. The number changes after the new result is visible, so a
      * caller that caches a decision must read the version before it calls {@code userOf}.
      */
-    public long version() {
+    public long userVersion() {
         return users.accounts().version();
     }
 
@@ -193,8 +193,8 @@ public final class AccessControl implements AutoCloseable {
     }
 
     /** Returns the SASL mechanisms that authenticate the stored users on the Kafka listeners. */
-    public PasswordMechanisms mechanisms() {
-        return mechanisms;
+    public PasswordMechanisms passwordMechanisms() {
+        return passwordMechanisms;
     }
 
     /** Creates the handlers for Kafka's requests that describe and alter SCRAM credentials. */
@@ -218,7 +218,7 @@ public final class AccessControl implements AutoCloseable {
     }
 
     /** Returns the filter for the topic and group names that the caller may see, for listings that are built without a Kafka request. */
-    public NameLimits limits(Caller caller) {
+    public NameLimits nameLimits(Caller caller) {
         return new Authorization(authorizer, Principal.of(caller)).nameLimits();
     }
 

@@ -22,13 +22,13 @@ final class AccessErrors {
     }
 
     /** Returns an {@code INVALID_REQUEST} exception. */
-    static OperationException invalid(String message) {
+    static OperationException invalidRequest(String message) {
         return refused(Errors.INVALID_REQUEST, message);
     }
 
     /** Returns an {@code INVALID_REQUEST} exception whose type shows that the user name is at fault. */
     static OperationException invalidUserName(String message) {
-        return new InvalidUserNameException(invalid(message));
+        return new InvalidUserNameException(invalidRequest(message));
     }
 
     /**

@@ -21,7 +21,7 @@ public interface AccessStore {
     int MAX_SIMPLE_NAME_LENGTH = 100;
 
     /** Whether Milena release 0.2, which may share the store during a rolling upgrade, can store and read a user of this name. */
-    static boolean isSimpleName(String name) {
+    static boolean isNameValidInRelease02(String name) {
         return name.length() <= MAX_SIMPLE_NAME_LENGTH && name.indexOf(':') < 0;
     }
 
@@ -58,7 +58,7 @@ public interface AccessStore {
     }
 
     /** Returns the cluster secret with this name. If there is none yet, stores and returns {@code initial}. */
-    String secret(String name, String initial);
+    String getOrCreateSecret(String name, String initial);
 
     /** Returns the cluster secret with this name, or null if there is none. */
     String findSecret(String name);
@@ -77,7 +77,7 @@ public interface AccessStore {
     /** Returns the tokens of all users. */
     List<StoredToken> tokens();
 
-    void add(StoredToken token);
+    void addToken(StoredToken token);
 
     void deleteToken(String user, String name);
 
@@ -85,7 +85,7 @@ public interface AccessStore {
     void recordTokenUse(String user, String name, Instant at);
 
     /** Appends the entries to the audit trail atomically, and assigns their ids in list order. */
-    void append(List<AuditedChange> changes);
+    void appendAudit(List<AuditedChange> changes);
 
     /** Returns the id of the last audit entry, or 0 if none was ever appended. Must be cheap, because brokers poll it. */
     long lastAuditId();
@@ -102,14 +102,14 @@ public interface AccessStore {
     /**
      * A user with its credentials.
      *
-     * @param password          the password hash that brokers of release 0.2 verify (see {@link Password}), or null
+     * @param legacyPasswordHash          the password hash that brokers of release 0.2 verify (see {@link Password}), or null
      * @param passwordChangedAt when the password was last changed; also set when the user is created and when its sessions are ended
      * @param id                distinguishes the user from a deleted one of the same name
      * @param linked            whether a principal of the same name that was authenticated externally gets this user's role
-     * @param scram             the SCRAM keys of the user's {@link Password}, or null
+     * @param scramKeys             the SCRAM keys of the user's {@link Password}, or null
      * @param binding           the OIDC identity of a {@linkplain User#company() single sign-on user}; null if the user has none
      */
-    record StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram, Binding binding) {
+    record StoredUser(User user, String legacyPasswordHash, Instant passwordChangedAt, long id, boolean linked, String scramKeys, Binding binding) {
 
         public StoredUser {
             binding = user.company() ? binding : null;
@@ -126,11 +126,11 @@ public interface AccessStore {
         }
 
         StoredUser withUser(User newUser) {
-            return new StoredUser(newUser, password, passwordChangedAt, id, linked, scram, binding);
+            return new StoredUser(newUser, legacyPasswordHash, passwordChangedAt, id, linked, scramKeys, binding);
         }
 
         StoredUser withLink(boolean newLinked) {
-            return new StoredUser(user, password, passwordChangedAt, id, newLinked, scram, binding);
+            return new StoredUser(user, legacyPasswordHash, passwordChangedAt, id, newLinked, scramKeys, binding);
         }
 
         StoredUser withPassword(String legacyHash, String scramKeys, Instant changedAt) {
@@ -138,12 +138,12 @@ public interface AccessStore {
         }
 
         StoredUser withBinding(Binding newBinding) {
-            return new StoredUser(user, password, passwordChangedAt, id, linked, scram, newBinding);
+            return new StoredUser(user, legacyPasswordHash, passwordChangedAt, id, linked, scramKeys, newBinding);
         }
 
         /** Ends the user's sessions by advancing {@link #passwordChangedAt}. The password stays the same. */
         StoredUser withSessionsEnded(Instant now) {
-            return withPassword(password, scram, now);
+            return withPassword(legacyPasswordHash, scramKeys, now);
         }
 
         /** Returns the OIDC identity that is bound to the user, or null if there is none. */

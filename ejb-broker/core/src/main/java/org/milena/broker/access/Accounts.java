@@ -81,7 +81,7 @@ final class Accounts {
     void createServiceSecret() {
         if (serviceSecret == null) {
             synchronized (this) {
-                String secret = store.secret(SERVICE_SECRET, ScramKeys.base64(Secrets.randomBytes(SERVICE_SECRET_BYTES)));
+                String secret = store.getOrCreateSecret(SERVICE_SECRET, ScramKeys.base64(Secrets.randomBytes(SERVICE_SECRET_BYTES)));
                 store.update(SERVICE_SECRET, stored -> stored); // changes no user, but counts as a change, at which the other brokers reload
                 serviceJobs.reload();
                 serviceSecret = secret;
@@ -155,7 +155,7 @@ final class Accounts {
     }
 
     synchronized void add(StoredToken token) {
-        store.add(token);
+        store.addToken(token);
         tokens.put(token.hash(), token);
     }
 

@@ -57,9 +57,9 @@ final class Password {
 
     /** Null if the user has no password. */
     static Password decode(StoredUser user) {
-        String legacyHash = user.password();
-        if (user.scram() != null) {
-            List<String> fields = List.of(user.scram().split(" "));
+        String legacyHash = user.legacyPasswordHash();
+        if (user.scramKeys() != null) {
+            List<String> fields = List.of(user.scramKeys().split(" "));
             String state = fields.get(1);
             if (legacyHash == null ? state.equals(SETTLED) || state.equals(CONVERTED) : state.equals(Secrets.hash(legacyHash))) {
                 return new Password(Origin.valueOf(fields.get(0)), fields.stream().skip(2).map(ScramKeys::decode).toList(), legacyHash,

@@ -49,7 +49,7 @@ final class PasswordChanges {
 
     static void checkLocal(User user) {
         if (user.company()) {
-            throw AccessErrors.invalid(user.name() + " logs in through single sign-on and has no password in Milena");
+            throw AccessErrors.invalidRequest(user.name() + " logs in through single sign-on and has no password in Milena");
         }
     }
 
@@ -120,7 +120,7 @@ final class PasswordChanges {
         if (!level.isFinal()) {
             return;
         }
-        List<Account> due = accounts.all().filter(account -> account.stored().password() != null && account.password() != null).toList();
+        List<Account> due = accounts.all().filter(account -> account.stored().legacyPasswordHash() != null && account.password() != null).toList();
         due.forEach(account -> replace(account, account.password().withoutLegacyHash()));
         if (!due.isEmpty()) {
             LOG.log(Level.INFO, "Converted the passwords of {0} users to SCRAM keys. Earlier releases cannot verify them", due.size());
@@ -140,7 +140,7 @@ final class PasswordChanges {
     /** Keeps the time of the last change, so sessions and connections continue. A password that was changed meanwhile stays. */
     private void replace(Account account, Password next) {
         StoredUser expected = account.stored();
-        accounts.update(account.name(), stored -> stored != null && Objects.equals(stored.password(), expected.password())
-                && Objects.equals(stored.scram(), expected.scram()) ? next.storeIn(stored, stored.passwordChangedAt()) : stored);
+        accounts.update(account.name(), stored -> stored != null && Objects.equals(stored.legacyPasswordHash(), expected.legacyPasswordHash())
+                && Objects.equals(stored.scramKeys(), expected.scramKeys()) ? next.storeIn(stored, stored.passwordChangedAt()) : stored);
     }
 }

@@ -42,7 +42,7 @@ public final class PasswordMechanisms {
     /** @param config of this mechanism on one listener */
     public Mechanism scram(String name, ListenerConfig config) {
         JaasConfig.options(config, "ScramLoginModule"); // only checked: on Kafka, its options are for logins between brokers
-        String key = store.secret(SALT_KEY, ScramKeys.base64(Secrets.randomBytes(32)));
+        String key = store.getOrCreateSecret(SALT_KEY, ScramKeys.base64(Secrets.randomBytes(32)));
         Mechanism ofUsers = new ScramServer(ScramMechanism.forMechanismName(name), users.kafkaLogins(), Base64.getDecoder().decode(key),
                 passwords.chosenIterations());
         return name.equals(ServiceLogins.MECHANISM) ? new ServiceScram(users.serviceLogins(), queue, ofUsers) : ofUsers;

@@ -38,7 +38,7 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 
 /**
  * DescribeUserScramCredentials (key 50) and AlterUserScramCredentials (key 51). Any broker serves both, because users live in the shared database and
@@ -130,8 +130,8 @@ public final class ScramCredentialApis {
                 intent("set " + mechanismName(each.mechanism()) + ", iterations=" + each.iterations())));
     }
 
-    private static Intent intent(String change) {
-        return new Intent(": " + change, "", change, null, null);
+    private static RequestedChange intent(String change) {
+        return new RequestedChange(": " + change, "", change, null, null);
     }
 
     private static String mechanismName(byte type) {

@@ -33,11 +33,12 @@ final class SingleSignOn {
     private final Accounts accounts;
     private final UserChanges changes;
     private final CatchUp catchUp;
-    private final CompanyLogin company;
+    private final SingleSignOnRules company;
     private final SecurityLevel securityLevel;
     private final LevelGate bindingLevel;
 
-    SingleSignOn(Accounts accounts, UserChanges changes, CatchUp catchUp, CompanyLogin company, SecurityLevel securityLevel, LevelGate bindingLevel) {
+    SingleSignOn(Accounts accounts, UserChanges changes, CatchUp catchUp, SingleSignOnRules company, SecurityLevel securityLevel,
+                 LevelGate bindingLevel) {
         this.accounts = accounts;
         this.changes = changes;
         this.catchUp = catchUp;
@@ -50,7 +51,7 @@ final class SingleSignOn {
         catchUp.await(find(identity, name) != null).join();
         Role role;
         try {
-            role = company.role(name, groups);
+            role = company.roleOfGroups(name, groups);
         } catch (LoginRefusedException noRole) {
             changes.unaudited("Removing a role after a single sign-on", () -> removeRights(identity, name, address));
             throw noRole;
@@ -111,7 +112,7 @@ final class SingleSignOn {
         Caller caller = new Caller(name, Caller.Origin.CONSOLE, address);
         changes.run(caller, known == null ? "CreateUser" : "AlterUser", name, describe(known), describe(next), () -> {
             if (!admits(base, identity)) {
-                throw AccessErrors.invalid("The user " + name
+                throw AccessErrors.invalidRequest("The user " + name
                         + " is bound to another identity. An administrator can bind this or a new user to yours: "
                         + describe(identity));
             }
@@ -159,7 +160,7 @@ final class SingleSignOn {
         String name = next.user().name();
         accounts.update(name, stored -> {
             if (!Objects.equals(stored, expected)) {
-                throw AccessErrors.invalid("The user " + name + " was changed at the same time on another broker. Try again");
+                throw AccessErrors.invalidRequest("The user " + name + " was changed at the same time on another broker. Try again");
             }
             return next;
         });
@@ -190,11 +191,12 @@ final class SingleSignOn {
             if (Objects.equals(known.identity(), identity)) {
                 return;
             }
-            if (known.password() != null || known.scram() != null) {
-                throw AccessErrors.invalid(name + " has a password and cannot be bound. Create a user without a password, and bind that");
+            if (known.legacyPasswordHash() != null || known.scramKeys() != null) {
+                throw AccessErrors.invalidRequest(name + " has a password and cannot be bound. Create a user without a password, and bind that");
             }
             Optional.ofNullable(identity).flatMap(this::boundTo).ifPresent(other -> {
-                throw AccessErrors.invalid("The user " + other.name() + " is already bound to this identity. Unbind or delete that user first");
+                throw AccessErrors.invalidRequest("The user " + other.name()
+                        + " is already bound to this identity. Unbind or delete that user first");
             });
             replace(known, known.withUser(UserChanges.companyUser(name, known.user().role(), known.user())).withSessionsEnded(changes.now())
                     .withBinding(identity == null ? null : new Binding(identity, tokenCeiling(known))));
@@ -204,7 +206,8 @@ final class SingleSignOn {
     private static void checkClaims(OidcIdentity identity) {
         for (String claim : List.of(identity.issuer(), identity.subject())) {
             if (claim.isBlank() || claim.length() > LONGEST_CLAIM || !UserChanges.isPlain(claim)) {
-                throw AccessErrors.invalid("An issuer and a subject must each have 1 to " + LONGEST_CLAIM + " characters, and no control characters");
+                throw AccessErrors.invalidRequest("An issuer and a subject must each have 1 to " + LONGEST_CLAIM
+                        + " characters, and no control characters");
             }
         }
     }

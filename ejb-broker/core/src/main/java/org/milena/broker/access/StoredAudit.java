@@ -95,7 +95,7 @@ final class StoredAudit implements AuditTrail {
      */
     private void appendBatch() {
         try {
-            store.append(batch);
+            store.appendAudit(batch);
             batch.clear();
             cachedLatest = null;
         } catch (RuntimeException e) {
@@ -114,10 +114,11 @@ final class StoredAudit implements AuditTrail {
      */
     private void appendSingle(AuditedChange change) {
         try {
-            store.append(List.of(change));
+            store.appendAudit(List.of(change));
         } catch (RuntimeException e) {
             Entry entry = change.entry();
-            store.append(List.of(new AuditedChange(new Entry(entry.id(), entry.at(), escapeNonAscii(entry.user()), escapeNonAscii(entry.address()),
+            store.appendAudit(List.of(new AuditedChange(new Entry(entry.id(), entry.at(), escapeNonAscii(entry.user()),
+                    escapeNonAscii(entry.address()),
                     escapeNonAscii(entry.origin()), escapeNonAscii(entry.operation()), escapeNonAscii(entry.subject()),
                     escapeNonAscii(entry.before()), escapeNonAscii(entry.after()), escapeNonAscii(entry.result())),
                     escapeNonAscii(change.topic()), escapeNonAscii(change.group()))));

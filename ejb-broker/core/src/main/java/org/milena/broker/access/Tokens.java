@@ -57,7 +57,7 @@ final class Tokens {
                         + "another name");
             }
             if (others.size() >= MOST_TOKENS) {
-                throw AccessErrors.invalid(user + " already has the maximum of " + MOST_TOKENS + " tokens. Revoke those that are not in use");
+                throw AccessErrors.invalidRequest(user + " already has the maximum of " + MOST_TOKENS + " tokens. Revoke those that are not in use");
             }
             accounts.add(new StoredToken(user, Secrets.hash(secret), new Users.Token(name, changes.now(), expiresAt, null)));
         });

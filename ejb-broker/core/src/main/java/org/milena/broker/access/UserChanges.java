@@ -132,7 +132,7 @@ final class UserChanges {
 
     static void checkCompanyUser(User known) {
         if (known != null && !known.company()) {
-            throw AccessErrors.invalid("A local user named " + known.name() + " already exists. An administrator must delete that user first");
+            throw AccessErrors.invalidRequest("A local user named " + known.name() + " already exists. An administrator must delete that user first");
         }
     }
 
@@ -166,7 +166,7 @@ final class UserChanges {
         if (!isUserName(name)) {
             throw AccessErrors.invalidUserName(USER_NAMES);
         }
-        if (!AccessStore.isSimpleName(name)) {
+        if (!AccessStore.isNameValidInRelease02(name)) {
             try {
                 checkLevel("A user name with a colon or more than " + AccessStore.MAX_SIMPLE_NAME_LENGTH + " characters");
             } catch (OperationException e) {
@@ -185,8 +185,8 @@ final class UserChanges {
     }
 
     static void checkTokenName(String name) {
-        if (!isUserName(name) || !AccessStore.isSimpleName(name)) {
-            throw AccessErrors.invalid("A name must have 1 to " + AccessStore.MAX_SIMPLE_NAME_LENGTH
+        if (!isUserName(name) || !AccessStore.isNameValidInRelease02(name)) {
+            throw AccessErrors.invalidRequest("A name must have 1 to " + AccessStore.MAX_SIMPLE_NAME_LENGTH
                     + " characters, no colon, no control characters and no "
                     + "leading or trailing space");
         }
@@ -196,7 +196,7 @@ final class UserChanges {
         for (List<String> prefixes : List.of(user.topics(), user.groups())) {
             if (prefixes.stream().anyMatch(prefix -> prefix.isEmpty() || !isPlain(prefix))
                     || prefixes.stream().mapToInt(String::length).sum() > LONGEST_LIMITS) {
-                throw AccessErrors.invalid("A prefix must not be empty or contain control characters");
+                throw AccessErrors.invalidRequest("A prefix must not be empty or contain control characters");
             }
         }
     }

@@ -39,7 +39,7 @@ import org.milena.broker.time.BrokerClock;
  */
 final class UserDirectory implements Users {
 
-    private final CompanyLogin companyLogin;
+    private final SingleSignOnRules companyLogin;
     private final Accounts accounts;
     /** Validates changes to users, runs them one at a time, and audits them. */
     private final UserChanges changes;
@@ -57,7 +57,8 @@ final class UserDirectory implements Users {
      * @param background      derives new SCRAM keys after a login, if the stored ones are outdated; may block on the store
      * @param passwordChanged receives the name of each user whose password was changed
      */
-    UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin companyLogin, Passwords passwords, SecurityLevel securityLevel,
+    UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, SingleSignOnRules companyLogin, Passwords passwords,
+                  SecurityLevel securityLevel,
                   LevelGate release04Gate, Executor background, Consumer<String> passwordChanged) {
         this.companyLogin = companyLogin;
         accounts = new Accounts(store, new ServiceJobs(store, background), passwordChanged);
@@ -163,7 +164,7 @@ final class UserDirectory implements Users {
 
     @Override
     public Optional<User> loginByHeaders(Function<String, List<String>> headers, String address) throws LoginRefusedException {
-        Optional<CompanyLogin.Identity> identity = companyLogin.identify(headers, address);
+        Optional<SingleSignOnRules.Identity> identity = companyLogin.identify(headers, address);
         return identity.isEmpty() ? Optional.empty() : Optional.of(loginByProxy(identity.get().name(), identity.get().groups(), address));
     }
 
@@ -172,12 +173,12 @@ final class UserDirectory implements Users {
         // Earlier releases decoded non-ASCII names wrongly. A user that was stored under such a name must keep its limits and tokens.
         String storedName = Stream.of(name, Utf8.asLatin1(name), Utf8.asSignExtended(name))
                 .filter(each -> find(each).filter(User::company).isPresent()).findFirst().orElse(name);
-        return upsertSingleSignOnUser(storedName, companyLogin.role(name, groups), address);
+        return upsertSingleSignOnUser(storedName, companyLogin.roleOfGroups(name, groups), address);
     }
 
     @Override
     public User loginByOidc(String name, Set<String> groups, String address) throws LoginRefusedException {
-        return upsertSingleSignOnUser(name, companyLogin.role(name, groups), address);
+        return upsertSingleSignOnUser(name, companyLogin.roleOfGroups(name, groups), address);
     }
 
     @Override

@@ -21,20 +21,20 @@ public final class CacheCounters {
     }
 
     /** Counts bytes that were served from the cache. */
-    void hit(Use use, long bytes) {
+    void recordHit(Use use, long bytes) {
         hits.get(use).add(bytes);
     }
 
     /** Counts bytes that had to be read from a segment file. */
-    void miss(Use use, long bytes) {
+    void recordMiss(Use use, long bytes) {
         misses.get(use).add(bytes);
     }
 
-    void skipped(long bytes) {
+    void recordSkipped(long bytes) {
         skipped.add(bytes);
     }
 
-    void adopted(long bytes) {
+    void recordAdopted(long bytes) {
         adopted.add(bytes);
     }
 

@@ -25,7 +25,7 @@ final class Chunk {
     private long fingerprint;
     private volatile int length;
     /** The batches, followed by unused capacity. Null once the chunk has been moved into a store or discarded. */
-    private volatile byte[] heap;
+    private volatile byte[] heapArray;
     /** Null until the chunk is sealed. */
     private volatile ChunkKey key;
     private volatile ChunkStore store;
@@ -40,7 +40,7 @@ final class Chunk {
         this.segment = segment;
         this.position = position;
         this.firstOffset = firstOffset;
-        this.heap = heap;
+        this.heapArray = heap;
     }
 
     /** Creates a chunk for a value that is already in a store. */
@@ -60,15 +60,15 @@ final class Chunk {
 
     /** Copies the content into a larger array, and returns the previous array. */
     byte[] growInto(byte[] larger) {
-        byte[] previous = heap;
+        byte[] previous = heapArray;
         System.arraycopy(previous, 0, larger, 0, length);
-        heap = larger;
+        heapArray = larger;
         return previous;
     }
 
     /** Appends the batch at {@code batchPosition}. The caller must have made room for its {@code size} bytes in the heap array. */
     void add(ByteBuffer batches, int batchPosition, int size) {
-        batches.get(batchPosition, heap, length, size);
+        batches.get(batchPosition, heapArray, length, size);
         fingerprint = fingerprint(fingerprint, batches, batchPosition);
         length += size;
     }
@@ -85,7 +85,7 @@ final class Chunk {
     }
 
     void clearHeap() {
-        heap = null;
+        heapArray = null;
     }
 
     /** Records that the chunk has been removed from its segment's index. */
@@ -114,8 +114,8 @@ final class Chunk {
         return position + length;
     }
 
-    byte[] heap() {
-        return heap;
+    byte[] heapArray() {
+        return heapArray;
     }
 
     ChunkKey key() {

@@ -131,7 +131,7 @@ public final class SegmentCache implements LogCache {
     }
 
     @Override
-    public boolean servesSockets() {
+    public boolean isUsedForSocketSends() {
         return limit > 0 && pageCache.isCold();
     }
 
@@ -139,8 +139,8 @@ public final class SegmentCache implements LogCache {
     public void recordFileRead(Use use, long bytes, long appendedAt) {
         // The bytes are recent if a full cache would still hold them. A read counts as a miss only if the cache was meant to serve it.
         pageCache.recordFileRead(bytes, appendedAt >= 0 && appendedBytes.get() - appendedAt <= limit);
-        if (use == Use.SEND ? servesSockets() : limit > 0 && isActive()) {
-            counters.miss(use, bytes);
+        if (use == Use.SEND ? isUsedForSocketSends() : limit > 0 && isActive()) {
+            counters.recordMiss(use, bytes);
         }
     }
 
@@ -186,7 +186,7 @@ public final class SegmentCache implements LogCache {
     /** Queues a sealed chunk for the worker, which moves it into a store. */
     void onChunkSealed(Chunk chunk) {
         openChunks.decrementAndGet();
-        int bytes = chunk.heap().length; // read before the chunk is queued, because the worker clears the array reference
+        int bytes = chunk.heapArray().length; // read before the chunk is queued, because the worker clears the array reference
         sealed.add(chunk);
         if (bytesSinceWake.addAndGet(bytes) >= Math.min(WAKE_BYTES, limit / 4)) { // a small cache wakes the worker before its heap limit is reached
             bytesSinceWake.set(0);
@@ -200,8 +200,8 @@ public final class SegmentCache implements LogCache {
     }
 
     /** Returns an array that begins with the chunk's bytes, or null if they are no longer cached or are cheaper to read from the file. */
-    byte[] bytes(Chunk chunk) {
-        byte[] bytes = chunk.heap();
+    byte[] readChunk(Chunk chunk) {
+        byte[] bytes = chunk.heapArray();
         if (bytes != null || !isActive()) {
             return bytes;
         }
@@ -268,13 +268,13 @@ public final class SegmentCache implements LogCache {
     }
 
     private void store(Chunk chunk) {
-        byte[] heap = chunk.heap();
+        byte[] heap = chunk.heapArray();
         try {
             if (!chunk.isUnindexed()) {
                 byte[] value = heap.length - chunk.length() > heap.length / MAX_PADDING_DIVISOR ? Arrays.copyOf(heap, chunk.length()) : heap;
                 stored.evictDownTo(Math.max(0, limit - value.length));
                 if (!stored.putNew(chunk, stores.storeFor(chunk.key().topicId(), chunk.key().partition()), value)) {
-                    counters.skipped(chunk.length());
+                    counters.recordSkipped(chunk.length());
                 }
                 pageCache.recordStored(value.length, counters.hitBytes(), limit);
             }
@@ -288,7 +288,7 @@ public final class SegmentCache implements LogCache {
     }
 
     /** Moves each chunk to the store that {@link StoreSelector} currently selects. Once the future completes, no other store is in use. */
-    public CompletableFuture<Void> rearrange() {
+    public CompletableFuture<Void> moveChunksToSelectedStores() {
         return submit(() -> {
             for (Chunk chunk : stored.all()) {
                 ChunkStore target = stores.storeFor(chunk.key().topicId(), chunk.key().partition());
@@ -315,7 +315,7 @@ public final class SegmentCache implements LogCache {
             for (Adoption.Adopted each : Adoption.adoptAll(foreign, store, logs)) {
                 foreign.remove(each.chunk().key());
                 stored.adopt(each.chunk(), store, each.source().valueBytes());
-                counters.adopted(each.chunk().length());
+                counters.recordAdopted(each.chunk().length());
             }
             foreign.forEach(store::remove);
             stored.evictDownTo(limit);

@@ -56,7 +56,7 @@ final class SegmentChunks implements CachedSegment {
                     seal(openChunk);
                 }
             } else {
-                cache.counters().skipped(size);
+                cache.counters().recordSkipped(size);
             }
             at += size;
         }
@@ -76,7 +76,7 @@ final class SegmentChunks implements CachedSegment {
             openChunk = new Chunk(this, position, offset, heap);
             chunks.put(position, openChunk);
             cache.onChunkOpened(openChunk);
-        } else if (openChunk.length() + size > openChunk.heap().length) {
+        } else if (openChunk.length() + size > openChunk.heapArray().length) {
             byte[] larger = cache.allocateHeap(Math.min(chunkBytes, 2 * (openChunk.length() + size)));
             if (larger == null) {
                 return false;
@@ -108,13 +108,13 @@ final class SegmentChunks implements CachedSegment {
         }
         int from = position - chunk.position();
         int length = chunk.length();
-        byte[] bytes = from < length ? cache.bytes(chunk) : null;
+        byte[] bytes = from < length ? cache.readChunk(chunk) : null;
         return bytes == null ? null : ByteBuffer.wrap(bytes, from, length - from);
     }
 
     @Override
     public void recordHit(Use use, int bytes) {
-        cache.counters().hit(use, bytes);
+        cache.counters().recordHit(use, bytes);
     }
 
     @Override

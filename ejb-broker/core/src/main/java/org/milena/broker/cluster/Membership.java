@@ -64,7 +64,7 @@ public final class Membership {
          * Returns the last controller epoch in which this broker has given up the controller role; 0 if none. This broker no longer acts as the
          * controller in that epoch, but may claim a new one.
          */
-        default long endedEpoch() {
+        default long resignedControllerEpoch() {
             return 0;
         }
 
@@ -194,7 +194,7 @@ public final class Membership {
         Map<Integer, Member> live = findLiveMembers(view);
         unregistered.removeAll(unregisteredBefore);
         // This broker is no longer the controller if the store names another broker or epoch, or if the broker has given up the role.
-        if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == listener.endedEpoch()) {
+        if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == listener.resignedControllerEpoch()) {
             controllerEpoch = 0;
         }
         if (controllerEpoch == 0 && live.containsKey(self) && (view.controller() == self || !live.containsKey(view.controller())

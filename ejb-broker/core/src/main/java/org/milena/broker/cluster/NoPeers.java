@@ -8,7 +8,7 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.PrivateApiKey;
 
 /** The peers of a standalone broker: there is no other broker, so every request fails. */
-public final class NoPeers implements Peers {
+public final class NoPeers implements InterBrokerSender {
 
     @Override
     public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {

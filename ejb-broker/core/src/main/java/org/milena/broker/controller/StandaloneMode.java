@@ -31,7 +31,7 @@ final class StandaloneMode implements ControllerMode {
     StandaloneMode(AdminContext context, TopicChanges changes, PendingPartitions partitions) {
         this.context = context;
         this.lost = new LostPartitions(context, changes, partitions);
-        this.reassignments = new Reassignments(context, null, partitions.registered());
+        this.reassignments = new Reassignments(context, null, partitions.registeredBrokers());
     }
 
     @Override

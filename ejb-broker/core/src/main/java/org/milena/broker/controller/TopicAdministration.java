@@ -47,9 +47,9 @@ import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.Member;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigChange.OpType;
@@ -70,9 +70,9 @@ import org.milena.broker.controller.partition.Reassignments;
 import org.milena.broker.controller.placement.InternalTopics;
 import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.controller.recovery.FormerRoles;
-import org.milena.broker.controller.recovery.LogDirsOfLastStart;
+import org.milena.broker.controller.recovery.LogDirChangeCheck;
 import org.milena.broker.controller.recovery.RestoredLogs;
-import org.milena.broker.controller.recovery.RestoredMetadata;
+import org.milena.broker.controller.recovery.RestoredMetadataRepair;
 import org.milena.broker.controller.recovery.StartupReconciliation;
 import org.milena.broker.controller.role.BrokerStart;
 import org.milena.broker.controller.role.Controllership;
@@ -156,7 +156,7 @@ public final class TopicAdministration {
      * @return this start's incarnation
      */
     public long start(String clusterId, List<BrokerImage> brokers) {
-        LogDirsOfLastStart lastStart = new LogDirsOfLastStart(context);
+        LogDirChangeCheck lastStart = new LogDirChangeCheck(context);
         Snapshot snapshot = settings.load();
         lastStart.check(snapshot);
         StartupReconciliation reconciliation = reconciliation(snapshot);
@@ -187,10 +187,11 @@ public final class TopicAdministration {
      * @param joined           the registered brokers; if there is none, this broker was standalone and brings its topics into the cluster
      * @param requestHeartbeat causes a heartbeat now, ahead of its schedule
      */
-    public Controllership join(String clusterId, List<Member> joined, LastShutdown lastStop, ReplicaManager replicas, Peers peers, Timer timer,
+    public Controllership join(String clusterId, List<Member> joined, LastShutdown lastStop, ReplicaManager replicas, InterBrokerSender peers,
+                               Timer timer,
                                Runnable requestHeartbeat) {
         registered.join();
-        LogDirsOfLastStart directories = new LogDirsOfLastStart(context);
+        LogDirChangeCheck directories = new LogDirChangeCheck(context);
         Snapshot snapshot = settings.load();
         settings.announceRestoredSecurity();
         directories.check(snapshot);
@@ -200,7 +201,7 @@ public final class TopicAdministration {
         } else {
             checkForgotten(snapshot, joined);
             if (settings.databaseIsOlder()) {
-                RestoredMetadata.resetPartitions(context, snapshot, settings.changesForgotten());
+                RestoredMetadataRepair.resetPartitions(context, snapshot, settings.changesForgotten());
                 snapshot = context.store().load();
             }
         }
@@ -222,7 +223,7 @@ public final class TopicAdministration {
                 refused -> Optional.ofNullable(replicas.led(refused.partition().topic(), refused.partition().partition()))
                         .ifPresent(partition -> partition.refused(refused.version())), requestHeartbeat);
         mode = new ClusteredMode(controllership, settings);
-        context.broker().reportTo(controllership.reports());
+        context.broker().reportTo(controllership.partitionReports());
         context.broker().enableClusterMode(!settings.databaseIsOlder(), retry -> timer.schedule(RETRY_MS, () -> context.submit(() -> {
             retry.run();
             return null;

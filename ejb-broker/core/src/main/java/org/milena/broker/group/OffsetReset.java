@@ -16,7 +16,7 @@ public record OffsetReset(String groupId, MemberHandling memberHandling, Map<Top
         /** The group must not exist. It is created without members. */
         NEW_GROUP,
         /** The group must exist and have no members. */
-        NONE,
+        REQUIRE_EMPTY,
         /** All members are removed together with the reset. Each learns of it from its next request, and rejoins. */
         REJOIN
     }

@@ -12,7 +12,7 @@ import org.milena.broker.handler.audit.Outcome;
 import org.milena.broker.handler.audit.Requester;
 
 /** Writes the outcome of a request to the audit log before the response is sent. A failure of the audit never keeps a request from being served. */
-final class AuditedContext<R> extends ForwardingContext {
+final class AuditedContext<R> extends DelegatingContext {
 
     private static final Logger LOG = System.getLogger(AuditLog.class.getName());
 

@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 
 /** The request of a caller that is not allowed everything. Its response is filtered, and completed with an error for each denied resource. */
-final class AuthorizedContext<Q extends ApiMessage, R extends ApiMessage> extends ForwardingContext {
+final class AuthorizedContext<Q extends ApiMessage, R extends ApiMessage> extends DelegatingContext {
 
     private static final Logger LOG = System.getLogger(AuthorizedContext.class.getName());
 

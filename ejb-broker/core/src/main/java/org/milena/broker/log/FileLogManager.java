@@ -38,7 +38,7 @@ public final class FileLogManager implements LogManager {
     private final LogUpkeep upkeep;
     private final List<FileLogDirectory> directories = new CopyOnWriteArrayList<>(); // the first recover while others are added
     private final Map<TopicPartition, SegmentedLog> logs = new ConcurrentHashMap<>();
-    private final TopicConfigs topicConfigs = new TopicConfigs();
+    private final LocalTopicConfigStore topicConfigs = new LocalTopicConfigStore();
     private final Map<TopicPartition, Aside> aside = new ConcurrentHashMap<>();
     /** Partitions found in more than one directory, with all their logs: none is served. Guarded by itself. */
     private final Map<TopicPartition, List<SegmentedLog>> twins = new HashMap<>();
@@ -189,7 +189,7 @@ public final class FileLogManager implements LogManager {
             SegmentedLog twin = same.isEmpty() ? logs.putIfAbsent(partition, log) : same.get(0);
             if (twin != null) {
                 logs.remove(partition);
-                topicConfigs.remove(twin);
+                topicConfigs.untrackLog(twin);
                 twin.directory().checkpoints().stepAside(partition);
                 twins.computeIfAbsent(partition, p -> new ArrayList<>(List.of(twin))).add(log);
                 KafkaStorageException twice = new KafkaStorageException("Duplicate logs were found in " + log.path() + " and " + twin.path()
@@ -198,7 +198,7 @@ public final class FileLogManager implements LogManager {
                 throw twice;
             }
             log.directory().checkpoints().add(log);
-            topicConfigs.add(log);
+            topicConfigs.trackLog(log);
         }
     }
 
@@ -306,9 +306,9 @@ public final class FileLogManager implements LogManager {
         }
         try {
             PartitionMetadataFile.write(log.directory().disk(), log.path(), topicId);
-            topicConfigs.remove(log);
+            topicConfigs.untrackLog(log);
             log.assignTopicId(topicId);
-            topicConfigs.add(log);
+            topicConfigs.trackLog(log);
         } catch (IOException e) {
             throw log.directory().failed("writing " + PartitionMetadataFile.NAME + " of " + log.topicPartition(), e);
         }
@@ -326,7 +326,7 @@ public final class FileLogManager implements LogManager {
             directory.checkpoints().forget(partition);
             directory.deleted(partition);
             directory.disk().createDirectories(path);
-            Map<String, String> configs = topicConfigs.get(topicId);
+            Map<String, String> configs = topicConfigs.cachedConfigs(topicId);
             if (configs != null) {
                 TopicConfigsFile.put(directory.disk(), path, configs);
             }
@@ -364,7 +364,7 @@ public final class FileLogManager implements LogManager {
         synchronized (log.directory()) {
             log.directory().ensureNotClosing();
             if (logs.remove(partition, log)) {
-                topicConfigs.delete(log);
+                topicConfigs.untrackDeletedLog(log);
                 remove(log.directory(), partition, log.config().fileDeleteDelayMs(), log::delete);
             }
         }
@@ -377,7 +377,7 @@ public final class FileLogManager implements LogManager {
         synchronized (log.directory()) {
             log.directory().ensureNotClosing();
             if (logs.remove(log.topicPartition(), log)) {
-                topicConfigs.delete(log);
+                topicConfigs.untrackDeletedLog(log);
                 remove(log.directory(), log.topicPartition(), 0, trash -> log.delete(target)); // nothing arrives in the trash
             }
         }
@@ -486,7 +486,7 @@ public final class FileLogManager implements LogManager {
 
     @Override
     public List<FoundTopic> found() {
-        return topicConfigs.topicsOf(logs.values());
+        return topicConfigs.readTopics(logs.values());
     }
 
     @Override

@@ -22,7 +22,7 @@ public interface LogCache {
         }
 
         @Override
-        public boolean servesSockets() {
+        public boolean isUsedForSocketSends() {
             return false;
         }
 
@@ -57,7 +57,7 @@ public interface LogCache {
     }
 
     /** Returns whether {@link Use#SEND} reads should try the cache. While a file is in the page cache, sending from the file is cheaper. */
-    boolean servesSockets();
+    boolean isUsedForSocketSends();
 
     /**
      * Counts bytes that were read from a segment file instead of the cache.

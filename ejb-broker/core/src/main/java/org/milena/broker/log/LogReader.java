@@ -86,7 +86,7 @@ final class LogReader {
             return Optional.empty();
         }
         LogSegment segment = entry.getValue();
-        CachedSegment cached = segment.content().open(log.topicId(), log.topicPartition());
+        CachedSegment cached = segment.content().openCacheEntry(log.topicId(), log.topicPartition());
         long truncations = cached.truncations();
         try {
             BatchPosition batch = segment.walkTo(segment.floorPosition(offset), offset, segment.size());

@@ -347,7 +347,7 @@ final class LogSegment {
                     index(position, bytes, BatchHeader.lastOffset(b, at), BatchHeader.largestRecordTimestamp(b, at), indexInterval));
             size = end;
         } finally {
-            content.truncated(end);
+            content.onTruncate(end);
             log.release();
         }
     }

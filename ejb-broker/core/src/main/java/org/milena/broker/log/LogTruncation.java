@@ -41,7 +41,7 @@ final class LogTruncation {
                 long end = endAfterTruncation(offset);
                 long start = Math.min(log.logStartOffset(), offset);
                 if (end < start) {
-                    runTruncation(0, () -> restart(start));
+                    runTruncation(0, () -> clearAndStartAt(start));
                 } else {
                     runTruncation(end, () -> truncate(offset, end));
                 }
@@ -67,7 +67,7 @@ final class LogTruncation {
         synchronized (maintenanceLock) {
             synchronized (lock) {
                 log.ensureOpen();
-                runTruncation(0, () -> restart(offset));
+                runTruncation(0, () -> clearAndStartAt(offset));
             }
         }
     }
@@ -100,7 +100,7 @@ final class LogTruncation {
         log.endAt(log.logStartOffset(), end);
     }
 
-    private void restart(long offset) throws IOException {
+    private void clearAndStartAt(long offset) throws IOException {
         replaceAllSegments(offset);
         Disk disk = log.directory().disk();
         for (long snapshot : ProducerLoader.snapshots(disk, log.path())) {

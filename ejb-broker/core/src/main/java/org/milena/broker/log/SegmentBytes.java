@@ -33,16 +33,16 @@ final class SegmentBytes {
      * Passes batches to the cache, if it caches appends. Must be called under the log's lock, after the batches were written to the file at
      * {@code position}.
      */
-    void appended(Uuid topicId, TopicPartition partition, ByteBuffer batches, int position) {
+    void onAppend(Uuid topicId, TopicPartition partition, ByteBuffer batches, int position) {
         history.add(position, cache.countAppend(batches.remaining()));
         if (cache.isCachingAppends()) {
             CachedSegment current = cached;
-            (current == CachedSegment.NONE ? open(topicId, partition) : current).appended(batches, position);
+            (current == CachedSegment.NONE ? openCacheEntry(topicId, partition) : current).appended(batches, position);
         }
     }
 
     /** Returns the segment's cache entry, and creates it on first use. No entry is created after {@link #close}. */
-    synchronized CachedSegment open(Uuid topicId, TopicPartition partition) {
+    synchronized CachedSegment openCacheEntry(Uuid topicId, TopicPartition partition) {
         if (cached == CachedSegment.NONE && !closed) {
             cached = cache.open(topicId, partition);
         }
@@ -53,8 +53,8 @@ final class SegmentBytes {
      * Returns the {@link Use} with which a fetch should read batch headers to locate its batches.
      *
      * <p>If the previous records were sent from the file, the fetch most likely comes from the same reader, and will read that page of the file
-     * anyway. The result is then {@link Use#SEND}, which bypasses the cache unless the cache {@linkplain LogCache#servesSockets serves sockets}. That
-     * saves the cache from copying a large block for one header.
+     * anyway. The result is then {@link Use#SEND}, which bypasses the cache unless the cache {@linkplain LogCache#isUsedForSocketSends serves
+     * sockets}. That saves the cache from copying a large block for one header.
      */
     Use fetchHeaderUse() {
         return isSentFromFile ? Use.SEND : Use.LOOKUP;
@@ -65,7 +65,7 @@ final class SegmentBytes {
         if (use == Use.COPY) {
             setSentFromFile(false);
         }
-        CachedSegment cachedSegment = use == Use.SEND && !cache.servesSockets() ? CachedSegment.NONE : cached;
+        CachedSegment cachedSegment = use == Use.SEND && !cache.isUsedForSocketSends() ? CachedSegment.NONE : cached;
         int copied = 0;
         while (into.hasRemaining()) {
             ByteBuffer bytes = cachedSegment.bytesAt(position + copied);
@@ -85,7 +85,7 @@ final class SegmentBytes {
     /** Like {@link Disk.Handle#transferTo} on {@code file}, but uses the cache where possible. */
     long transferTo(Disk.Handle file, int position, long length, WritableByteChannel target) throws IOException {
         CachedSegment cachedSegment = cached;
-        ByteBuffer bytes = cache.servesSockets() ? cachedSegment.bytesAt(position) : null;
+        ByteBuffer bytes = cache.isUsedForSocketSends() ? cachedSegment.bytesAt(position) : null;
         setSentFromFile(bytes == null && cachedSegment != CachedSegment.NONE);
         if (bytes == null) {
             long sent = file.transferTo(position, length, target);
@@ -104,7 +104,7 @@ final class SegmentBytes {
     }
 
     /** Tells the cache that the segment file was truncated to {@code end} bytes. */
-    synchronized void truncated(int end) {
+    synchronized void onTruncate(int end) {
         cached.truncated(end);
     }
 

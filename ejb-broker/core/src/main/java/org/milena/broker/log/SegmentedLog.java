@@ -201,7 +201,7 @@ final class SegmentedLog implements PartitionLog {
             int position = segment.size();
             bytes.position(start);
             account(segment, bytes, position, now.indexIntervalBytes());
-            segment.content().appended(topicId, partition, bytes, position);
+            segment.content().onAppend(topicId, partition, bytes, position);
             segment.publish(position + size, nowMs);
         } catch (Disk.FullException e) {
             throw refused(directory.failed("an append to " + partition, e));

@@ -6,7 +6,7 @@ import org.milena.broker.metadata.MetadataStore.Changes;
  * One kind of metadata, with everything that brokers do with it besides changing it on request. A kind is declared once, in {@link MetadataKinds}.
  * Followers and the recovery from a database rollback iterate over the declared kinds, so neither can omit one.
  */
-public sealed interface MetadataKind permits TopicKind, ResourceKind {
+public sealed interface MetadataKind permits TopicMetadataKind, ResourceKind {
 
     /** The kind's name in the metadata store. It must never change. */
     String type();

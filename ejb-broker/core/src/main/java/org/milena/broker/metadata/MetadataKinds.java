@@ -20,7 +20,7 @@ public final class MetadataKinds {
     private static final List<MetadataKind> DECLARED = new ArrayList<>();
 
     /** Topics with their partitions and configs. */
-    public static final MetadataKind TOPICS = declare(new TopicKind());
+    public static final MetadataKind TOPICS = declare(new TopicMetadataKind());
 
     /** Dynamic broker configs by broker id; the cluster-wide defaults have the key "". */
     public static final ResourceKind<String, Map<String, String>> BROKER_CONFIGS =

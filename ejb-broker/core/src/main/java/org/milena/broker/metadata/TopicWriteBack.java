@@ -26,7 +26,7 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
 final class TopicWriteBack {
 
     /** An upper bound on the leader elections that the previous controller may have held for a partition without this broker's knowledge. */
-    private static final int UNSEEN_EPOCHS = 1_000;
+    private static final int MAX_UNSEEN_ELECTIONS = 1_000;
 
     private final WriteBack writeBack;
     private final MetadataStore store;
@@ -116,7 +116,7 @@ final class TopicWriteBack {
                     changedTopicNames.add(topic.name());
                 }
                 if (partition.leaderEpoch() >= 0 && (differs || !isImageComplete)) {
-                    int epoch = Math.max(partition.leaderEpoch(), row.leaderEpoch()) + (isImageComplete ? 1 : UNSEEN_EPOCHS);
+                    int epoch = Math.max(partition.leaderEpoch(), row.leaderEpoch()) + (isImageComplete ? 1 : MAX_UNSEEN_ELECTIONS);
                     updates.add(new PartitionUpdate(topic.id(), leaderless(partition, epoch, row.version() + 1), row.version()));
                 }
             }

@@ -158,7 +158,7 @@ public final class BrokerMonitoring implements Monitoring {
 
     @Override
     public Clients clients() {
-        return ConnectedClients.of(parts.server.clients());
+        return ClientSummaries.summarize(parts.server.clients());
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
@@ -29,7 +29,7 @@ public interface LeaderOffsets {
     List<CompletableFuture<Map<TopicPartition, Readable>>> request(Collection<TopicPartition> partitions);
 
     /** Uses a request that every release serves, and that reads no disk at the leader. */
-    static LeaderOffsets of(int self, Supplier<MetadataImage> metadata, Peers peers) {
+    static LeaderOffsets of(int self, Supplier<MetadataImage> metadata, InterBrokerSender peers) {
         return partitions -> {
             MetadataImage image = metadata.get();
             Map<Integer, List<Position>> byLeader = new HashMap<>();

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.handler.offsets.BacklogHandler;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
@@ -45,14 +45,14 @@ public final class ReadableLag implements GroupSource {
 
     private final GroupSource source;
     private final ReplicaManager replicas;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final BrokerClock clock;
     private final long timeoutMs;
     private final Map<Gap, CompletableFuture<Backlog>> probes = new HashMap<>();
     private Set<Gap> previous = Set.of();
 
     /** @param timeoutMs how long a scrape waits for the probes that it starts */
-    public ReadableLag(GroupSource source, ReplicaManager replicas, Peers peers, BrokerClock clock, long timeoutMs) {
+    public ReadableLag(GroupSource source, ReplicaManager replicas, InterBrokerSender peers, BrokerClock clock, long timeoutMs) {
         this.source = source;
         this.replicas = replicas;
         this.peers = peers;

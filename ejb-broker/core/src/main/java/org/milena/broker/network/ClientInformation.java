@@ -11,14 +11,14 @@ final class ClientInformation {
 
     /** Versions are recorded only for the API keys up to InitProducerId, which suffice to tell client libraries apart. */
     private static final int TRACKED_KEYS = ApiKeys.INIT_PRODUCER_ID.id + 1;
-    private static final int MAX_LENGTH = 100;
+    private static final int MAX_STRING_LENGTH = 100;
 
     private boolean hasSoftwareName;
     private volatile String clientId;
-    private volatile String software = "";
-    private volatile String version = "";
+    private volatile String softwareName = "";
+    private volatile String softwareVersion = "";
     /** By API key, the highest version that was used plus one, so that 0 means an unused API. */
-    private final byte[] versions = new byte[TRACKED_KEYS];
+    private final byte[] apiVersionsPlusOne = new byte[TRACKED_KEYS];
 
     /** Must be called for every request of the connection. */
     void onRequest(Request request) {
@@ -32,17 +32,17 @@ final class ClientInformation {
         ApiKeys key = request.apiKey();
         if (key == ApiKeys.API_VERSIONS && request.body() instanceof ApiVersionsRequest apiVersions && apiVersions.version() >= 3
                 && apiVersions.isValid()) {
-            software = truncate(apiVersions.data().clientSoftwareName());
-            version = truncate(apiVersions.data().clientSoftwareVersion());
+            softwareName = truncate(apiVersions.data().clientSoftwareName());
+            softwareVersion = truncate(apiVersions.data().clientSoftwareVersion());
             hasSoftwareName = true;
-        } else if (key != null && key.id < TRACKED_KEYS && versions[key.id] <= request.apiVersion()) {
-            versions[key.id] = (byte) (request.apiVersion() + 1);
+        } else if (key != null && key.id < TRACKED_KEYS && apiVersionsPlusOne[key.id] <= request.apiVersion()) {
+            apiVersionsPlusOne[key.id] = (byte) (request.apiVersion() + 1);
         }
     }
 
     /** Limits the length of a string from the client, because it is kept for the life of the connection. */
     private static String truncate(String text) {
-        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
+        return text.length() <= MAX_STRING_LENGTH ? text : text.substring(0, MAX_STRING_LENGTH) + "…";
     }
 
     /** Returns the client id of the first Kafka request; "" if there has been none. */
@@ -52,17 +52,17 @@ final class ClientInformation {
     }
 
     /** Returns the software name from the ApiVersions request; "" if the client has reported none. */
-    String software() {
-        return software;
+    String softwareName() {
+        return softwareName;
     }
 
     /** Returns the software version from the ApiVersions request; "" if the client has reported none. */
-    String version() {
-        return version;
+    String softwareVersion() {
+        return softwareVersion;
     }
 
     /** Returns a copy of the array that holds, by API key, the highest version used plus one; 0 for an unused API. */
-    byte[] versions() {
-        return versions.clone();
+    byte[] apiVersionsPlusOne() {
+        return apiVersionsPlusOne.clone();
     }
 }

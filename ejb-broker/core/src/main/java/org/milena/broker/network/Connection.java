@@ -107,7 +107,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     ConnectedClient client() {
         String user = member() >= 0 ? ConnectedClient.BROKER : authorization().principal().name();
         return new ConnectedClient(client.clientId(), address, user, login.mechanism(), listenerName(),
-                client.software(), client.version(), client.versions());
+                client.softwareName(), client.softwareVersion(), client.apiVersionsPlusOne());
     }
 
     ConnectionThrottle throttle() {

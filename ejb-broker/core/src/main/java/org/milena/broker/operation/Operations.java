@@ -16,7 +16,7 @@ import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.api.security.QuotaOperations;
 import org.milena.broker.authorizer.AclAuthorizer;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
@@ -99,7 +99,7 @@ public final class Operations implements AutoCloseable {
      */
     public Operations(ApiRegistry registry, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits,
                       Supplier<BrokerConfig> config, Supplier<Executor> eventLoops, Executor responseExecutor, Timer timer, BrokerClock clock,
-                      StatisticsSources sources, Peers peers, AclAuthorizer authorizer) {
+                      StatisticsSources sources, InterBrokerSender peers, AclAuthorizer authorizer) {
         this.nodeId = config.get().nodeId();
         this.localBroker = new LocalBrokerTarget(registry, eventLoops, responseExecutor, timer);
         RequestRouter router = new RequestRouter(registry, metadata, limits, nodeId, localBroker,

@@ -103,7 +103,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
 
         @Override
         public Map<List<Integer>, Integer> members() {
-            return groups.members();
+            return groups.memberCountsByGroup();
         }
 
         @Override

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import org.milena.broker.config.BrokerConfig;
-import org.milena.broker.log.BootMark;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.LastShutdown;
+import org.milena.broker.log.MachineCrashDetector;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.time.BrokerClock;
@@ -50,7 +50,7 @@ public class JvmPlatform implements Platform {
 
     @Override
     public LastShutdown lastStop(List<Path> logDirs) {
-        return BootMark.read(disk, logDirs);
+        return MachineCrashDetector.read(disk, logDirs);
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.PeerListener;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.InterBrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
@@ -66,7 +66,7 @@ final class NettyNetwork implements Network {
     }
 
     @Override
-    public Peers newPeers(Supplier<MetadataImage> image, List<byte[]> secrets, PeerListener listener) {
+    public InterBrokerSender newPeers(Supplier<MetadataImage> image, List<byte[]> secrets, PeerListener listener) {
         Executor lookups = resources.add("lookups", threads.pool("lookups", 1));
         InterBrokerConfig own = InterBrokerConfig.of(config);
         PeerClient.Settings settings = new PeerClient.Settings(config.nodeId(), own.listener(), own.requiresTls(),

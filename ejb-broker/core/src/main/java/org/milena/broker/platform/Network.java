@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.PeerListener;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.housekeeping.Pulse;
@@ -42,7 +42,7 @@ public interface Network {
      *
      * @param secrets prove membership of the cluster
      */
-    Peers newPeers(Supplier<MetadataImage> image, List<byte[]> secrets, PeerListener listener);
+    InterBrokerSender newPeers(Supplier<MetadataImage> image, List<byte[]> secrets, PeerListener listener);
 
     /** Present once {@link #newPeers} has been called, if the peers are reached by sockets. */
     default Optional<PeerLinks> peerLinks() {

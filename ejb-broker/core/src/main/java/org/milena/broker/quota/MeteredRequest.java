@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.milena.broker.api.security.QuotaType;
-import org.milena.broker.handler.ForwardingContext;
+import org.milena.broker.handler.DelegatingContext;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.handler.RequestQuota;
@@ -26,7 +26,7 @@ import org.milena.broker.time.Timer;
  * <p>{@code request_percentage} is charged with the time that the request occupies its event loop. That is known only after the response is sent, so
  * it delays the client's next response. As in Kafka, it does not throttle a Produce request with acks=0.
  */
-final class MeteredRequest extends ForwardingContext implements RequestQuota {
+final class MeteredRequest extends DelegatingContext implements RequestQuota {
 
     /** One percent of a thread, per second. */
     private static final double NANOS_PER_PERCENT = 1e7;

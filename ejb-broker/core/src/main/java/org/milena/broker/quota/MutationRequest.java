@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.handler.ForwardingContext;
+import org.milena.broker.handler.DelegatingContext;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
 
@@ -18,7 +18,7 @@ import org.milena.broker.handler.RequestHandler;
  * the request is served, so that concurrent requests cannot exceed the quota together, and is refunded if it fails. A timeout is not refunded,
  * because the controller goes on with the work.
  */
-final class MutationRequest<Q extends ApiMessage> extends ForwardingContext {
+final class MutationRequest<Q extends ApiMessage> extends DelegatingContext {
 
     private final MeteredRequest metered;
     private final Budget budget;

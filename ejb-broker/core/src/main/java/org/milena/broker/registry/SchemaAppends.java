@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.registry.SchemaStorage;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.Routing;
@@ -62,7 +62,7 @@ public final class SchemaAppends {
     }
 
     /** Appends at the leader, which may be this broker. The result is false if the log does not end at {@code expectedEnd}. */
-    CompletableFuture<Boolean> append(int nodeId, Peers peers, Uuid topicId, long expectedEnd, ByteBuffer batch) {
+    CompletableFuture<Boolean> append(int nodeId, InterBrokerSender peers, Uuid topicId, long expectedEnd, ByteBuffer batch) {
         TopicImage topic = replicas.metadata().topic(topicId);
         int leader = topic == null ? -1 : topic.partitions().get(0).leader();
         if (leader < 0) {

@@ -27,8 +27,8 @@ import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.authorizer.Decision;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.LevelGate;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.SchemaRegistryKeys;
 import org.milena.broker.controller.TopicAdministration;
@@ -49,14 +49,15 @@ public final class TopicSchemaStorage implements SchemaStorage {
 
     private final TopicAdministration topics;
     private final SchemaAppends appends;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Operations operations;
     private final AccessControl access;
     private final SubjectAuthorizer subjects;
     private final Supplier<BrokerConfig> config;
     private final BrokerClock clock;
 
-    public TopicSchemaStorage(TopicAdministration topics, ReplicaManager replicas, Peers peers, Operations operations, AccessControl access,
+    public TopicSchemaStorage(TopicAdministration topics, ReplicaManager replicas, InterBrokerSender peers, Operations operations,
+                              AccessControl access,
                               Supplier<BrokerConfig> config, BrokerClock clock) {
         this.topics = topics;
         this.appends = new SchemaAppends(replicas);

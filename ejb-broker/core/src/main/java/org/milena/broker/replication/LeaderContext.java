@@ -14,7 +14,7 @@ import org.milena.broker.time.BrokerClock;
  * @param lease     detects that another broker may have been elected leader
  * @param quota     throttles the records that this broker sends to followers
  */
-public record LeaderContext(int broker, BrokerClock clock, IsrProposal.Sender proposals, LongSupplier maxLagMs, ReplicaFlushes flushes,
+public record LeaderContext(int broker, BrokerClock clock, IsrProposal.Sender proposals, LongSupplier maxLagMs, ReplicaFlusher flushes,
                             LeaderLease lease, ReplicationQuota quota) {
 
     /** The context of a standalone broker, which has no followers. Its lag limit is the largest that can be converted to nanoseconds. */

@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 
 /**
  * Sends transaction markers to other brokers in WriteTxnMarkers requests. Markers that cannot be sent at once are batched into the next request.
@@ -65,10 +65,10 @@ final class MarkerRequests {
         }
     }
 
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Map<Integer, Destination> destinations = new HashMap<>();
 
-    MarkerRequests(Peers peers) {
+    MarkerRequests(InterBrokerSender peers) {
         this.peers = peers;
     }
 

@@ -18,7 +18,7 @@ import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.replication.FollowedPartition.Position;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -104,7 +104,7 @@ final class ReplicaFetcher {
     private final int leader;
     private final Follower self;
     private final ReplicaFetchers.Limits limits;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Timer timer;
     private final BrokerClock clock;
     private final Lane mainLane = new Lane(new FollowerFetchSession());
@@ -119,7 +119,7 @@ final class ReplicaFetcher {
     private boolean isWakeScheduled;
     private boolean closed;
 
-    ReplicaFetcher(int leader, Follower self, ReplicaFetchers.Limits limits, Peers peers, Timer timer, BrokerClock clock) {
+    ReplicaFetcher(int leader, Follower self, ReplicaFetchers.Limits limits, InterBrokerSender peers, Timer timer, BrokerClock clock) {
         this.leader = leader;
         this.self = self;
         this.limits = limits;

@@ -3,7 +3,7 @@ package org.milena.broker.replication;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -29,14 +29,14 @@ public final class ReplicaFetchers implements AutoCloseable {
 
     private final Supplier<Follower> self;
     private final Limits limits;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Timer timer;
     private final BrokerClock clock;
     private final Map<Integer, ReplicaFetcher> byLeader = new HashMap<>();
     private boolean closed;
 
     /** @param self supplies this broker's id and broker epoch. It is called only when there is a partition to follow; both are known by then */
-    public ReplicaFetchers(Supplier<Follower> self, Limits limits, Peers peers, Timer timer, BrokerClock clock) {
+    public ReplicaFetchers(Supplier<Follower> self, Limits limits, InterBrokerSender peers, Timer timer, BrokerClock clock) {
         this.self = self;
         this.limits = limits;
         this.peers = peers;

@@ -106,7 +106,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
         image = after;
         // underway() holds the topics whose creation or deletion is in progress.
         if (before.underway() != after.underway()) { // Deletions come first: one image may delete a topic and create another with its name.
-            added(before.underway().deleted(), after.underway().deleted()).forEach(this::deleteTopicLogs);
+            addedOrChanged(before.underway().deleted(), after.underway().deleted()).forEach(this::deleteTopicLogs);
         }
         boolean defaultsChanged = !before.brokerConfigs().equals(after.brokerConfigs());
         if (defaultsChanged || before.topicsById() != after.topicsById()) {
@@ -120,11 +120,11 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
         if (!after.underway().planned().isEmpty() && !before.brokers().equals(after.brokers())) { // The first live replica may have changed.
             createPlannedLogs(after);
         } else if (before.underway() != after.underway()) {
-            createLogs(added(before.underway().planned(), after.underway().planned()), after.brokers());
+            createLogs(addedOrChanged(before.underway().planned(), after.underway().planned()), after.brokers());
         }
     }
 
-    private static List<TopicImage> added(Map<Uuid, TopicImage> before, Map<Uuid, TopicImage> after) {
+    private static List<TopicImage> addedOrChanged(Map<Uuid, TopicImage> before, Map<Uuid, TopicImage> after) {
         return after.values().stream().filter(topic -> before.get(topic.id()) != topic).toList();
     }
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.metadata.MetadataImage;
@@ -26,7 +26,7 @@ import org.milena.broker.replication.TopicMetrics;
  * Appends dead letters at this broker if it leads their partition, and otherwise sends them to the leader. The broker writes with its own rights:
  * WRITE on the topic was checked when the group's config was set. It does not create the topic, which would need CREATE.
  */
-public record RoutedDeadLetterProducer(ReplicaManager replicas, Peers peers, TopicMetrics metrics) implements DeadLetterProducer {
+public record RoutedDeadLetterProducer(ReplicaManager replicas, InterBrokerSender peers, TopicMetrics metrics) implements DeadLetterProducer {
 
     /** The last version that identifies topics by name. */
     private static final short PRODUCE_VERSION = 12;

@@ -29,11 +29,11 @@ public final class CoordinatorMessages {
     /** The operation that a request asks for. Its ordinal is sent on the wire, so the order must not change. */
     enum Action {
         /** Lists the XA branches that are in doubt, or heuristically completed and not yet forgotten. */
-        WAITING,
+        LIST_WAITING_BRANCHES,
         /** Lists the XA branches that are being prepared, in doubt, or decided but not yet completed in all partitions. */
-        UNFINISHED,
+        LIST_UNFINISHED_BRANCHES,
         /** Finds the transactional ids that have the given producer ids, or had them last. */
-        OWNERS,
+        FIND_OWNERS,
         /** Aborts a producer's open transaction, as a client has requested with WriteTxnMarkers. */
         ABORT,
         /** Aborts a transaction that has lost records in a power failure, and fences its producer. */
@@ -47,7 +47,7 @@ public final class CoordinatorMessages {
 
     /**
      * @param partitions   the partitions of {@code __transaction_state} to query
-     * @param producerIds  the producer ids that {@link Action#OWNERS} looks up
+     * @param producerIds  the producer ids that {@link Action#FIND_OWNERS} looks up
      * @param transactions the one transaction that the action applies to; empty for a query
      */
     static Struct request(Action action, Collection<Integer> partitions, Set<Long> producerIds, List<TransactionRecord> transactions) {

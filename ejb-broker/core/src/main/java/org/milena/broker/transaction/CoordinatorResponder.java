@@ -27,7 +27,7 @@ final class CoordinatorResponder {
     CompletableFuture<Struct> handle(Struct request) {
         Action action = CoordinatorMessages.action(request);
         return (switch (action) {
-            case WAITING, UNFINISHED, OWNERS ->
+            case LIST_WAITING_BRANCHES, LIST_UNFINISHED_BRANCHES, FIND_OWNERS ->
                     queries.here(action, CoordinatorMessages.producerIds(request), CoordinatorMessages.partitions(request))
                     .thenApply(CoordinatorMessages::response);
             default -> execute(action, CoordinatorMessages.transactions(request).get(0)).thenApply(CoordinatorMessages::response);

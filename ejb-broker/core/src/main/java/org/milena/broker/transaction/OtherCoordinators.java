@@ -10,7 +10,7 @@ import org.milena.broker.transaction.CoordinatorMessages.Action;
 /** The transaction coordinators of other brokers: the leaders of the other partitions of {@code __transaction_state}. No method blocks. */
 public abstract sealed class OtherCoordinators permits RemoteCoordinators, OtherCoordinators.None {
 
-    /** The instance for a standalone broker, which coordinates every transaction itself. {@link #list} and {@link #execute} always fail. */
+    /** The instance for a standalone broker, which coordinates every transaction itself. {@link #query} and {@link #execute} always fail. */
     public static final OtherCoordinators NONE = new None();
 
     /** Returns the check that a transactional write must pass. It consults the transaction's coordinator, on this broker or on another one. */
@@ -32,10 +32,10 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
      * Returns the transactions that a query finds in partitions of {@code __transaction_state} that another broker coordinates. Fails unless that
      * broker can respond for all of these partitions.
      *
-     * @param action      {@link Action#WAITING}, {@link Action#UNFINISHED} or {@link Action#OWNERS}
-     * @param producerIds the producer ids to look up; used only by {@link Action#OWNERS}
+     * @param action      {@link Action#LIST_WAITING_BRANCHES}, {@link Action#LIST_UNFINISHED_BRANCHES} or {@link Action#FIND_OWNERS}
+     * @param producerIds the producer ids to look up; used only by {@link Action#FIND_OWNERS}
      */
-    abstract CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds);
+    abstract CompletableFuture<List<TransactionRecord>> query(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds);
 
     /** Has the coordinator on the given broker abort, fence, heuristically complete or forget one transaction, and returns the XA result. */
     abstract CompletableFuture<XaAnswer> execute(int broker, Action action, TransactionRecord transaction);
@@ -64,7 +64,7 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
         }
 
         @Override
-        CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds) {
+        CompletableFuture<List<TransactionRecord>> query(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds) {
             return CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
         }
 

@@ -17,13 +17,13 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
 import org.milena.protocol.PrivateApiKey;
 
-/** Reaches the transaction coordinators of a cluster's other brokers through {@link Peers}. */
+/** Reaches the transaction coordinators of a cluster's other brokers through {@link InterBrokerSender}. */
 public final class RemoteCoordinators extends OtherCoordinators {
 
     /** Must be at least 4, the first version of AddPartitionsToTxn that supports batched transactions and {@code verifyOnly}. */
@@ -31,11 +31,12 @@ public final class RemoteCoordinators extends OtherCoordinators {
 
     private final int brokerId;
     private final Supplier<MetadataImage> metadata;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Supplier<CompletableFuture<?>> stateTopicCreator;
 
     /** @param stateTopicCreator creates {@code __transaction_state} if it does not exist, and completes when the metadata image contains it */
-    public RemoteCoordinators(int brokerId, Supplier<MetadataImage> metadata, Peers peers, Supplier<CompletableFuture<?>> stateTopicCreator) {
+    public RemoteCoordinators(int brokerId, Supplier<MetadataImage> metadata, InterBrokerSender peers,
+                              Supplier<CompletableFuture<?>> stateTopicCreator) {
         this.brokerId = brokerId;
         this.metadata = metadata;
         this.peers = peers;
@@ -94,7 +95,7 @@ public final class RemoteCoordinators extends OtherCoordinators {
     }
 
     @Override
-    CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds) {
+    CompletableFuture<List<TransactionRecord>> query(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds) {
         return send(broker, CoordinatorMessages.request(action, partitions, producerIds, List.of())).thenApply(CoordinatorMessages::transactions);
     }
 

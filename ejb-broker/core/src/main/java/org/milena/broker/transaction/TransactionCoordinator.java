@@ -240,7 +240,7 @@ public final class TransactionCoordinator implements TransactionAdmission {
 
     /**
      * Writes markers for a client, such as {@code kafka-transactions abort} that ends what was left behind (rules 15). Where the partition belongs to a
-     * transaction that a coordinator knows, see {@link ClientMarkers}: it ends that itself, all of it. With coordinator epoch
+     * transaction that a coordinator knows, see {@link ClientMarkerWriter}: it ends that itself, all of it. With coordinator epoch
      * {@link BranchCoordinator#OPERATOR_EPOCH} it is an operator's decision on the prepared branch with this producer id and epoch, all of it.
      */
     public CompletableFuture<Map<TopicPartition, Errors>> writeMarkers(long producerId, short producerEpoch, int coordinatorEpoch,
@@ -252,7 +252,7 @@ public final class TransactionCoordinator implements TransactionAdmission {
         List<TopicPartition> here = partitions.stream().filter(partition -> isLedHere(partition, producerId)).toList();
         CompletableFuture<Map<TopicPartition, Errors>> written = here.isEmpty() ? CompletableFuture.completedFuture(Map.of())
                 : branches.overAll(all -> queries.owners(Set.of(producerId), all, false)).thenCompose(owners ->
-                new ClientMarkers(this, markers, new TransactionEnd(producerId, producerEpoch, coordinatorEpoch, commit, transactionVersion))
+                new ClientMarkerWriter(this, markers, new TransactionEnd(producerId, producerEpoch, coordinatorEpoch, commit, transactionVersion))
                         .write(owners.get(producerId), here)).exceptionally(e -> each(here, error(e)));
         return written.thenApply(errors -> {
             Map<TopicPartition, Errors> all = each(partitions, Errors.NOT_LEADER_OR_FOLLOWER);

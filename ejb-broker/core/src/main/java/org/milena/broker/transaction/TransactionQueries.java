@@ -162,8 +162,8 @@ final class TransactionQueries {
      * @param ofOurs     false: the others no coordinator knows any more; fails unless all could say. True: those that are led here say
      */
     CompletableFuture<Map<Long, Owner>> owners(Set<Long> producerIds, int partitions, boolean ofOurs) {
-        CompletableFuture<List<TransactionRecord>> found = !ofOurs ? everywhere(Action.OWNERS, producerIds, partitions)
-                : all(IntStream.range(0, partitions).boxed().toList(), true, shard -> find(shard, Action.OWNERS, producerIds))
+        CompletableFuture<List<TransactionRecord>> found = !ofOurs ? everywhere(Action.FIND_OWNERS, producerIds, partitions)
+                : all(IntStream.range(0, partitions).boxed().toList(), true, shard -> find(shard, Action.FIND_OWNERS, producerIds))
                         .thenApply(TransactionQueries::flat);
         return found.thenApply(all -> {
             Map<Long, Owner> owners = new HashMap<>();
@@ -180,20 +180,20 @@ final class TransactionQueries {
      * @param partitions how many {@code __transaction_state} has
      */
     CompletableFuture<List<RecoveredBranch>> branches(String resourceManager, int partitions) {
-        return everywhere(Action.WAITING, Set.of(), partitions).thenApply(all -> all.stream().map(RecoveredBranch::of).filter(each ->
+        return everywhere(Action.LIST_WAITING_BRANCHES, Set.of(), partitions).thenApply(all -> all.stream().map(RecoveredBranch::of).filter(each ->
                 resourceManager == null || each.branch().resourceManager().equals(resourceManager)).toList());
     }
 
     /** The branches that are just being voted on, in doubt, or decided and not carried out everywhere; fails unless all coordinators could say. */
     CompletableFuture<List<RecoveredBranch>> unfinished(int partitions) {
-        return everywhere(Action.UNFINISHED, Set.of(), partitions).thenApply(all -> all.stream().map(RecoveredBranch::of).toList());
+        return everywhere(Action.LIST_UNFINISHED_BRANCHES, Set.of(), partitions).thenApply(all -> all.stream().map(RecoveredBranch::of).toList());
     }
 
     private CompletableFuture<List<TransactionRecord>> everywhere(Action question, Set<Long> producerIds, int partitions) {
         Map<Integer, List<Integer>> byBroker = IntStream.range(0, partitions).boxed()
                 .collect(Collectors.groupingBy(others::remoteCoordinator));
         List<CompletableFuture<List<TransactionRecord>>> parts = byBroker.entrySet().stream().map(each -> each.getKey() < 0
-                ? here(question, producerIds, each.getValue()) : others.list(each.getKey(), question, each.getValue(), producerIds)).toList();
+                ? here(question, producerIds, each.getValue()) : others.query(each.getKey(), question, each.getValue(), producerIds)).toList();
         return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
                 .thenApply(done -> flat(parts.stream().map(CompletableFuture::join).toList()));
     }
@@ -202,13 +202,15 @@ final class TransactionQueries {
     CompletableFuture<List<TransactionRecord>> here(Action question, Set<Long> producerIds, List<Integer> partitions) {
         CompletableFuture<List<TransactionRecord>> found = all(partitions, false, shard -> find(shard, question, producerIds))
                 .thenApply(TransactionQueries::flat);
-        return !others.canTakeOver() && question != Action.WAITING ? found : found.thenCompose(all -> CompletableFuture.allOf(partitions.stream()
+        return !others.canTakeOver()
+                && question != Action.LIST_WAITING_BRANCHES ? found : found.thenCompose(all -> CompletableFuture.allOf(partitions.stream()
                 .map(flushState::apply).toArray(CompletableFuture[]::new)).thenApply(done -> all));
     }
 
     private static List<TransactionRecord> find(TransactionCoordinatorShard shard, Action question, Set<Long> producerIds) {
-        if (question != Action.OWNERS) {
-            return (question == Action.WAITING ? shard.branches().waiting() : shard.branches().unfinished()).stream().map(RecoveredBranch::record)
+        if (question != Action.FIND_OWNERS) {
+            return (question == Action.LIST_WAITING_BRANCHES ? shard.branches().waiting() : shard.branches().unfinished()).stream()
+                    .map(RecoveredBranch::record)
                     .toList();
         }
         List<TransactionRecord> owners = new ArrayList<>();

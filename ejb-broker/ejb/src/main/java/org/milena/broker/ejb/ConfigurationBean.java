@@ -54,7 +54,7 @@ public class ConfigurationBean implements Configuration {
             parts.put(BrokerConfig.class, config);
         }, () -> { });
         LOG.log(Level.INFO, "Broker {0}, data in {1}, logs in {2}, listening on {3}{4}",
-            LogOpening.needsDatabase(settings) && settings.nodeId().isEmpty() ? "id not assigned yet" : String.valueOf(config.nodeId()),
+            BrokerOpener.needsDatabase(settings) && settings.nodeId().isEmpty() ? "id not assigned yet" : String.valueOf(config.nodeId()),
             settings.dataDirectory(), config.logDirs(), config.listeners(), settings().isEmpty() ? "; all configs at their defaults" : "");
     }
 

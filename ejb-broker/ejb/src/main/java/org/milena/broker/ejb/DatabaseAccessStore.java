@@ -53,8 +53,8 @@ public final class DatabaseAccessStore implements AccessStore {
      * Returns the primary key of a user. A name that release 0.2 cannot store, because it is too long or contains a colon, is replaced by its digest.
      * The digest's prefix contains a colon, so it never collides with a name that is stored as is.
      */
-    private static String key(String name) {
-        return AccessStore.isSimpleName(name) ? name : "sha256:" + digest(name);
+    private static String userKey(String name) {
+        return AccessStore.isNameValidInRelease02(name) ? name : "sha256:" + digest(name);
     }
 
     private static String digest(String text) {
@@ -101,7 +101,7 @@ public final class DatabaseAccessStore implements AccessStore {
 
     @Override
     public long userChangeCount() {
-        return database.last(AccessRepository.USER_CHANGES);
+        return database.last(AccessRepository.USER_CHANGE_COUNTER);
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class DatabaseAccessStore implements AccessStore {
 
     @Override
     public StoredUser update(String name, UnaryOperator<StoredUser> change) {
-        String key = key(name);
+        String key = userKey(name);
         return database.callDurably(entities -> {
             AccessRepository repository = new AccessRepository(entities);
             repository.countUserChange();
@@ -137,10 +137,10 @@ public final class DatabaseAccessStore implements AccessStore {
 
     private static void save(AccessRepository repository, StoredUser user) {
         String name = user.user().name();
-        ConsoleUser stored = repository.findOrCreateUser(key(name));
+        ConsoleUser stored = repository.findOrCreateUser(userKey(name));
         stored.setPermissions(user.user().role().name(), user.user().topics(), user.user().groups());
-        stored.setLogin(user.user().company(), user.password(), user.passwordChangedAt().toEpochMilli());
-        repository.save(new UserCredential(stored.getName(), name, user.id(), user.linked(), user.scram()));
+        stored.setLogin(user.user().company(), user.legacyPasswordHash(), user.passwordChangedAt().toEpochMilli());
+        repository.save(new UserCredential(stored.getName(), name, user.id(), user.linked(), user.scramKeys()));
         if (user.binding() == null) {
             repository.unbind(stored.getName());
         } else {
@@ -152,8 +152,8 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
-    public String secret(String name, String initial) {
-        return database.callDurably(entities -> new AccessRepository(entities).secret(name, initial));
+    public String getOrCreateSecret(String name, String initial) {
+        return database.callDurably(entities -> new AccessRepository(entities).findOrCreateSecret(name, initial));
     }
 
     @Override
@@ -163,7 +163,7 @@ public final class DatabaseAccessStore implements AccessStore {
 
     @Override
     public Map<String, String> secrets(String prefix) {
-        return database.read(entities -> new AccessRepository(entities).secrets(prefix));
+        return database.read(entities -> new AccessRepository(entities).secretsWithPrefix(prefix));
     }
 
     @Override
@@ -192,10 +192,10 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
-    public void add(StoredToken token) {
+    public void addToken(StoredToken token) {
         write(repository -> {
             repository.countUserChange();
-            repository.add(new AccessToken(new AccessToken.Key(key(token.user()), token.token().name()), token.hash(),
+            repository.add(new AccessToken(new AccessToken.Key(userKey(token.user()), token.token().name()), token.hash(),
                 token.token().createdAt().toEpochMilli(), millis(token.token().expiresAt()), millis(token.token().usedAt())));
         });
     }
@@ -204,23 +204,23 @@ public final class DatabaseAccessStore implements AccessStore {
     public void deleteToken(String user, String name) {
         write(repository -> {
             repository.countUserChange();
-            repository.deleteToken(new AccessToken.Key(key(user), name));
+            repository.deleteToken(new AccessToken.Key(userKey(user), name));
         });
     }
 
     @Override
     public void recordTokenUse(String user, String name, Instant at) {
-        write(repository -> repository.tokenUsed(new AccessToken.Key(key(user), name), at.toEpochMilli()));
+        write(repository -> repository.recordTokenUse(new AccessToken.Key(userKey(user), name), at.toEpochMilli()));
     }
 
     // ---- audit trail
 
     @Override
-    public void append(List<AuditedChange> changes) {
-        write(repository -> repository.append(changes.stream().map(DatabaseAccessStore::stored).toList()));
+    public void appendAudit(List<AuditedChange> changes) {
+        write(repository -> repository.append(changes.stream().map(DatabaseAccessStore::toEntity).toList()));
     }
 
-    private static AuditEntry stored(AuditedChange change) {
+    private static AuditEntry toEntity(AuditedChange change) {
         Entry entry = change.entry();
         return new AuditEntry(entry.at().toEpochMilli(), new AuditEntry.Author(entry.user(), entry.address(), entry.origin(), entry.operation()),
             new AuditEntry.Change(entry.subject(), entry.before(), entry.after(), entry.result(), change.topic(), change.group()));
@@ -228,7 +228,7 @@ public final class DatabaseAccessStore implements AccessStore {
 
     @Override
     public long lastAuditId() {
-        return database.last(AccessRepository.AUDIT);
+        return database.last(AccessRepository.AUDIT_COUNTER);
     }
 
     @Override
@@ -245,7 +245,7 @@ public final class DatabaseAccessStore implements AccessStore {
     private List<AuditEntry> find(Query query) {
         long from = query.from() == null ? 0 : query.from().toEpochMilli();
         long until = query.until() == null ? Long.MAX_VALUE : query.until().toEpochMilli();
-        return database.call(entities -> new AccessRepository(entities).audit(query.text(), from, until, query.before(), query.limit()));
+        return database.call(entities -> new AccessRepository(entities).searchAudit(query.text(), from, until, query.before(), query.limit()));
     }
 
     private static Entry entry(AuditEntry found) {

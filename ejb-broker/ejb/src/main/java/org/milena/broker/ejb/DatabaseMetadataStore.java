@@ -51,7 +51,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
 
     @Override
     public Snapshot load() {
-        return database.read(entities -> new MetadataRows(entities).all());
+        return database.read(entities -> new MetadataRows(entities).readSnapshot());
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
     public void countAbove(long changes, long epoch) {
         refuseUnlessDeciding();
         database.callDurably(entities -> {
-            MetadataTransaction.begin(entities, controllerEpoch, lastChange).countAbove(changes, epoch);
+            MetadataTransaction.begin(entities, controllerEpoch, lastChange).raiseCountersAbove(changes, epoch);
             return null;
         });
     }

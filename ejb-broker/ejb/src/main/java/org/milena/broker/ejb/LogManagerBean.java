@@ -19,7 +19,7 @@ import org.milena.broker.api.LogManagement;
 
 /**
  * The logs: opens them, with recovery after an unclean stop; beside the metadata database, where the server starts beans in parallel, and that
- * doesn't have to say first {@linkplain LogOpening which broker this is}.
+ * doesn't have to say first {@linkplain BrokerOpener which broker this is}.
  */
 @Startup
 @Singleton(name = "LogManager")
@@ -37,13 +37,13 @@ public class LogManagerBean implements LogManagement {
     @Resource
     TransactionSynchronizationRegistry transactions;
 
-    private LogOpening opening;
+    private BrokerOpener opening;
 
     @PostConstruct
     void start() {
         FirstThread.run(threads);
-        opening = parts.put(LogOpening.class, new LogOpening(parts, threads, transactions));
-        opening.begin();
+        opening = parts.put(BrokerOpener.class, new BrokerOpener(parts, threads, transactions));
+        opening.openBeforeDatabase();
     }
 
     /** The listener has done it already, unless the start failed half-way. */

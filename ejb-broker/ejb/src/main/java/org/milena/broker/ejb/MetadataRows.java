@@ -36,7 +36,7 @@ record MetadataRows(EntityManager entities) {
     static final String TOPIC = "topic";
 
     /** Returns all topics, all configs and the ids of the deleted topics. */
-    Snapshot all() {
+    Snapshot readSnapshot() {
         Map<String, Map<String, Map<String, String>>> configs = byResource(new ConfigRepository(entities).configs());
         TopicRepository repository = new TopicRepository(entities);
         return new Snapshot(topics(repository.topics(), new PartitionTable(entities).all(), configs), configs, deletedTopicIds());
@@ -79,7 +79,7 @@ record MetadataRows(EntityManager entities) {
     }
 
     private Changes fullSnapshot(long lastChange) {
-        Snapshot snapshot = all();
+        Snapshot snapshot = readSnapshot();
         snapshot.configs().remove(TOPIC);
         return new Changes(lastChange, true, snapshot.topics(), Set.of(), snapshot.configs(), snapshot.deleted());
     }

@@ -77,7 +77,7 @@ final class MetadataTransaction {
     }
 
     /** Raises the change number and the controller epoch above these values, which brokers saw before the database was rolled back. */
-    void countAbove(long changes, long epoch) {
-        controller.countAbove(changes, epoch);
+    void raiseCountersAbove(long changes, long epoch) {
+        controller.advanceCountersPast(changes, epoch);
     }
 }

@@ -27,8 +27,8 @@ public class ReplicaManagerBean implements ReplicaManagement {
 
     @PostConstruct
     void start() {
-        LogOpening logs = parts.get(LogOpening.class);
-        broker = logs.complete();
+        BrokerOpener logs = parts.get(BrokerOpener.class);
+        broker = logs.openAfterDatabase();
         StartPhase.run(parts, "partitions", () -> {
             logs.rejectSecondBroker();
             broker.lead();

@@ -3,7 +3,7 @@ package org.milena.broker.ejb;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.milena.persistence.AccessCopy;
+import org.milena.persistence.AccessDataCopier;
 import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseException;
 import org.milena.persistence.DatabaseSettings;
@@ -24,11 +24,11 @@ final class UserMigration {
      * @param target the metadata database that the broker is configured to use
      */
     static void copyIfNeeded(DatabaseSettings source, Path file, Database target) {
-        if (!Files.exists(file) || !AccessCopy.isNeeded(target)) {
+        if (!Files.exists(file) || !AccessDataCopier.isNeeded(target)) {
             return;
         }
         try (Database database = Database.open(source)) {
-            int users = AccessCopy.run(database, target);
+            int users = AccessDataCopier.copy(database, target);
             LOG.log(Level.INFO, "Copied {0} console users, their tokens and the audit log from {1} to {2}", users, file, target);
         } catch (DatabaseException e) {
             LOG.log(Level.WARNING, "The console users cannot be copied from {0}, so a new administrator is created: {1}", file, e.getMessage());

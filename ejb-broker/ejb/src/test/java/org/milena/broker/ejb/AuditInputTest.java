@@ -64,7 +64,8 @@ class AuditInputTest {
     private static void storesAnyText(DatabaseSettings settings) {
         try (Database database = Database.open(settings)) {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
-            store.append(List.of(everywhere("ä\0ö"), everywhere("ä\ud800ö\udc00"), everywhere("😀".repeat(500_001)), everywhere("\0".repeat(999)),
+            store.appendAudit(List.of(everywhere("ä\0ö"), everywhere("ä\ud800ö\udc00"), everywhere("😀".repeat(500_001)),
+                    everywhere("\0".repeat(999)),
                 everywhere(null)));
             assertThat(store.latestAuditEntries(10)).extracting(AuditedChange::topic).containsExactly(null, "\\u0000".repeat(166) + "\\...",
                 "😀".repeat(498) + "...", "ä\\ud800ö\\udc00", "ä\\u0000ö");

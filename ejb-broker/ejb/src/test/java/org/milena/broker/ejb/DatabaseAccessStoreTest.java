@@ -47,12 +47,12 @@ class DatabaseAccessStoreTest {
             store.save(new StoredUser(new User("anna", Role.VIEWER, List.of(), List.of(), true), null, Instant.EPOCH));
             store.save(ANNA);
             assertThat(store.users()).containsExactly(ANNA);
-            store.add(new StoredToken("anna", "1234", TOKEN));
+            store.addToken(new StoredToken("anna", "1234", TOKEN));
             store.recordTokenUse("anna", "ci", Instant.ofEpochMilli(2));
             assertThat(store.tokens()).containsExactly(new StoredToken("anna", "1234", new Token("ci", TOKEN.createdAt(), null,
                     Instant.ofEpochMilli(2))));
             AuditedChange change = new AuditedChange(ENTRY, "t", "g");
-            store.append(List.of(change, change));
+            store.appendAudit(List.of(change, change));
             assertThat(store.latestAuditEntries(1)).extracting(AuditedChange::topic, AuditedChange::group)
                     .containsExactly(org.assertj.core.groups.Tuple.tuple("t", "g"));
             assertThat(store.searchAudit(new Query("DELETE", Instant.ofEpochMilli(3), null, 2, 10))).containsExactly(ENTRY);
@@ -74,9 +74,9 @@ class DatabaseAccessStoreTest {
         try (Database database = Database.open(own.database())) {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             store.save(user);
-            store.add(token);
+            store.addToken(token);
             assertThat(store.userChangeCount()).isEqualTo(2);
-            assertThat(store.secret("key", "first")).isEqualTo("first");
+            assertThat(store.getOrCreateSecret("key", "first")).isEqualTo("first");
             List.of("job/a", "job/b").forEach(job -> store.updateSecret(job, none -> "1"));
             store.updateSecret("job/a", stored -> stored + "2");
             store.updateSecret("job/b", stored -> null);
@@ -87,7 +87,7 @@ class DatabaseAccessStoreTest {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             assertThat(store.users()).containsExactly(user);
             assertThat(store.tokens()).containsExactly(token);
-            assertThat(store.secret("key", "second")).isEqualTo("first");
+            assertThat(store.getOrCreateSecret("key", "second")).isEqualTo("first");
             assertThat(store.secrets("job/")).isEqualTo(Map.of("job/a", "12"));
             store.deleteUser(name);
             assertThat(database.<List<UserCredential>>call(entities -> new AccessRepository(entities).credentials())).as("by cascade").isEmpty();

@@ -28,7 +28,7 @@ class H2SharedStoreTest extends SharedStoreContract {
     }
 
     @Override
-    protected Access access() {
-        return new Access(new DatabaseMetadataStore(database), members);
+    protected StoreConnection connect() {
+        return new StoreConnection(new DatabaseMetadataStore(database), members);
     }
 }

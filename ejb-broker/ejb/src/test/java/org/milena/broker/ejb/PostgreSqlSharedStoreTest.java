@@ -65,14 +65,14 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
     }
 
     @Override
-    protected Access access() {
+    protected StoreConnection connect() {
         Database database = DATABASES.get(accesses++ % DATABASES.size());
-        return new Access(new DatabaseMetadataStore(database), new DatabaseMemberStore(database));
+        return new StoreConnection(new DatabaseMetadataStore(database), new DatabaseMemberStore(database));
     }
 
     @Test
     void aReaderBehindTheRetainedChangesGetsAFullSnapshot() {
-        Access access = access();
+        StoreConnection access = connect();
         assertThat(access.members().shared()).isTrue();
         TopicRow topic = new TopicRow(Uuid.randomUuid(), "before", false, false, List.of(), Map.of());
         access.metadata().createTopic(topic);
@@ -112,7 +112,7 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
 
     @Test
     void heartbeatsResumeAfterADatabaseRestart() throws Exception {
-        Access access = access();
+        StoreConnection access = connect();
         long incarnation = access.metadata().newIncarnation(50, 0);
         access.members().register(new Member(50, incarnation, 0, Member.State.ACTIVE, List.of(), null, LEVEL));
         access.members().heartbeat(50, incarnation);

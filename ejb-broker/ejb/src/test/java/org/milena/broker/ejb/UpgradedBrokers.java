@@ -83,7 +83,8 @@ final class UpgradedBrokers implements AutoCloseable {
         databases.add(database);
         DatabaseMetadataStore metadata = new DatabaseMetadataStore(database);
         DatabaseMemberStore members = new DatabaseMemberStore(database);
-        int id = new NodeIds(metadata, members, database.toString(), new NioDisk(), settings.dataDirectory(), settings.brokerConfig().logDirs())
+        int id = new NodeIdResolver(metadata, members, database.toString(), new NioDisk(), settings.dataDirectory(),
+                settings.brokerConfig().logDirs())
                 .choose(settings.nodeId());
         Broker broker = new Broker(new BrokerEnvironment(settings.brokerConfig(id), new JvmPlatform(Thread::new, clock, new NioDisk()),
                 () -> metadata, () -> Optional.<MemberStore>of(members).filter(MemberStore::shared), null));

@@ -90,17 +90,17 @@ public final class Brokers implements AutoCloseable {
         return running.get(id);
     }
 
-    List<EmbeddedBroker> all() {
+    List<EmbeddedBroker> runningBrokers() {
         return List.copyOf(running.values());
     }
 
     /** Returns client properties for the running brokers. {@code extra} holds further properties as alternating keys and values. */
     public Properties properties(String... extra) {
-        return EmbeddedBroker.clientProperties(all().stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(",")), extra);
+        return EmbeddedBroker.clientProperties(runningBrokers().stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(",")), extra);
     }
 
     /** Creates a topic with three partitions, of which each broker leads one. */
-    public void create(String topic) throws Exception {
+    public void createTopic(String topic) throws Exception {
         try (Admin admin = Admin.create(properties())) {
             admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))))).all()
                     .get(TIMEOUT_S, TimeUnit.SECONDS);
@@ -109,11 +109,11 @@ public final class Brokers implements AutoCloseable {
 
     /** The metadata images of all running brokers. */
     private List<MetadataImage> images() {
-        return all().stream().map(broker -> broker.broker().metadata().image()).toList();
+        return runningBrokers().stream().map(broker -> broker.broker().metadata().image()).toList();
     }
 
     /** Waits until all running brokers agree on the partition's leader and that leader is running, and returns its id. */
-    public int leader(String topic, int partition) {
+    public int awaitLeader(String topic, int partition) {
         Wait.until(topic + "-" + partition + " has a leader",
                 () -> images().stream().map(image -> leader(image, topic, partition)).distinct().count() == 1
                 && running.containsKey(leader(images().get(0), topic, partition)));

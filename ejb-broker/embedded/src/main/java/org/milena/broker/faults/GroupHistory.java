@@ -17,19 +17,19 @@ final class GroupHistory {
     /** The member that owned a partition in one generation or member epoch, and the lowest and highest offsets that it committed then. */
     private static final class Generation {
         private final String member;
-        private long first;
-        private long last;
+        private long lowestCommit;
+        private long highestCommit;
 
         private Generation(String member, long offset) {
             this.member = member;
-            this.first = offset;
-            this.last = offset;
+            this.lowestCommit = offset;
+            this.highestCommit = offset;
         }
     }
 
     private static final class Partition {
         /** Maps each offset that was read to the number of its record. {@link AcknowledgedOffsets} serves only as a growable array here. */
-        private final AcknowledgedOffsets read = new AcknowledgedOffsets();
+        private final AcknowledgedOffsets numbersByOffset = new AcknowledgedOffsets();
         private final Map<Integer, Generation> generations = new TreeMap<>();
         /** The offset whose commit was acknowledged last. */
         private long committed;
@@ -60,7 +60,7 @@ final class GroupHistory {
         }
 
         /** Records that the member has read the record with this offset and number. A read out of order is reported later, by {@link #verify}. */
-        void read(long offset, int number) {
+        void recordRead(long offset, int number) {
             synchronized (GroupHistory.this) {
                 if (!begun && offset < next) {
                     readViolations.add(member + " begins partition " + partition + " at " + offset + ", and " + next + " had been committed");
@@ -69,24 +69,24 @@ final class GroupHistory {
                 }
                 begun = true;
                 next = offset + 1;
-                partitions.get(partition).read.put((int) offset, number);
+                partitions.get(partition).numbersByOffset.put((int) offset, number);
             }
         }
     }
 
     /** Starts tracking a member's reads of a partition. Must be called when the partition is assigned to the member. */
-    synchronized Session begin(int partition, String member) {
+    synchronized Session beginSession(int partition, String member) {
         return new Session(partition, member);
     }
 
     /** Records an acknowledged commit whose generation is unknown. Such a commit is not checked for ownership conflicts. */
-    synchronized void committed(int partition, long offset) {
+    synchronized void recordCommit(int partition, long offset) {
         partitions.get(partition).committed = offset;
     }
 
     /** Records an acknowledged commit of a member whose generation or member epoch was the same before and after the commit. */
-    synchronized void committed(int partition, long offset, int generation, String member) {
-        committed(partition, offset);
+    synchronized void recordCommit(int partition, long offset, int generation, String member) {
+        recordCommit(partition, offset);
         Generation known = partitions.get(partition).generations.putIfAbsent(generation, new Generation(member, offset));
         if (known == null) {
             return;
@@ -94,12 +94,12 @@ final class GroupHistory {
         if (!known.member.equals(member)) {
             ownershipConflicts.add("Both " + known.member + " and " + member + " own partition " + partition + " in generation " + generation);
         }
-        known.first = Math.min(known.first, offset);
-        known.last = Math.max(known.last, offset);
+        known.lowestCommit = Math.min(known.lowestCommit, offset);
+        known.highestCommit = Math.max(known.highestCommit, offset);
     }
 
     /** Returns the offset whose commit was acknowledged last. */
-    synchronized long committed(int partition) {
+    synchronized long committedOffset(int partition) {
         return partitions.get(partition).committed;
     }
 
@@ -109,11 +109,12 @@ final class GroupHistory {
         for (int partition = 0; partition < partitions.size(); partition++) {
             long last = 0;
             for (Map.Entry<Integer, Generation> each : partitions.get(partition).generations.entrySet()) {
-                if (each.getValue().first < last) {
-                    all.add("Generation " + each.getKey() + " commits " + each.getValue().first + " of partition " + partition + ", and one before "
+                if (each.getValue().lowestCommit < last) {
+                    all.add("Generation " + each.getKey() + " commits " + each.getValue().lowestCommit + " of partition " + partition
+                            + ", and one before "
                             + last);
                 }
-                last = Math.max(last, each.getValue().last);
+                last = Math.max(last, each.getValue().highestCommit);
             }
         }
         return all;
@@ -130,7 +131,7 @@ final class GroupHistory {
         List<Integer> skipped = new ArrayList<>();
         for (int number = 0; number < recordCount; number++) {
             long offset = sent.get(number);
-            if (offset >= 0 && partitions.get(number % partitions.size()).read.get((int) offset) != number) {
+            if (offset >= 0 && partitions.get(number % partitions.size()).numbersByOffset.get((int) offset) != number) {
                 skipped.add(number);
             }
         }

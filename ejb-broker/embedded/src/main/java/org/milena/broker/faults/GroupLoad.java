@@ -131,13 +131,13 @@ public final class GroupLoad implements AutoCloseable {
 
             @Override
             public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
-                assigned.forEach(partition -> sessions.put(partition.partition(), history.begin(partition.partition(), member)));
+                assigned.forEach(partition -> sessions.put(partition.partition(), history.beginSession(partition.partition(), member)));
             }
         });
         for (int poll = 0; poll < polls && !stopping; poll++) {
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
-                sessions.get(record.partition()).read(record.offset(), Integer.parseInt(new String(record.value())));
+                sessions.get(record.partition()).recordRead(record.offset(), Integer.parseInt(new String(record.value())));
                 offsets.put(new TopicPartition(topic, record.partition()), new OffsetAndMetadata(record.offset() + 1));
                 recordsRead.incrementAndGet();
             }
@@ -157,9 +157,9 @@ public final class GroupLoad implements AutoCloseable {
         boolean sameGeneration = before.generationId() == consumer.groupMetadata().generationId();
         offsets.forEach((partition, offset) -> {
             if (sameGeneration) {
-                history.committed(partition.partition(), offset.offset(), before.generationId(), member);
+                history.recordCommit(partition.partition(), offset.offset(), before.generationId(), member);
             } else {
-                history.committed(partition.partition(), offset.offset());
+                history.recordCommit(partition.partition(), offset.offset());
             }
         });
     }
@@ -203,7 +203,7 @@ public final class GroupLoad implements AutoCloseable {
 
     private boolean hasCommitted(long[] offsets) {
         for (int partition = 0; partition < offsets.length; partition++) {
-            if (history.committed(partition) < offsets[partition]) {
+            if (history.committedOffset(partition) < offsets[partition]) {
                 return false;
             }
         }

@@ -39,7 +39,7 @@ final class ReplicaLogReader implements Closeable {
         try (Stream<Path> files = Files.list(logDir.resolve(partition.toString()))) {
             files.filter(file -> file.getFileName().toString().matches(SEGMENT_FILE_PATTERN)).sorted().forEach(segments::add);
         }
-        next();
+        nextBatch();
     }
 
     /** Returns the id of the broker that holds this replica. */
@@ -64,11 +64,11 @@ final class ReplicaLogReader implements Closeable {
         return record;
     }
 
-    /** Advances to the next record, or to the first one on the first call. Do not mix this method with calls of {@link #next}. */
+    /** Advances to the next record, or to the first one on the first call. Do not mix this method with calls of {@link #nextBatch}. */
     void nextRecord() throws IOException {
         while (batch != null && (records == null || !records.hasNext())) {
             if (records != null) {
-                next();
+                nextBatch();
             }
             records = batch == null ? null : batch.iterator();
         }
@@ -76,7 +76,7 @@ final class ReplicaLogReader implements Closeable {
     }
 
     /** Advances to the next batch. */
-    void next() throws IOException {
+    void nextBatch() throws IOException {
         do {
             while (!batches.hasNext() && !segments.isEmpty()) {
                 close();

@@ -106,7 +106,7 @@ public final class ReplicaVerifier {
                 }
                 next = first.batch().nextOffset();
                 for (ReplicaLogReader replica : replicas) {
-                    replica.next();
+                    replica.nextBatch();
                 }
             }
             return compared;

@@ -53,23 +53,23 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
 public abstract class SharedStoreContract {
 
     /** One broker's connection to the shared store. */
-    public record Access(MetadataStore metadata, MemberStore members) {
+    public record StoreConnection(MetadataStore metadata, MemberStore members) {
     }
 
     /** Returns a connection to the same store for another broker. */
-    protected abstract Access access();
+    protected abstract StoreConnection connect();
 
     /** The feature level of all test brokers. The tests share a store, whose level another test may have raised to this value. */
     protected static final int LEVEL = 9;
 
     /** The connections of two brokers to the same store. */
-    private Access a;
-    private Access b;
+    private StoreConnection a;
+    private StoreConnection b;
 
     @BeforeEach
     void open() {
-        a = access();
-        b = access();
+        a = connect();
+        b = connect();
         a.metadata.clusterId("cluster");
     }
 
@@ -85,12 +85,12 @@ public abstract class SharedStoreContract {
     }
 
     /** Returns the number of the latest change in the store, whichever broker made it. */
-    private static long lastChange(Access access) {
+    private static long lastChange(StoreConnection access) {
         return access.metadata.changesSince(0).changes();
     }
 
     /** Registers a new incarnation of the broker. */
-    private static Member startBroker(Access access, int id) {
+    private static Member startBroker(StoreConnection access, int id) {
         Member member = new Member(id, access.metadata.newIncarnation(id, 0), 0, Member.State.STARTING, List.of(), null, LEVEL);
         access.members.register(member);
         return member;
@@ -225,7 +225,7 @@ public abstract class SharedStoreContract {
     }
 
     /** Makes the broker the controller, and returns the new controller epoch. */
-    private static long takeControl(Access access, Member member) {
+    private static long takeControl(StoreConnection access, Member member) {
         long epoch = access.members.takeControl(member.id(), member.incarnation(), access.members.heartbeat(member.id(), member.incarnation())
                 .controllerEpoch());
         access.metadata.decideAs(epoch);
@@ -233,7 +233,7 @@ public abstract class SharedStoreContract {
     }
 
     /** Returns one call of each method that changes metadata. */
-    private static List<ThrowingCallable> allKindsOfChanges(Access access, TopicRow topic, TopicRow deleted) {
+    private static List<ThrowingCallable> allKindsOfChanges(StoreConnection access, TopicRow topic, TopicRow deleted) {
         return List.of(
             () -> access.metadata.createTopic(topic(Map.of())),
             () -> access.metadata.deleteTopic(topic.id()),
@@ -322,14 +322,14 @@ public abstract class SharedStoreContract {
     @Test
     void exactlyOneCompetingBrokerBecomesTheController() throws Exception {
         int brokers = 3;
-        List<Access> accesses = new ArrayList<>(List.of(a, b, access()));
+        List<StoreConnection> accesses = new ArrayList<>(List.of(a, b, connect()));
         ExecutorService threads = Executors.newFixedThreadPool(brokers);
         try {
             for (int round = 0; round < 10; round++) {
                 CyclicBarrier barrier = new CyclicBarrier(brokers);
                 List<Future<Long>> epochs = new ArrayList<>();
                 for (int i = 0; i < brokers; i++) {
-                    Access access = accesses.get(i);
+                    StoreConnection access = accesses.get(i);
                     Member member = startBroker(access, i + 1);
                     epochs.add(threads.submit(() -> {
                         long seen = access.members.heartbeat(member.id(), member.incarnation()).controllerEpoch();
@@ -434,7 +434,7 @@ public abstract class SharedStoreContract {
         private final Set<Uuid> partiallyRead = new HashSet<>();
         private long position;
 
-        void read(Access access) {
+        void read(StoreConnection access) {
             Changes changes = access.metadata.changesSince(position);
             assertThat(changes.changes()).isGreaterThanOrEqualTo(position);
             if (changes.whole()) {
@@ -459,13 +459,13 @@ public abstract class SharedStoreContract {
         int rounds = 15;
         ExecutorService threads = Executors.newFixedThreadPool(writers);
         Reader reader = new Reader();
-        Access reading = access();
+        StoreConnection reading = connect();
         try {
             Set<Uuid> earlier = new HashSet<>(reading.metadata.load().topics().stream().map(TopicRow::id).toList());
             reader.position = lastChange(reading);
             List<Future<Void>> writing = new ArrayList<>();
             for (int i = 0; i < writers; i++) {
-                Access access = access();
+                StoreConnection access = connect();
                 writing.add(threads.submit((Callable<Void>) () -> {
                     for (int round = 0; round < rounds; round++) {
                         TopicRow topic = topic(Map.of("a", "0", "b", "0"));

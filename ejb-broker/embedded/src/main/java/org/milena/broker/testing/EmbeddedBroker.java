@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.BiFunction;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
-import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.Endpoint;
@@ -74,22 +74,22 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, ThreadFactory threads, BrokerClock clock,
                                         Disk disk, MemberStore members) {
-        return start(dataDir, store, settings, new TestPlatform(threads, clock, disk), members, InMemoryAccessStore.withAdministrator("anna"));
+        return start(dataDir, store, settings, new TestPlatform(threads, clock, disk), members, FaultyAccessStore.withAdministrator("anna"));
     }
 
     /** Keeps the users and the service logins across a restart with the same {@code users}. */
-    public static EmbeddedBroker startWithUsers(Path dataDir, MetadataStore store, Map<String, String> settings, InMemoryAccessStore users) {
+    public static EmbeddedBroker startWithUsers(Path dataDir, MetadataStore store, Map<String, String> settings, FaultyAccessStore users) {
         return start(dataDir, store, settings, new TestPlatform(Thread::new, BrokerClock.SYSTEM, new UnsyncedDisk()), null, users);
     }
 
     /** The brokers that share {@code users} accept the same users and service logins. */
     public static EmbeddedBroker startMemberWithUsers(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings,
-                                                      InMemoryAccessStore users) {
+                                                      FaultyAccessStore users) {
         return start(dataDir, store, settings, new TestPlatform(Thread::new, BrokerClock.SYSTEM, new UnsyncedDisk()), store, users);
     }
 
     private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, TestPlatform platform, MemberStore members,
-                                        InMemoryAccessStore users) {
+                                        FaultyAccessStore users) {
         Map<String, String> all = new HashMap<>(Map.of("milena.data.dir", dataDir.toString(), "listeners", "PLAINTEXT://127.0.0.1:0",
                 "group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "5", "transaction.state.log.num.partitions", "5",
                 "group.consumer.assignment.interval.ms", "0"));
@@ -107,11 +107,11 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Does what the singleton beans do in an application server. The only user is the administrator {@code anna}. */
     public static void startAllStages(Broker broker) {
-        startAllStages(broker, InMemoryAccessStore.withAdministrator("anna"));
+        startAllStages(broker, FaultyAccessStore.withAdministrator("anna"));
     }
 
     /** @param users the brokers of a cluster may share them */
-    public static void startAllStages(Broker broker, InMemoryAccessStore users) {
+    public static void startAllStages(Broker broker, FaultyAccessStore users) {
         BrokerStages.startAll(broker, users);
     }
 

@@ -65,7 +65,7 @@ public class MemoryAccessStore implements AccessStore {
     }
 
     @Override
-    public synchronized String secret(String name, String initial) {
+    public synchronized String getOrCreateSecret(String name, String initial) {
         checkAvailable();
         return secrets.computeIfAbsent(name, key -> initial);
     }
@@ -97,7 +97,7 @@ public class MemoryAccessStore implements AccessStore {
     }
 
     @Override
-    public synchronized void add(StoredToken token) {
+    public synchronized void addToken(StoredToken token) {
         checkAvailable();
         tokens.put(token.hash(), token);
         userChanges++;
@@ -118,7 +118,7 @@ public class MemoryAccessStore implements AccessStore {
     }
 
     @Override
-    public synchronized void append(List<AuditedChange> changes) {
+    public synchronized void appendAudit(List<AuditedChange> changes) {
         checkAvailable();
         for (AuditedChange change : changes) {
             Entry entry = change.entry();

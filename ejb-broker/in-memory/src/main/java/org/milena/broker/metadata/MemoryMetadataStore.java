@@ -124,13 +124,13 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         }
     }
 
-    private long countChange() {
+    private long nextChangeNumber() {
         lastChange = ++data.changes;
         return lastChange;
     }
 
     private void recordChange(Uuid topic) {
-        data.topicChanges.put(topic, countChange());
+        data.topicChanges.put(topic, nextChangeNumber());
     }
 
     private void put(TopicRow row) {
@@ -267,7 +267,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         synchronized (data) {
             checkMayWrite();
             if (data.deleted.removeAll(ids)) {
-                countChange();
+                nextChangeNumber();
             }
         }
     }
@@ -350,7 +350,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
                 return;
             }
             data.configs.computeIfAbsent(type, t -> new HashMap<>()).compute(name, (n, old) -> withChanges(old == null ? Map.of() : old, changes));
-            long change = countChange();
+            long change = nextChangeNumber();
             if (type.equals(AclMetadata.TYPE)) {
                 changes.keySet().forEach(key -> data.aclChanges.put(key, change));
             } else {
@@ -430,7 +430,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     }
 
     /** Returns the broker's registration, or throws if this incarnation is not the registered one. */
-    private Member member(int broker, long incarnation) {
+    private Member requireRegistered(int broker, long incarnation) {
         Member member = data.members.get(broker);
         if (member == null || member.incarnation() != incarnation) {
             throw new StaleBrokerEpochException("Incarnation " + incarnation + " of broker " + broker + " is no longer registered");
@@ -463,7 +463,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     public ClusterView heartbeat(int broker, long incarnation) {
         synchronized (data) {
             checkAvailable();
-            Member member = member(broker, incarnation);
+            Member member = requireRegistered(broker, incarnation);
             data.members.put(broker, withHeartbeats(member, member.heartbeats() + 1));
             return currentView();
         }
@@ -473,7 +473,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     public long takeControl(int broker, long incarnation, long expectedEpoch) {
         synchronized (data) {
             checkAvailable();
-            member(broker, incarnation);
+            requireRegistered(broker, incarnation);
             if (data.controllerEpoch != expectedEpoch) {
                 return 0;
             }

@@ -84,7 +84,8 @@ public final class ContentReader {
             return null;
         }
         if (decoded.format() == Format.HEX) {
-            return hexDump(Arrays.copyOf(content.bytes(), Math.min(content.size(), BYTES_PER_LINE))) + (content.size() > BYTES_PER_LINE ? " …" : "");
+            return hexDump(Arrays.copyOf(content.bytes(), Math.min(content.size(), BYTES_PER_LINE)))
+                    + (content.size() > BYTES_PER_LINE ? " …" : "");
         }
         // Only a prefix is processed. It is several times the requested length, because collapsing whitespace and decoding escapes shorten it.
         String text = decoded.text().substring(0, Math.min(decoded.text().length(), 8 * length));
@@ -233,12 +234,12 @@ public final class ContentReader {
 
     /**
      * Returns the value that a filter expression sees: a {@code Long} or a UUID string if {@code format} requests one and the content fits it, and
-     * otherwise the same as {@link #value(Content)}.
+     * otherwise the same as {@link #filterValue(Content)}.
      */
-    public Object value(Content content, Format format) {
+    public Object filterValue(Content content, Format format) {
         DecodedContent decoded = format == Format.LONG || format == Format.INTEGER || format == Format.UUID ? decode(content, format) : null;
         if (decoded == null || decoded.text() == null || decoded.problem() != null) {
-            return value(content);
+            return filterValue(content);
         }
         return format == Format.UUID ? decoded.text() : (Object) Long.valueOf(decoded.text());
     }
@@ -247,7 +248,7 @@ public final class ContentReader {
      * Returns the value that a filter expression sees: a map for an object, a list for an array, a string for other text, and bytes for binary
      * content. Text that is a JSON number or literal remains a string, so that the key 42 equals "42".
      */
-    public Object value(Content content) {
+    public Object filterValue(Content content) {
         if (content.isNull()) {
             return null;
         }

@@ -114,7 +114,7 @@ public final class ContentWriter {
     }
 
     /** Converts bytes to editable text, from which {@link #write} restores them. {@code format} must be the result of {@link #formatFor}. */
-    public static String text(byte[] bytes, Format format) {
+    public static String editableText(byte[] bytes, Format format) {
         return bytes == null ? "" : new ContentReader(null).originalText(Content.of(bytes), format);
     }
 }

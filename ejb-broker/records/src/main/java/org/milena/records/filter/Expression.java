@@ -137,13 +137,13 @@ final class Expression {
     private Object variable(String name, int partition, StoredRecord stored) {
         switch (name) {
             case "key":
-                return celValue(reader.value(Content.ofKey(stored), filter.keyFormat()));
+                return celValue(reader.filterValue(Content.ofKey(stored), filter.keyFormat()));
             case "value":
-                return celValue(reader.value(Content.ofValue(stored), filter.valueFormat()));
+                return celValue(reader.filterValue(Content.ofValue(stored), filter.valueFormat()));
             case "headers":
                 Map<String, Object> headers = new HashMap<>();
                 for (Header header : stored.headers()) {
-                    headers.put(header.name(), celValue(reader.value(Content.of(header))));
+                    headers.put(header.name(), celValue(reader.filterValue(Content.of(header))));
                 }
                 return headers;
             case "offset":

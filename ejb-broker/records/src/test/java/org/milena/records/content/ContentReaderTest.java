@@ -81,16 +81,16 @@ class ContentReaderTest {
     void deeplyNestedJsonIsTreatedAsText() {
         assertThat(decodeAuto("[".repeat(500_000)).format()).isEqualTo(Format.TEXT);
         assertThat(decodeAuto("[".repeat(1000) + "]".repeat(1000)).format()).isEqualTo(Format.TEXT);
-        assertThat(reader.value(Content.of(bytes("[".repeat(1000) + "]".repeat(1000))))).isInstanceOf(String.class);
+        assertThat(reader.filterValue(Content.of(bytes("[".repeat(1000) + "]".repeat(1000))))).isInstanceOf(String.class);
     }
 
     @Test
     void expressionsSeeJsonAsValuesAndNumbersInTextAsText() {
-        assertThat(reader.value(Content.of(bytes(" {\"a\":[1,2.5,null,1e999,99999999999999999999]}"))))
+        assertThat(reader.filterValue(Content.of(bytes(" {\"a\":[1,2.5,null,1e999,99999999999999999999]}"))))
                 .isEqualTo(Map.of("a", Arrays.asList(1L, 2.5, null, Double.POSITIVE_INFINITY, 1e20)));
-        assertThat(reader.value(Content.of(bytes("42")))).isEqualTo("42");
-        assertThat(reader.value(Content.of(bytes("[1] and more")))).isEqualTo("[1] and more");
-        assertThat(reader.value(Content.of(new byte[] {0, 1}))).isEqualTo(new byte[] {0, 1});
+        assertThat(reader.filterValue(Content.of(bytes("42")))).isEqualTo("42");
+        assertThat(reader.filterValue(Content.of(bytes("[1] and more")))).isEqualTo("[1] and more");
+        assertThat(reader.filterValue(Content.of(new byte[] {0, 1}))).isEqualTo(new byte[] {0, 1});
     }
 
     @Test

@@ -40,7 +40,7 @@ class ContentWriterTest {
     void bytesSurviveARoundTripThroughEditableText() {
         for (byte[] bytes : new byte[][] {bytes("{\"a\":1}\n"), bytes("a\r\nb"), {0, 1, -1}, {}, {-1, 0, 0, 1}, new byte[8]}) {
             Format format = ContentWriter.formatFor(bytes);
-            assertThat(ContentWriter.write(ContentWriter.text(bytes, format), format)).isEqualTo(bytes);
+            assertThat(ContentWriter.write(ContentWriter.editableText(bytes, format), format)).isEqualTo(bytes);
         }
         for (String lostInATextArea : new String[] {"\nfirst line", "8=FIX.4.4\u00019=12", "\ufeffwith a mark", "text \uffff"}) {
             assertThat(ContentWriter.formatFor(bytes(lostInATextArea))).isEqualTo(Format.BASE64);

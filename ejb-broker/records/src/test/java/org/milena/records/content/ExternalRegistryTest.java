@@ -113,7 +113,7 @@ class ExternalRegistryTest {
                     "currency": "EUR"
                   }
                 }""", "Avro, schema 7", null));
-        assertThat(reader.value(order)).isInstanceOfSatisfying(Map.class, value -> assertThat(value.get("id")).isEqualTo(5L));
+        assertThat(reader.filterValue(order)).isInstanceOfSatisfying(Map.class, value -> assertThat(value.get("id")).isEqualTo(5L));
         assertThat(requestedPaths).as("each schema is requested once").hasSize(2);
     }
 
@@ -137,7 +137,7 @@ class ExternalRegistryTest {
 
         assertThat(reader.decodeForDisplay(content, Format.AUTO))
                 .isEqualTo(new DecodedContent(Format.SCHEMA, "{\n  \"a\": 1\n}", "JSON Schema, schema 8", null));
-        assertThat(reader.value(content)).isEqualTo(Map.of("a", 1L));
+        assertThat(reader.filterValue(content)).isEqualTo(Map.of("a", 1L));
     }
 
     @Test
@@ -292,7 +292,7 @@ class ExternalRegistryTest {
 
         assertThat(reader.decode(content, Format.AUTO))
                 .isEqualTo(new DecodedContent(Format.JSON, "{\"a\":1}", null, "The schema registry has no schema 6"));
-        assertThat(reader.value(content)).isEqualTo(Map.of("a", 1L));
+        assertThat(reader.filterValue(content)).isEqualTo(Map.of("a", 1L));
     }
 
     @Test

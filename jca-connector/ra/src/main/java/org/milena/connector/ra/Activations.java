@@ -93,7 +93,7 @@ final class Activations implements AutoCloseable {
         Receiver receiver = Receiver.ofBean(factory);
         inApplication(receiver, () -> {
             ListenerConfig.override(spec, factory.getEndpointClass());
-            spec.setTopics(DeclaredTopics.resolveNames(spec.getTopics(),
+            spec.setTopics(TopicNameResolver.resolveNames(spec.getTopics(),
                     PayaraTopics.declareForActivation(factory, (MilenaResourceAdapter) spec.getResourceAdapter())));
             return activate(receiver, spec, spec.startsPaused());
         });

@@ -173,11 +173,11 @@ class DeclaredTopicTest {
 
     @Test
     void beansReferToTopicsByKafkaNameOrJndiName() throws Exception {
-        assertThat(DeclaredTopics.resolveNames(null, Map.of())).isNull();
-        assertThat(DeclaredTopics.resolveNames("orders, returns", Map.of())).isEqualTo("orders, returns");
-        assertThat(DeclaredTopics.resolveNames("orders, java:app/returns", Map.of("java:app/returns", topic("back", null, null))))
+        assertThat(TopicNameResolver.resolveNames(null, Map.of())).isNull();
+        assertThat(TopicNameResolver.resolveNames("orders, returns", Map.of())).isEqualTo("orders, returns");
+        assertThat(TopicNameResolver.resolveNames("orders, java:app/returns", Map.of("java:app/returns", topic("back", null, null))))
                 .isEqualTo("orders,back");
-        assertThatThrownBy(() -> DeclaredTopics.resolveNames("orders, java:app/returns", Map.of())).isInstanceOf(ResourceException.class)
+        assertThatThrownBy(() -> TopicNameResolver.resolveNames("orders, java:app/returns", Map.of())).isInstanceOf(ResourceException.class)
                 .hasMessage("topics: no declared topic has the JNDI name java:app/returns. Declare it on the bean or in the bean's module");
     }
 }

@@ -133,7 +133,8 @@ public class ConnectorForm {
         } else {
             connectors.update(existing, config);
         }
-        notices.done(ConnectTexts.of(existing == null ? "done.created" : "done.updated", getName()), CurrentUrl.of("connector", "name", getName()));
+        notices.addAndRedirect(ConnectTexts.of(existing == null ? "done.created" : "done.updated", getName()),
+                CurrentUrl.of("connector", "name", getName()));
     }
 
     /**

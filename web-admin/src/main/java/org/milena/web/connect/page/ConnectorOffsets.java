@@ -48,11 +48,11 @@ public class ConnectorOffsets {
             case "save" -> {
                 List<Offset> changes = OffsetEdits.read(form, connector.isSink());
                 connectors.alterOffsets(name, changes);
-                notices.done(ConnectTexts.of("done.offsets", changes.size()), page);
+                notices.addAndRedirect(ConnectTexts.of("done.offsets", changes.size()), page);
             }
             case "reset" -> {
                 connectors.run(Command.RESET_OFFSETS, name);
-                notices.done(ConnectTexts.of("done.RESET_OFFSETS", name), page);
+                notices.addAndRedirect(ConnectTexts.of("done.RESET_OFFSETS", name), page);
             }
             default -> {
                 // Only shows the page.

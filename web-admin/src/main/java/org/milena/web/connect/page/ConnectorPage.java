@@ -49,12 +49,12 @@ public class ConnectorPage {
         String page = CurrentUrl.of("connector", "name", connector.name());
         if (task != null && task.matches("\\d{1,9}")) {
             connectors.restartTask(connector.name(), Integer.parseInt(task));
-            notices.done(ConnectTexts.of("done.task", task), page);
+            notices.addAndRedirect(ConnectTexts.of("done.task", task), page);
             return;
         }
         CONTROLS.stream().filter(command -> command.name().equals(pressed)).findFirst().ifPresent(command -> {
             connectors.run(command, connector.name());
-            notices.done(ConnectTexts.of("done." + command, connector.name()), page);
+            notices.addAndRedirect(ConnectTexts.of("done." + command, connector.name()), page);
         });
     }
 
@@ -64,7 +64,7 @@ public class ConnectorPage {
             throw new InputException(ConnectTexts.of("delete.unconfirmed"));
         }
         connectors.run(Command.DELETE, name);
-        notices.done(ConnectTexts.of("done.DELETE", name), CurrentUrl.of("connectors"));
+        notices.addAndRedirect(ConnectTexts.of("done.DELETE", name), CurrentUrl.of("connectors"));
     }
 
     /** Null if it could not be loaded. */

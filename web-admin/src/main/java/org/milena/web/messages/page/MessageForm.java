@@ -102,11 +102,11 @@ public class MessageForm {
         partition = String.valueOf(original.getMessage().partition());
         String keyJson = keySchema.fill(topic, Content.ofKey(stored), schemas);
         keyFormat = keyJson != null ? Format.SCHEMA : ContentWriter.formatFor(stored.key());
-        key = keyJson != null ? keyJson : ContentWriter.text(stored.key(), keyFormat);
+        key = keyJson != null ? keyJson : ContentWriter.editableText(stored.key(), keyFormat);
         emptyKey = stored.keyBytes() == 0;
         String valueJson = valueSchema.fill(topic, Content.ofValue(stored), schemas);
         valueFormat = valueJson != null ? Format.SCHEMA : ContentWriter.formatFor(stored.value());
-        value = valueJson != null ? valueJson : ContentWriter.text(stored.value(), valueFormat);
+        value = valueJson != null ? valueJson : ContentWriter.editableText(stored.value(), valueFormat);
         tombstone = stored.value() == null;
         headers = HeaderLines.write(stored.headers());
     }
@@ -142,7 +142,7 @@ public class MessageForm {
         byte[] valueBytes = tombstone ? null : encode(RecordPart.VALUE, value, valueFormat, valueSchema, sentHeaders);
         NewRecord message = new NewRecord(partitionIn(name), null, keyBytes, valueBytes, sentHeaders);
         SentRecord sent = Await.result(records.send(me.caller(), name, message));
-        notices.done(Texts.of(TEXTS, "produce.done", sent.partition(), sent.offset()),
+        notices.addAndRedirect(Texts.of(TEXTS, "produce.done", sent.partition(), sent.offset()),
                 CurrentUrl.of("messages", "topic", name, "show", sent.partition() + ":" + sent.offset()));
     }
 

@@ -213,8 +213,8 @@ public class MessageList {
         }
         List<String> remarks = new ArrayList<>();
         if (tail != null) {
-            addRemark(remarks, tail.skipped(), "skipped.live");
-            addRemark(remarks, tail.unavailable(), "skipped.partitions");
+            addRemark(remarks, tail.skippedOffsets(), "skipped.live");
+            addRemark(remarks, tail.unavailablePartitions(), "skipped.partitions");
         } else {
             remarks.addAll(progress.problems());
             addRemark(remarks, progress.shortened() ? total : 0, "skipped.memory");

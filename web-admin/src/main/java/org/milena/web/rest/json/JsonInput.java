@@ -123,7 +123,7 @@ public final class JsonInput {
     }
 
     private static Object record(String path, JsonObject object, Class<?> type) {
-        Components components = Components.of(type);
+        RecordComponents components = RecordComponents.of(type);
         object.keySet().stream().filter(name -> !components.has(name)).findFirst().ifPresent(name -> {
             throw new InvalidFieldException(childPath(path, name), "is not a field of this object. Known fields: "
                     + components.all().stream().map(RecordComponent::getName).collect(Collectors.joining(", ")));
@@ -224,7 +224,7 @@ public final class JsonInput {
         if (!(json instanceof JsonString string)) {
             throw new InvalidFieldException(path, "must be a string");
         } else if (type == Instant.class) {
-            return time(path, string.getString());
+            return parseTimestamp(path, string.getString());
         } else if (type.isEnum()) {
             return EnumNames.find(type, string.getString())
                     .orElseThrow(() -> new InvalidFieldException(path, "must be one of: " + EnumNames.all(type)));
@@ -233,7 +233,7 @@ public final class JsonInput {
     }
 
     /** @throws InvalidFieldException if the text is not an ISO 8601 timestamp */
-    public static Instant time(String field, String text) {
+    public static Instant parseTimestamp(String field, String text) {
         try {
             return Instant.parse(text);
         } catch (DateTimeException e) {

@@ -35,8 +35,8 @@ public final class JsonOutput {
             json.writeNull();
         } else if (value instanceof Record object) {
             json.writeStartObject();
-            for (RecordComponent component : Components.of(object.getClass()).all()) {
-                writeField(json, component.getName(), Components.value(component, object));
+            for (RecordComponent component : RecordComponents.of(object.getClass()).all()) {
+                writeField(json, component.getName(), RecordComponents.value(component, object));
             }
             json.writeEnd();
         } else if (value instanceof List<?> list) {

@@ -39,7 +39,7 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
         }
 
         /** Converts this header for producing. {@code field} is its path in the request body, for error messages. */
-        Header header(String field) {
+        Header toHeader(String field) {
             return new Header(name, value == null ? NewRecordInput.bytes(field, null, valueBase64, ContentFormat.TEXT)
                     : ContentFormat.TEXT.toBytes(field, ContentFormat.string(value)));
         }
@@ -75,10 +75,10 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
      * @param keys   the format of {@code key}
      * @param values the format of {@code value}
      */
-    public NewRecord record(String field, ContentFormat keys, ContentFormat values, SchemaEncoder encoder) {
+    public NewRecord toNewRecord(String field, ContentFormat keys, ContentFormat values, SchemaEncoder encoder) {
         byte[] keyBytes = bytes(field + ".key", key, keyBase64, keys);
         byte[] valueBytes = bytes(field + ".value", value, valueBase64, values);
-        List<Header> sentHeaders = new ArrayList<>(headers.stream().map(header -> header.header(field + ".headers")).toList());
+        List<Header> sentHeaders = new ArrayList<>(headers.stream().map(header -> header.toHeader(field + ".headers")).toList());
         if (usesSchema(field + ".keySchema", key, keys, keySchema)) {
             keyBytes = encoder.encode(field, RecordPart.KEY, new String(keyBytes, StandardCharsets.UTF_8), keySchema);
             removeSchemaHeader(sentHeaders, RecordPart.KEY);

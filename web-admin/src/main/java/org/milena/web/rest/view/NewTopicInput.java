@@ -29,7 +29,7 @@ public record NewTopicInput(String name, Integer partitions, Integer replication
         }
     }
 
-    public NewTopic topic() {
+    public NewTopic toNewTopic() {
         Map<String, String> configs = new HashMap<>(settings);
         configs.values().removeIf(value -> value == null);
         return new NewTopic(name, partitions == null ? -1 : partitions, replicationFactor == null ? -1 : replicationFactor, configs);

@@ -57,13 +57,13 @@ public class AclButtons {
     public void grant() {
         Acl acl = parse(Faces.getRequestParameter("grant"));
         Await.result(acls.create(me.caller(), List.of(acl)));
-        notices.done(Texts.of("Security", "acl.created", acl), back());
+        notices.addAndRedirect(Texts.of("Security", "acl.created", acl), back());
     }
 
     public void delete() {
         Acl acl = parse(Faces.getRequestParameter("delete"));
         int deleted = Await.result(acls.delete(me.caller(), List.of(acl)));
-        notices.done(Texts.of("Security", deleted == 0 ? "acl.gone" : "acl.deleted", acl), back());
+        notices.addAndRedirect(Texts.of("Security", deleted == 0 ? "acl.gone" : "acl.deleted", acl), back());
     }
 
     /** The page as it was shown. */

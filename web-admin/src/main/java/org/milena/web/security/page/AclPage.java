@@ -46,7 +46,7 @@ public class AclPage {
         Acl acl = Typed.acl(field("principal"), field("host"), field("permission"), field("operation"), field("resourceType"), field("patternType"),
                 field("resourceName"));
         Await.result(acls.create(me.caller(), List.of(acl)));
-        notices.done(Texts.of("Security", "acl.created", acl), CurrentUrl.of("acls", "q", acl.principal()));
+        notices.addAndRedirect(Texts.of("Security", "acl.created", acl), CurrentUrl.of("acls", "q", acl.principal()));
     }
 
     private static String field(String name) {

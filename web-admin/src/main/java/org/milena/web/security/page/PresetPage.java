@@ -61,7 +61,7 @@ public class PresetPage {
         }
         Await.result(acls.create(me.caller(), preview));
         String principal = preview.get(0).principal();
-        notices.done(Texts.of("Security", "preset.created", preview.size(), principal), CurrentUrl.of("acls", "q", principal));
+        notices.addAndRedirect(Texts.of("Security", "preset.created", preview.size(), principal), CurrentUrl.of("acls", "q", principal));
     }
 
     /** The URL of another preset for the same principal. */

@@ -71,7 +71,7 @@ public class SecurityPage {
     public void change() {
         AclMode mode = Typed.keyword("mode", Faces.getRequestParameter("mode"), AclMode.class);
         Await.result(acls.setMode(me.caller(), mode));
-        notices.done(Texts.of("Security", "mode.changed", Texts.of("Security", "mode." + mode)), CurrentUrl.of("security"));
+        notices.addAndRedirect(Texts.of("Security", "mode.changed", Texts.of("Security", "mode." + mode)), CurrentUrl.of("security"));
     }
 
     public AclStatus getStatus() {

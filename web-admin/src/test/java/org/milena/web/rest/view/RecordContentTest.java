@@ -71,7 +71,7 @@ class RecordContentTest {
     }
 
     private static NewRecord fromJson(ContentFormat format, String json) {
-        return JsonInput.read(utf8(json), NewRecordInput.class).record("records[0]", ContentFormat.TEXT, format, null);
+        return JsonInput.read(utf8(json), NewRecordInput.class).toNewRecord("records[0]", ContentFormat.TEXT, format, null);
     }
 
     @Test

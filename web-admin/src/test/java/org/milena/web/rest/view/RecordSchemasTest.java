@@ -140,7 +140,7 @@ class RecordSchemasTest {
         assertRefused("{\"value\":1,\"valueSchema\":{\"id\":9}}", "records[0].valueSchema cannot be resolved. No schema 9");
         assertRefused("{\"value\":1,\"valueSchema\":{\"id\":1,\"version\":1}}", "valueSchema.id cannot be combined");
         assertRefused("{\"valueBase64\":\"\",\"valueSchema\":{\"id\":1}}", "valueBase64 cannot be combined with valueSchema");
-        assertThatThrownBy(() -> input("{\"value\":1,\"valueSchema\":{}}").record("records[0]", ContentFormat.TEXT, ContentFormat.JSON, encoder))
+        assertThatThrownBy(() -> input("{\"value\":1,\"valueSchema\":{}}").toNewRecord("records[0]", ContentFormat.TEXT, ContentFormat.JSON, encoder))
                 .hasMessageContaining("records[0].valueSchema needs format=schema");
     }
 
@@ -157,7 +157,7 @@ class RecordSchemasTest {
     }
 
     private NewRecord record(String body) {
-        return input(body).record("records[0]", ContentFormat.SCHEMA, ContentFormat.SCHEMA, encoder);
+        return input(body).toNewRecord("records[0]", ContentFormat.SCHEMA, ContentFormat.SCHEMA, encoder);
     }
 
     private static NewRecordInput input(String body) {

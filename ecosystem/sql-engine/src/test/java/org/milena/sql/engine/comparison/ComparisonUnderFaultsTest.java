@@ -69,7 +69,7 @@ class ComparisonUnderFaultsTest {
             killAndResume(work);
 
             commitAndAwaitReading(2);
-            int leader = brokers.leader("orders", brokers.leader("orders", 0) == 1 ? 1 : 0); // Broker 1 serves the registry.
+            int leader = brokers.awaitLeader("orders", brokers.awaitLeader("orders", 0) == 1 ? 1 : 0); // Broker 1 serves the registry.
             brokers.stop(leader);
             parts.get(3).commitTransaction();
             brokers.start(leader);

@@ -37,6 +37,6 @@ class ProduceSummariesTest {
     private void record(String operation, String user, String topic, String result) {
         Requester requester = new Requester(new KafkaPrincipal("User", user), InetAddress.getLoopbackAddress(), "rest", null);
         log.record(requester, new AuditedRequest<>(operation, response -> List.of(), error -> List.of()),
-                List.of(new Outcome(topic + "-0", Intent.onTopic(topic, "", "offset 7"), result)));
+                List.of(new Outcome(topic + "-0", RequestedChange.onTopic(topic, "", "offset 7"), result)));
     }
 }

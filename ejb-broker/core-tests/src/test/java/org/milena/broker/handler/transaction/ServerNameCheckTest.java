@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -24,7 +24,7 @@ class ServerNameCheckTest {
     private final MetadataCache metadata = new MetadataCache(MetadataImages.empty("c"));
 
     /** Fakes the other brokers, given the XA node names of their application servers. A broker that is not in the map is unreachable. */
-    private record FakePeers(Map<Integer, String> names) implements Peers {
+    private record FakePeers(Map<Integer, String> names) implements InterBrokerSender {
 
         @Override
         public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {

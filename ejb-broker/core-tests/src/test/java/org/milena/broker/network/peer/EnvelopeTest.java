@@ -32,8 +32,8 @@ import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.PeerListener;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.audit.AuditLog;
@@ -164,7 +164,7 @@ class EnvelopeTest {
         return new DeleteTopicsRequestData().setTopicNames(List.of(topic));
     }
 
-    private static Errors delete(Peers route, String topic) throws Exception {
+    private static Errors delete(InterBrokerSender route, String topic) throws Exception {
         DeleteTopicsResponseData response =
                 (DeleteTopicsResponseData) route.send(RECEIVER, ApiKeys.DELETE_TOPICS, VERSION, request(topic)).get(30, TimeUnit.SECONDS);
         return Errors.forCode(response.responses().iterator().next().errorCode());

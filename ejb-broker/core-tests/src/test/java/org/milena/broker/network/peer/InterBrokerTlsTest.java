@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.member.MemberMessages;
+import org.milena.broker.handler.member.HandshakeMessages;
 import org.milena.broker.handler.member.MembershipHandshake;
 import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage;
@@ -115,17 +115,17 @@ class InterBrokerTlsTest {
         try (Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", brokers.tlsPort())) {
             byte[] challenge = MembershipHandshake.newChallenge();
             MembershipHandshake meeting = new MembershipHandshake(TwoBrokers.CLUSTER, CALLER, CALLED, challenge,
-                    call(socket, MemberMessages.challenge(CALLER, challenge)).challenge(), key);
-            return call(socket, MemberMessages.proof(CALLER, meeting.proof(MembershipHandshake.Side.CALLER, TwoBrokers.SECRET))).error();
+                    call(socket, HandshakeMessages.challengeRequest(CALLER, challenge)).challenge(), key);
+            return call(socket, HandshakeMessages.proofRequest(CALLER, meeting.proof(MembershipHandshake.Side.CALLER, TwoBrokers.SECRET))).error();
         }
     }
 
-    private static MemberMessages.Response call(Socket socket, Struct request) throws IOException {
+    private static HandshakeMessages.Response call(Socket socket, Struct request) throws IOException {
         Call<Struct> call = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, request, 0);
         socket.getOutputStream().write(call.frame().array());
         DataInputStream in = new DataInputStream(socket.getInputStream());
         call.handleResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())));
-        return MemberMessages.response(call.response().join());
+        return HandshakeMessages.response(call.response().join());
     }
 
     @Test

@@ -48,7 +48,7 @@ import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.fetch.FetchApi;
 import org.milena.broker.handler.member.BrokerAuthenticator;
-import org.milena.broker.handler.member.MemberMessages;
+import org.milena.broker.handler.member.HandshakeMessages;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -268,15 +268,15 @@ class PeerClientTest {
 
             for (int i = 0; i < 2; i++) {
                 try (WireClient outsider = new WireClient(port)) {
-                    Call<Struct> challenge = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.challenge(7, new byte[32]), 0);
+                    Call<Struct> challenge = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, HandshakeMessages.challengeRequest(7, new byte[32]), 0);
                     outsider.send(challenge.frame());
                     challenge.handleResponse(outsider.receive());
-                    assertThat(MemberMessages.response(get(challenge.response())).error()).isEqualTo(Errors.NONE);
+                    assertThat(HandshakeMessages.response(get(challenge.response())).error()).isEqualTo(Errors.NONE);
 
-                    Call<Struct> proof = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.proof(7, new byte[32]), 0);
+                    Call<Struct> proof = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, HandshakeMessages.proofRequest(7, new byte[32]), 0);
                     outsider.send(proof.frame());
                     proof.handleResponse(outsider.receive());
-                    assertThat(MemberMessages.response(get(proof.response())).error()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
+                    assertThat(HandshakeMessages.response(get(proof.response())).error()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
                 }
             }
             assertThat(serverLog.messages()).singleElement().asString()

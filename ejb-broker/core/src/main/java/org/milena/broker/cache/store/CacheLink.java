@@ -17,7 +17,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.utils.Utils;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.metadata.MetadataImage;
@@ -37,7 +37,7 @@ public final class CacheLink {
     private static final long MAX_IN_FLIGHT_BYTES = 8 << 20;
 
     private final int brokerId;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Supplier<MetadataImage> metadata;
     private final Executor deliveries;
     private final Map<Integer, AtomicLong> inFlightBytes = new ConcurrentHashMap<>();
@@ -48,7 +48,7 @@ public final class CacheLink {
      * @param deliveries a single thread that passes received packets to JGroups. JGroups code must not run on the network event loops, where it
      *                   would delay replication (rule 5 in docs/internals/rules-replication.md)
      */
-    public CacheLink(int brokerId, Peers peers, Supplier<MetadataImage> metadata, Executor deliveries) {
+    public CacheLink(int brokerId, InterBrokerSender peers, Supplier<MetadataImage> metadata, Executor deliveries) {
         this.deliveries = deliveries;
         this.brokerId = brokerId;
         this.peers = peers;
@@ -77,7 +77,7 @@ public final class CacheLink {
     }
 
     /** Returns the ids of the live brokers in the metadata image. */
-    List<Integer> brokers() {
+    List<Integer> liveBrokerIds() {
         return metadata.get().brokers().stream().map(BrokerImage::id).toList();
     }
 
@@ -89,7 +89,7 @@ public final class CacheLink {
     /** Never blocks. The bytes are copied before it returns. */
     void send(int broker, byte[] data, int offset, int length) {
         AtomicLong bytes = inFlightBytes.computeIfAbsent(broker, id -> new AtomicLong());
-        if (bytes.get() < MAX_IN_FLIGHT_BYTES && brokers().contains(broker)) {
+        if (bytes.get() < MAX_IN_FLIGHT_BYTES && liveBrokerIds().contains(broker)) {
             bytes.addAndGet(length);
             peers.send(broker, PrivateApiKey.CACHE_PACKET, new Struct(PACKET_REQUEST).set(PACKET.name, ByteBuffer.wrap(data, offset, length).slice()))
                     .whenComplete((response, error) -> bytes.addAndGet(-length));

@@ -56,7 +56,7 @@ final class GroupStore implements ChunkStore {
      * Returns Infinispan's topology id, or -1 during a state transfer. The id changes when brokers join or leave, which may also change the store's
      * content.
      */
-    int settledTopology() {
+    int stableTopologyId() {
         LocalizedCacheTopology topology = cache.getDistributionManager().getCacheTopology();
         return topology.getPhase() == CacheTopology.Phase.NO_REBALANCE && topology.isSegmentReadOwner(0) ? topology.getTopologyId() : -1;
     }

@@ -48,7 +48,7 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
     /** The topology id under which each store was last reconciled. */
     private final Map<GroupStore, Integer> reconciled = new HashMap<>();
     /** Null until there is a replica group, and while the segment cache is disabled. */
-    private Grid grid;
+    private InfinispanCaches grid;
     private Map<Uuid, TopicImage> seenTopics;
     private List<List<Integer>> targetGroups = List.of();
     /** The segment cache's size limit at the time that the Infinispan caches were started. */
@@ -141,18 +141,18 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
 
     private void start(List<Integer> group, String clusterId) {
         if (grid == null) {
-            grid = new Grid(link, clusterId, threads);
+            grid = new InfinispanCaches(link, clusterId, threads);
         }
         // Infinispan gets twice the limit as headroom; the segment cache evicts at the limit itself.
-        started.put(group, grid.start(group, 2 * Math.max(MIN_GROUP_BYTES, Math.min(limit, MAX_GROUP_BYTES))));
+        started.put(group, grid.startCache(group, 2 * Math.max(MIN_GROUP_BYTES, Math.min(limit, MAX_GROUP_BYTES))));
     }
 
     /** Reconciles the segment cache with the store if the topology has changed. Returns false during the group's state transfer. */
     private boolean reconcile(List<Integer> group, GroupStore store) {
-        int topology = store.settledTopology();
+        int topology = store.stableTopologyId();
         if (topology >= 0 && !Integer.valueOf(topology).equals(reconciled.put(store, topology))) {
             if (ready.put(group, store) == null) {
-                cache.rearrange();
+                cache.moveChunksToSelectedStores();
             }
             cache.reconcile(store, logs).join();
         }
@@ -161,19 +161,19 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
 
     private void stopAllBut(List<List<Integer>> retained) {
         if (ready.keySet().retainAll(retained)) {
-            cache.rearrange().join();
+            cache.moveChunksToSelectedStores().join();
         }
         for (List<Integer> group : List.copyOf(started.keySet())) {
             if (!retained.contains(group)) {
                 GroupStore store = started.remove(group);
                 reconciled.remove(store);
-                grid.stop(store);
+                grid.stopCache(store);
             }
         }
     }
 
     /** Returns, for each cache in use, the broker ids of its replica group and the number of brokers that currently hold the cache. */
-    public Map<List<Integer>, Integer> members() {
+    public Map<List<Integer>, Integer> memberCountsByGroup() {
         return ready.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().memberCount()));
     }
 
@@ -181,11 +181,11 @@ public final class ReplicaGroups implements SegmentCache.StoreSelector, AutoClos
     @Override
     public void close() {
         ready.clear();
-        cache.rearrange().join();
+        cache.moveChunksToSelectedStores().join();
         started.values().forEach(GroupStore::close);
         started.clear();
         reconciled.clear();
-        Grid stopping = grid;
+        InfinispanCaches stopping = grid;
         grid = null;
         if (stopping != null) {
             stopping.close();

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
 import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.time.Timer;
@@ -28,7 +28,7 @@ public final class ControllerChannel {
 
     private static final System.Logger LOG = System.getLogger(ControllerChannel.class.getName());
 
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Timer timer;
     private final Function<List<IsrProposal>, CompletableFuture<List<Errors>>> localAlterIsr;
     private final Consumer<IsrProposal> onIsrRefused;
@@ -48,7 +48,7 @@ public final class ControllerChannel {
      * @param onIsrRefused  notified of each change that fails with INELIGIBLE_REPLICA. Other errors are not passed on: the leader waits for a newer
      *                      partition state from the metadata
      */
-    public ControllerChannel(int self, long incarnation, Peers peers, Timer timer,
+    public ControllerChannel(int self, long incarnation, InterBrokerSender peers, Timer timer,
             Function<List<IsrProposal>, CompletableFuture<List<Errors>>> localAlterIsr, Consumer<IsrProposal> onIsrRefused) {
         this.self = self;
         this.incarnation = incarnation;
@@ -81,7 +81,7 @@ public final class ControllerChannel {
         }
         peers.send(destination, api, request).whenComplete((response, error) -> {
             // A newly elected broker returns NOT_CONTROLLER until it has become active.
-            boolean isDelivered = error == null && !ControllerMessages.errors(response).contains(Errors.NOT_CONTROLLER);
+            boolean isDelivered = error == null && !ControllerMessages.readErrors(response).contains(Errors.NOT_CONTROLLER);
             if (!isDelivered && destination.equals(controller)) {
                 timer.schedule(RETRY_MS, () -> sendWithRetries(api, request));
             }
@@ -111,7 +111,7 @@ public final class ControllerChannel {
         CompletableFuture<List<Errors>> results = destination == null ? CompletableFuture.failedFuture(Errors.NOT_CONTROLLER.exception())
                 : destination == self ? localAlterIsr.apply(changes)
                 : peers.send(destination, PrivateApiKey.ALTER_ISR, ControllerMessages.write(nextStamp(), changes))
-                        .thenApply(ControllerMessages::errors);
+                        .thenApply(ControllerMessages::readErrors);
         results.whenComplete((errors, error) -> onAlterIsrResponse(changes, errors, error));
     }
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.milena.broker.authorizer.Authorization;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -30,7 +30,7 @@ public final class ControllerForwarder implements ControllerRequests {
 
     private final int self;
     private final Supplier<MetadataImage> image;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Timer timer;
     private final BrokerClock clock;
     private final Supplier<CompletableFuture<Void>> catchUp;
@@ -39,7 +39,7 @@ public final class ControllerForwarder implements ControllerRequests {
      * @param self    the id of this broker
      * @param catchUp updates this broker's image to the current content of the metadata store
      */
-    public ControllerForwarder(int self, Supplier<MetadataImage> image, Peers peers, Timer timer, BrokerClock clock,
+    public ControllerForwarder(int self, Supplier<MetadataImage> image, InterBrokerSender peers, Timer timer, BrokerClock clock,
             Supplier<CompletableFuture<Void>> catchUp) {
         this.self = self;
         this.image = image;
@@ -64,7 +64,7 @@ public final class ControllerForwarder implements ControllerRequests {
         return send(peers.onBehalfOf(sender.forwardedPrincipal()), api, version, request, timeoutMs);
     }
 
-    private CompletableFuture<ApiMessage> send(Peers route, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
+    private CompletableFuture<ApiMessage> send(InterBrokerSender route, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
         CompletableFuture<ApiMessage> result = new CompletableFuture<>();
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(MAX_WAIT_MS, timeoutMs)));
         new Attempt(route, api, version, request, clock.nanoTime() + timeoutNanos, result).run();
@@ -81,14 +81,15 @@ public final class ControllerForwarder implements ControllerRequests {
 
     private final class Attempt implements Runnable {
 
-        private final Peers route;
+        private final InterBrokerSender route;
         private final ApiKeys api;
         private final short version;
         private final ApiMessage request;
         private final long deadlineNanos;
         private final CompletableFuture<ApiMessage> result;
 
-        private Attempt(Peers route, ApiKeys api, short version, ApiMessage request, long deadlineNanos, CompletableFuture<ApiMessage> result) {
+        private Attempt(InterBrokerSender route, ApiKeys api, short version, ApiMessage request, long deadlineNanos,
+                        CompletableFuture<ApiMessage> result) {
             this.route = route;
             this.api = api;
             this.version = version;

@@ -65,10 +65,11 @@ public final class ControllerMessages {
      *
      * @param incarnation    identifies this start of the broker, like Kafka's broker epoch
      * @param lastReadChange the number of the last metadata change that the broker has read; the metadata store numbers its changes in order
-     * @param intact         false if the broker may have lost acknowledged records when it last stopped, because its machine crashed
-     * @param allOnline      whether all log directories of the broker are online
+     * @param lostNoRecords         false if the broker may have lost acknowledged records when it last stopped, because its machine crashed
+     * @param allLogDirsOnline      whether all log directories of the broker are online
      */
-    public record ReplicaReport(int broker, long incarnation, long lastReadChange, boolean intact, boolean allOnline, List<HeldReplica> logs) {
+    public record ReplicaReport(int broker, long incarnation, long lastReadChange, boolean lostNoRecords, boolean allLogDirsOnline,
+                                List<HeldReplica> logs) {
     }
 
     /**
@@ -84,7 +85,7 @@ public final class ControllerMessages {
     public record LogSizeReport(int broker, long bytes) {
     }
 
-    private static Struct stamped(Schema schema, Stamp stamp) {
+    private static Struct newStampedRequest(Schema schema, Stamp stamp) {
         return new Struct(schema).set(BROKER.name, stamp.broker()).set(INCARNATION.name, stamp.incarnation())
                 .set(CONTROLLER_EPOCH.name, stamp.controllerEpoch()).set(NUMBER.name, stamp.number());
     }
@@ -109,8 +110,8 @@ public final class ControllerMessages {
      * leader epoch in which the broker leads the partition, and {@code COPIES} is whether the replica can replicate from its leader.
      */
     public static Struct write(Stamp stamp, ReplicaReport report) {
-        Struct request = stamped(REPLICAS_REQUEST, stamp).set(SEEN.name, report.lastReadChange).set(INTACT.name, report.intact)
-                .set(ALL_ONLINE.name, report.allOnline);
+        Struct request = newStampedRequest(REPLICAS_REQUEST, stamp).set(SEEN.name, report.lastReadChange).set(INTACT.name, report.lostNoRecords)
+                .set(ALL_ONLINE.name, report.allLogDirsOnline);
         return request.set(LOGS.name, report.logs.stream().map(log -> request.instance(LOGS.name).set(TOPIC.name, log.topicId())
                 .set(PARTITION.name, log.partition()).set(LATEST_EPOCH.name, log.latestEpoch()).set(LOG_END.name, log.logEndOffset())
                 .set(LED_EPOCH.name, log.ledEpoch()).set(WRITABLE.name, log.writable()).set(COPIES.name, log.canReplicate())).toArray());
@@ -157,7 +158,7 @@ public final class ControllerMessages {
 
     /** Builds an AlterIsr request. */
     static Struct write(Stamp stamp, Collection<IsrProposal> changes) {
-        Struct request = stamped(ISR_REQUEST, stamp);
+        Struct request = newStampedRequest(ISR_REQUEST, stamp);
         return request.set(CHANGES.name, changes.stream().map(change -> {
             Struct entry = request.instance(CHANGES.name);
             return entry.set(TOPIC.name, change.topicId()).set(NAME.name, change.partition().topic())
@@ -188,7 +189,7 @@ public final class ControllerMessages {
         return new Struct(RESPONSE).set(ERRORS.name, errors.stream().map(Errors::code).toArray());
     }
 
-    public static List<Errors> errors(Struct response) {
+    public static List<Errors> readErrors(Struct response) {
         List<Errors> errors = new ArrayList<>();
         for (Object code : response.getArray(ERRORS.name)) {
             errors.add(Errors.forCode((short) code));

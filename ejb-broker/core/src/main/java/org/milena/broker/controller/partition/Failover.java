@@ -149,7 +149,7 @@ public final class Failover {
             if (log == null) {
                 replicas.missing.add(key);
                 // With an offline log directory, the broker does not re-create the log. The leader may still consider it caught up.
-                if (!report.allOnline()) {
+                if (!report.allLogDirsOnline()) {
                     replicas.unableToReplicate.add(key);
                 }
                 return;
@@ -172,7 +172,7 @@ public final class Failover {
             return false;
         }
         // An unclean shutdown counts only in the first report of an incarnation: the broker may have caught up since.
-        boolean mayLackRecords = !report.intact() && !hasReported(broker, incarnation);
+        boolean mayLackRecords = !report.lostNoRecords() && !hasReported(broker, incarnation);
         reports.put(broker, replicas);
         restarted.remove(broker);
         reviewAllPartitions(mayLackRecords ? broker : -1);
@@ -266,7 +266,7 @@ public final class Failover {
                 return false;
             }
         }
-        return !isDiskFull(partition.leader(), key) && isLeading(partition, key) && latestEpoch(key) <= partition.leaderEpoch();
+        return !isDiskFull(partition.leader(), key) && isLeading(partition, key) && highestEpochOfNewerLogs(key) <= partition.leaderEpoch();
     }
 
     /** Keeps the leader if it is available, and otherwise elects one. Returns the new state of the partition. */
@@ -305,7 +305,7 @@ public final class Failover {
 
     /** The leader epoch for an election: higher than the epoch in the metadata and in every reported log. */
     int nextLeaderEpoch(Uuid topic, PartitionImage partition) {
-        return Math.max(partition.leaderEpoch(), latestEpoch(new PartitionKey(topic, partition.index()))) + 1;
+        return Math.max(partition.leaderEpoch(), highestEpochOfNewerLogs(new PartitionKey(topic, partition.index()))) + 1;
     }
 
     /** If the metadata is older than the logs, returns the replica with the highest epoch and then the longest log among those that can lead. */
@@ -322,7 +322,7 @@ public final class Failover {
      * Returns the highest leader epoch among the partition's {@code newerLogs}, or -1 if there are none. An election does not clear those entries:
      * each stays until its broker's next report.
      */
-    private int latestEpoch(PartitionKey key) {
+    private int highestEpochOfNewerLogs(PartitionKey key) {
         int latest = -1;
         for (BrokerReplicas replicas : reports.values()) {
             HeldReplica log = replicas.newerLogs.get(key);
@@ -422,7 +422,7 @@ public final class Failover {
     /** Whether the partition's ISR is unknown, because the metadata or the logs of its last members were restored. */
     boolean isOlderThanLogs(Uuid topic, PartitionImage partition) {
         return partition.leader() < 0 && isrAndEligible(partition).isEmpty()
-                || latestEpoch(new PartitionKey(topic, partition.index())) > partition.leaderEpoch();
+                || highestEpochOfNewerLogs(new PartitionKey(topic, partition.index())) > partition.leaderEpoch();
     }
 
     /** Describes why a review has taken the leadership from a broker or removed it from the ISR. The text follows "broker N" in the log. */

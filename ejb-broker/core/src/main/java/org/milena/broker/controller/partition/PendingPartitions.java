@@ -74,7 +74,7 @@ public final class PendingPartitions implements PartitionReports {
         this.registered = registered;
     }
 
-    public RegisteredBrokers registered() {
+    public RegisteredBrokers registeredBrokers() {
         return registered;
     }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.controller.channel.ControllerMessages.LogSizeReport;
 import org.milena.broker.controller.context.AdminContext;
@@ -23,12 +23,12 @@ public final class BrokerSizes {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final AdminContext context;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final BrokerClock clock;
     private final Map<Integer, Long> bytesByBroker = new HashMap<>();
     private long lastReportNanos;
 
-    public BrokerSizes(AdminContext context, Peers peers, BrokerClock clock) {
+    public BrokerSizes(AdminContext context, InterBrokerSender peers, BrokerClock clock) {
         this.context = context;
         this.peers = peers;
         this.clock = clock;

@@ -64,7 +64,7 @@ final class ActiveController {
         this.failover = new Failover(context, shared.changeLog());
         this.preferred = new PreferredElections(context, failover);
         this.unclean = new UncleanElections(context, failover, shared.uncleanElections());
-        this.reassignments = new Reassignments(context, failover, partitions.registered());
+        this.reassignments = new Reassignments(context, failover, partitions.registeredBrokers());
     }
 
     /**

@@ -18,9 +18,9 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.ClusterView;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.channel.ControllerChannel;
 import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.controller.channel.ControllerMessages.RemovedLogs;
@@ -56,7 +56,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     private final AdminContext context;
     private final BrokerStart brokerStart;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Runnable requestHeartbeat;
     private final ActiveController.Shared shared;
     private final ControllerStateMachine stateMachine;
@@ -74,13 +74,14 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
      * @param onIsrRefused     notified of each ISR change of this broker that the controller refuses
      * @param requestHeartbeat causes a heartbeat now, ahead of its schedule
      */
-    public Controllership(AdminContext context, PendingPartitions partitions, BrokerStart brokerStart, Peers peers, Timer timer, BrokerClock clock,
+    public Controllership(AdminContext context, PendingPartitions partitions, BrokerStart brokerStart, InterBrokerSender peers, Timer timer,
+                          BrokerClock clock,
             Consumer<IsrProposal> onIsrRefused, Runnable requestHeartbeat) {
         this.context = context;
         this.brokerStart = brokerStart;
         this.peers = peers;
         this.requestHeartbeat = requestHeartbeat;
-        this.shared = new ActiveController.Shared(context, partitions, new PeriodicChecks(context, partitions.registered(), clock),
+        this.shared = new ActiveController.Shared(context, partitions, new PeriodicChecks(context, partitions.registeredBrokers(), clock),
                 new StateChangeLog(),
                 new LongAdder());
         this.stateMachine = new ControllerStateMachine(brokerStart.brokerId());
@@ -95,7 +96,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     }
 
     /** Returns the listener that passes this broker's created and deleted logs on to the controller. */
-    public PartitionReports reports() {
+    public PartitionReports partitionReports() {
         return reporter;
     }
 
@@ -126,12 +127,12 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     private void process(HeartbeatResult heartbeat) {
         lastHeartbeat = heartbeat;
-        shared.partitions().registered().update(heartbeat.view(), heartbeat.live());
+        shared.partitions().registeredBrokers().update(heartbeat.view(), heartbeat.live());
         if (heartbeat.isElected() && heartbeat.ownEpoch() == endedEpoch) {
             return; // The next heartbeat begins a new epoch.
         }
         try {
-            advance(heartbeat);
+            updateRole(heartbeat);
             stateMachine.heartbeatProcessed();
             reportIfNeeded(heartbeat);
             sizes.reportIfDue();
@@ -152,13 +153,13 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     }
 
     /** Takes the role that the heartbeat calls for: recovering from a rollback of the store, being the controller, or following the controller. */
-    private void advance(HeartbeatResult heartbeat) {
+    private void updateRole(HeartbeatResult heartbeat) {
         if (stateMachine.isActive() && !heartbeat.isElected()) {
             stateMachine.resign("it no longer holds the controller epoch");
             stopWriting();
         }
         if (metadata.isStoreRolledBack(heartbeat.view(), stateMachine.isRecovering())) {
-            recover(heartbeat);
+            recoverFromRollback(heartbeat);
             return;
         }
         if (stateMachine.isRecovering()) {
@@ -179,7 +180,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         } else {
             metadata.writeInEpoch(epoch);
             reporter.attach(heartbeat.view());
-            read(heartbeat);
+            readMetadata(heartbeat);
             ActiveController controller = new ActiveController(epoch, shared, metadata);
             stateMachine.activate(epoch, controller);
             controller.resumePlannedPartitions(this::endEpoch);
@@ -195,7 +196,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
             reporter.attach(view);
         }
         if (metadata.isBehind(heartbeat)) {
-            read(heartbeat);
+            readMetadata(heartbeat);
         }
         if (isNewController) {
             context.broker().createPlannedLogs(context.image());
@@ -203,7 +204,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     }
 
     /** Handles a heartbeat while the store lacks changes that this broker has seen. Once this broker is elected, it may write those changes back. */
-    private void recover(HeartbeatResult heartbeat) {
+    private void recoverFromRollback(HeartbeatResult heartbeat) {
         if (!stateMachine.isRecovering()) {
             stateMachine.rollbackDetected(isImageComplete -> new RollbackRecovery(context, brokerStart, metadata, isImageComplete));
         }
@@ -215,7 +216,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         }
     }
 
-    private void read(HeartbeatResult heartbeat) {
+    private void readMetadata(HeartbeatResult heartbeat) {
         reporter.onTopicsDeleted(metadata.read(heartbeat, stateMachine.isRecovering()));
     }
 
@@ -242,7 +243,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         context.executeUnlessStopping(() -> {
             try {
                 if (!stateMachine.isActive() && lastHeartbeat != null) {
-                    read(lastHeartbeat);
+                    readMetadata(lastHeartbeat);
                 }
                 done.complete(null);
             } catch (RuntimeException e) {
@@ -253,7 +254,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     }
 
     @Override
-    public long endedEpoch() {
+    public long resignedControllerEpoch() {
         return endedEpoch;
     }
 
@@ -334,8 +335,8 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     public CompletableFuture<Struct> handle(PrivateApiKey api, Struct request) {
         return switch (api) {
             case REPORT_REPLICAS ->
-                inOrder(api, request, controller -> List.of(controller.onReplicaReport(ControllerMessages.readReplicaReport(request))));
-            case ALTER_ISR -> inOrder(api, request, controller -> controller.alterIsr(ControllerMessages.readIsrChanges(request)));
+                submitUnlessOvertaken(api, request, controller -> List.of(controller.onReplicaReport(ControllerMessages.readReplicaReport(request))));
+            case ALTER_ISR -> submitUnlessOvertaken(api, request, controller -> controller.alterIsr(ControllerMessages.readIsrChanges(request)));
             case REPORT_LOGS -> onLogReport(ControllerMessages.readOpened(request), ControllerMessages.readRemoved(request));
             case REPORT_LOG_SIZE -> submit(controller -> sizes.onReport(request));
             case PING -> CompletableFuture.completedFuture(success());
@@ -351,7 +352,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
      * Runs the operation, unless a later request of the same sender has overtaken this one, or the request was meant for another controller epoch.
      * Both cases return NOT_CONTROLLER: the sender no longer waits for an overtaken request, and resends one that was meant for another epoch.
      */
-    private CompletableFuture<Struct> inOrder(PrivateApiKey api, Struct request, Function<ActiveController, List<Errors>> operation) {
+    private CompletableFuture<Struct> submitUnlessOvertaken(PrivateApiKey api, Struct request, Function<ActiveController, List<Errors>> operation) {
         Stamp stamp = ControllerMessages.readStamp(request);
         return submit(controller -> controller.admit(api, stamp) ? operation.apply(controller) : List.of(Errors.NOT_CONTROLLER))
                 .thenApply(ControllerMessages::response);

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.controller.channel.ControllerChannel;
 import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.controller.channel.ControllerMessages.RemovedLogs;
@@ -30,7 +30,7 @@ final class ReplicaReporter implements PartitionReports {
     private final ControllerStateMachine machine;
     private final MetadataFollower metadata;
     private final ControllerChannel channel;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Runnable requestHeartbeat;
     /** The controller has accepted a full report that is still valid. */
     private boolean isAccepted;
@@ -39,7 +39,7 @@ final class ReplicaReporter implements PartitionReports {
     private boolean isLastStopReported;
 
     ReplicaReporter(AdminContext context, BrokerStart start, ControllerStateMachine machine, MetadataFollower metadata, ControllerChannel channel,
-            Peers peers, Runnable requestHeartbeat) {
+            InterBrokerSender peers, Runnable requestHeartbeat) {
         this.context = context;
         this.start = start;
         this.machine = machine;
@@ -91,7 +91,7 @@ final class ReplicaReporter implements PartitionReports {
         peers.send(context.image().controllerId(), PrivateApiKey.REPORT_REPLICAS, ControllerMessages.write(channel.nextStamp(), report))
                 .whenComplete((response, error) -> context.executeUnlessStopping(() -> {
                     if (error == null && machine.state().epoch() == sentInEpoch && logDirChanges == sentAfterChanges
-                            && ControllerMessages.errors(response).equals(List.of(Errors.NONE))) {
+                            && ControllerMessages.readErrors(response).equals(List.of(Errors.NONE))) {
                         onAccepted();
                         // Reports of single logs carry no epoch, so the controller may have discarded one while it was still in its previous epoch.
                         context.broker().createPlannedLogs(context.image());

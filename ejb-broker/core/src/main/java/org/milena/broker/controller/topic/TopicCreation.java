@@ -113,9 +113,9 @@ public final class TopicCreation {
         Map<String, String> configs = new LinkedHashMap<>();
         topic.configs().forEach(config -> configs.put(config.name(), config.value()));
         ConfigValidation.topic(configs, context.config().get());
-        NewTopicConfigs.check(configs, partitions.registered());
+        NewTopicConfigs.check(configs, partitions.registeredBrokers());
         List<PartitionRow> rows = topic.assignments().isEmpty() ? automatic(topic, placement) : manual(topic, placement);
-        SchemaTopicGuard.checkConfigs(topic.name(), rows.size(), configs, context.image(), partitions.registered());
+        SchemaTopicGuard.checkConfigs(topic.name(), rows.size(), configs, context.image(), partitions.registeredBrokers());
         return new TopicRow(Uuid.randomUuid(), topic.name(), Topic.isInternal(topic.name()), false, rows, configs);
     }
 

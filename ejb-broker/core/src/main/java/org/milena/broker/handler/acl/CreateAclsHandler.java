@@ -31,8 +31,8 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.AuditedRequest;
-import org.milena.broker.handler.audit.Intent;
 import org.milena.broker.handler.audit.Outcome;
+import org.milena.broker.handler.audit.RequestedChange;
 
 /** CreateAcls (key 30). For a Kafka client an invalid ACL fails alone; for any other caller it fails the whole request. */
 final class CreateAclsHandler implements RequestHandler<CreateAclsRequestData> {
@@ -61,7 +61,7 @@ final class CreateAclsHandler implements RequestHandler<CreateAclsRequestData> {
     private static List<Outcome> outcomes(CreateAclsRequestData request, IntUnaryOperator errorCode) {
         return IntStream.range(0, request.creations().size()).mapToObj(i -> {
             String acl = describe(request.creations().get(i));
-            return Outcome.of(acl, new Intent("", "", acl, null, null), (short) errorCode.applyAsInt(i));
+            return Outcome.of(acl, new RequestedChange("", "", acl, null, null), (short) errorCode.applyAsInt(i));
         }).toList();
     }
 

@@ -29,8 +29,8 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.AuditedRequest;
-import org.milena.broker.handler.audit.Intent;
 import org.milena.broker.handler.audit.Outcome;
+import org.milena.broker.handler.audit.RequestedChange;
 
 /** DeleteAcls (key 31). Kafka's parser has already rejected a request with unknown values in a filter. */
 final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequestData> {
@@ -65,13 +65,13 @@ final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequestData> {
                 outcomes.add(failed(request.filters().get(i), result.errorCode()));
             }
             result.matchingAcls().stream().map(deleted -> AclBindings.toAcl(DeleteAclsResponse.aclBinding(deleted)).toString())
-                    .forEach(acl -> outcomes.add(new Outcome(acl, Intent.other(""), Outcome.DONE, acl)));
+                    .forEach(acl -> outcomes.add(new Outcome(acl, RequestedChange.other(""), Outcome.DONE, acl)));
         }
         return outcomes;
     }
 
     private static Outcome failed(DeleteAclsFilter filter, short errorCode) {
-        return Outcome.of("ACLs matching " + toFilter(filter), Intent.other(""), errorCode);
+        return Outcome.of("ACLs matching " + toFilter(filter), RequestedChange.other(""), errorCode);
     }
 
     private static AclBindingFilter toFilter(DeleteAclsFilter filter) {

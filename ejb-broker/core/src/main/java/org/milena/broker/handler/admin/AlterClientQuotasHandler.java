@@ -27,7 +27,7 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataKinds;
@@ -60,7 +60,8 @@ final class AlterClientQuotasHandler implements RequestHandler<AlterClientQuotas
         for (EntryData entry : request.entries()) {
             Entity entity = QuotaAlteration.entity(entry);
             String after = audited(entry).map(op -> describe(op.key(), op.remove() ? null : op.value())).collect(Collectors.joining(", "));
-            changes.add(describe(entity), new Intent(": " + after, "", after, null, null), former -> before(former.metadata().get(), entity, entry));
+            changes.add(describe(entity), new RequestedChange(": " + after, "", after, null, null), former ->
+                    before(former.metadata().get(), entity, entry));
         }
     }
 

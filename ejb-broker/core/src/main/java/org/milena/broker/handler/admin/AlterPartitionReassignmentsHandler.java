@@ -16,7 +16,7 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 
 /** AlterPartitionReassignments (key 45): begins or cancels changes of replicas. */
@@ -45,7 +45,7 @@ final class AlterPartitionReassignmentsHandler implements RequestHandler<AlterPa
 
     private static void changes(AlterPartitionReassignmentsRequestData request, Changes changes) {
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> changes.add(topic.name() + "-" + partition.partitionIndex(),
-                Intent.onTopic(topic.name(), " to " + partition.replicas(), String.valueOf(partition.replicas())),
+                RequestedChange.onTopic(topic.name(), " to " + partition.replicas(), String.valueOf(partition.replicas())),
                 former -> former.replicas(topic.name(), partition.partitionIndex()))));
     }
 

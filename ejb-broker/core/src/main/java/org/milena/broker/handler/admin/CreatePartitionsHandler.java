@@ -19,7 +19,7 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.AuditConfigFormat;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 
 /** CreatePartitions (key 37). */
@@ -49,7 +49,7 @@ final class CreatePartitionsHandler implements RequestHandler<CreatePartitionsRe
     private static void changes(CreatePartitionsRequestData request, Changes changes) {
         if (!request.validateOnly()) {
             request.topics().forEach(topic -> changes.add(topic.name(),
-                    Intent.onTopic(topic.name(), " to " + topic.count(), AuditConfigFormat.partitions(topic.count())),
+                    RequestedChange.onTopic(topic.name(), " to " + topic.count(), AuditConfigFormat.partitions(topic.count())),
                     former -> former.partitionCount(topic.name())));
         }
     }

@@ -27,7 +27,7 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.AuditConfigFormat;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 
 /** CreateTopics (key 19). */
@@ -78,7 +78,7 @@ final class CreateTopicsHandler implements RequestHandler<CreateTopicsRequestDat
         for (CreatableTopic topic : request.topics()) {
             Map<String, String> configs = new HashMap<>();
             topic.configs().forEach(config -> configs.put(config.name(), config.value()));
-            changes.add(topic.name(), Intent.onTopic(topic.name(), "", AuditConfigFormat.topic(topic.numPartitions(), configs)));
+            changes.add(topic.name(), RequestedChange.onTopic(topic.name(), "", AuditConfigFormat.topic(topic.numPartitions(), configs)));
         }
     }
 

@@ -21,7 +21,7 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 
 /** DeleteRecords (key 21). */
@@ -65,7 +65,7 @@ final class DeleteRecordsHandler implements RequestHandler<DeleteRecordsRequestD
             for (DeleteRecordsPartition partition : topic.partitions()) {
                 long offset = partition.offset();
                 changes.add(topic.name() + "-" + partition.partitionIndex(),
-                        Intent.onTopic(topic.name(), " before " + offset, offset < 0 ? "(end)" : String.valueOf(offset)),
+                        RequestedChange.onTopic(topic.name(), " before " + offset, offset < 0 ? "(end)" : String.valueOf(offset)),
                         former -> former.logStartOffset(topic.name(), partition.partitionIndex()));
             }
         });

@@ -23,7 +23,7 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.TopicIds;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 import org.milena.broker.metadata.MetadataCache;
 
@@ -77,9 +77,9 @@ final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsRequestDat
     }
 
     private static void changes(DeleteTopicsRequestData request, Changes changes) {
-        request.topicNames().forEach(name -> changes.add(name, Intent.onTopic(name, "", null), former -> former.topic(name, null)));
+        request.topicNames().forEach(name -> changes.add(name, RequestedChange.onTopic(name, "", null), former -> former.topic(name, null)));
         request.topics().forEach(topic -> changes.add(topic.name() == null ? topic.topicId().toString() : topic.name(),
-                Intent.onTopic(topic.name(), "", null), former -> former.topic(topic.name(), topic.topicId())));
+                RequestedChange.onTopic(topic.name(), "", null), former -> former.topic(topic.name(), topic.topicId())));
     }
 
     private static void results(DeleteTopicsResponseData response, Results results) {

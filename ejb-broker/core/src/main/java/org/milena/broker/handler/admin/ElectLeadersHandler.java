@@ -19,7 +19,7 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 
 /** ElectLeaders (key 43). */
@@ -54,10 +54,10 @@ final class ElectLeadersHandler implements RequestHandler<ElectLeadersRequestDat
         boolean unclean = request.electionType() == ElectionType.UNCLEAN.value;
         String kind = unclean ? ", unclean" : "";
         if (request.topicPartitions() == null) {
-            changes.add("all partitions", Intent.other(kind));
+            changes.add("all partitions", RequestedChange.other(kind));
         } else {
             request.topicPartitions().forEach(topic -> topic.partitions().forEach(partition ->
-                    changes.add(topic.topic() + "-" + partition, Intent.onTopic(topic.topic(), kind, unclean ? "unclean" : null))));
+                    changes.add(topic.topic() + "-" + partition, RequestedChange.onTopic(topic.topic(), kind, unclean ? "unclean" : null))));
         }
     }
 

@@ -19,7 +19,7 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 
 /**
  * UnregisterBroker (key 64): the last step of removing a broker from the cluster. Unlike Apache Kafka, this handler rejects a broker that is running
@@ -54,7 +54,7 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
                 Routing.anyBroker(),
                 AccessRule.onCluster(Operation.ALTER),
                 ResponseFilter.none(),
-                Audit.always((request, changes) -> changes.add("broker " + request.brokerId(), Intent.other("")),
+                Audit.always((request, changes) -> changes.add("broker " + request.brokerId(), RequestedChange.other("")),
                         (response, results) -> results.others(response.errorCode())),
                 Throttling.REQUEST,
                 this);

@@ -80,7 +80,7 @@ public final class AuditLog {
 
     /** The entry's id is 0 until the store assigns one. */
     private static AuditedChange toEntry(Instant now, Requester requester, String operation, Outcome outcome, String before) {
-        Intent intent = outcome.intent();
+        RequestedChange intent = outcome.change();
         return new AuditedChange(new Entry(0, now, LogSanitizer.sanitize(requester.principal().getName()), requester.address().getHostAddress(),
                 LogSanitizer.sanitize(requester.listener()), operation,
                 LogSanitizer.sanitize(outcome.name() + intent.subjectSuffix(), MAX_SUBJECT_LENGTH),

@@ -18,19 +18,19 @@ public final class Changes {
 
     private static final Logger LOG = System.getLogger(AuditLog.CATEGORY);
 
-    private final Map<String, Intent> intents = new LinkedHashMap<>();
+    private final Map<String, RequestedChange> intents = new LinkedHashMap<>();
     private final Map<String, Function<PreviousState, String>> lookups = new HashMap<>();
     private OffsetFetchRequestGroup offsets;
 
     Changes() {
     }
 
-    public void add(String name, Intent intent) {
+    public void add(String name, RequestedChange intent) {
         intents.put(name, intent);
     }
 
     /** @param before returns the current value, or null if there is none */
-    public void add(String name, Intent intent, Function<PreviousState, String> before) {
+    public void add(String name, RequestedChange intent, Function<PreviousState, String> before) {
         add(name, intent);
         lookups.put(name, before);
     }
@@ -38,14 +38,14 @@ public final class Changes {
     /** @param values by key; null stands for the default */
     public void addConfigs(byte resourceType, String name, Map<String, String> values) {
         ConfigResource.Type type = ConfigResource.Type.forId(resourceType);
-        Intent intent = new Intent(": " + String.join(", ", new TreeSet<>(values.keySet())), "", AuditConfigFormat.of(type, values),
+        RequestedChange intent = new RequestedChange(": " + String.join(", ", new TreeSet<>(values.keySet())), "", AuditConfigFormat.of(type, values),
                 type == ConfigResource.Type.TOPIC ? name : null, type == ConfigResource.Type.GROUP ? name : null);
         add(AuditConfigFormat.resource(resourceType, name), intent, former -> former.configs(type, name, values.keySet()));
     }
 
     /** @param offset the new committed offset; null if it is deleted */
     public void addOffset(String group, String topic, int partition, Long offset) {
-        add(topic + "-" + partition, Intent.withinGroup(group, topic, (offset == null ? "" : " to " + offset) + " of group " + group,
+        add(topic + "-" + partition, RequestedChange.withinGroup(group, topic, (offset == null ? "" : " to " + offset) + " of group " + group,
                 offset == null ? null : offset.toString()));
         if (offsets == null) {
             offsets = new OffsetFetchRequestGroup().setGroupId(group);

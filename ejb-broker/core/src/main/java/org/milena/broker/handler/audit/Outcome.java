@@ -10,14 +10,14 @@ import org.apache.kafka.common.protocol.Errors;
  * @param result "done", or the name of an error
  * @param before the previous value, if the response reports it; else null
  */
-public record Outcome(String name, Intent intent, String result, String before) {
+public record Outcome(String name, RequestedChange change, String result, String before) {
 
     public static final String DONE = "done";
 
     /** These errors occur while the coordinator moves or loads. Nothing has changed, and the client retries the request. */
     private static final Set<String> RETRIED_ERRORS = Set.of(Errors.COORDINATOR_LOAD_IN_PROGRESS.name(), Errors.NOT_COORDINATOR.name());
 
-    public Outcome(String name, Intent intent, String result) {
+    public Outcome(String name, RequestedChange intent, String result) {
         this(name, intent, result, null);
     }
 
@@ -27,10 +27,10 @@ public record Outcome(String name, Intent intent, String result, String before) 
 
     /** Returns the resource's name and the requested change, for the log line. */
     String description() {
-        return name + intent.logSuffix();
+        return name + change.logSuffix();
     }
 
-    public static Outcome of(String name, Intent intent, short errorCode) {
+    public static Outcome of(String name, RequestedChange intent, short errorCode) {
         return new Outcome(name, intent, errorCode == Errors.NONE.code() ? DONE : Errors.forCode(errorCode).name());
     }
 }

@@ -34,7 +34,7 @@ final class ProduceSummaries {
             singleEntries.merge(requester, 1, Integer::sum);
             return false;
         }
-        counted.merge(new Key(requester, outcome.intent().topic(), outcome.result()), 1L, Long::sum);
+        counted.merge(new Key(requester, outcome.change().topic(), outcome.result()), 1L, Long::sum);
         return true;
     }
 
@@ -47,6 +47,6 @@ final class ProduceSummaries {
 
     private static Summary summary(Key key, long records) {
         String more = records + (records == 1 ? " more record" : " more records");
-        return new Summary(key.requester(), new Outcome(key.topic(), Intent.onTopic(key.topic(), ": " + more, more), key.result()));
+        return new Summary(key.requester(), new Outcome(key.topic(), RequestedChange.onTopic(key.topic(), ": " + more, more), key.result()));
     }
 }

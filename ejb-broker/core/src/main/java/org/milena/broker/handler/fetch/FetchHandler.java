@@ -52,7 +52,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         this.clock = clock;
         this.sessions = new FetchSessionCache(sessionSlots, clock);
         this.maxBytes = maxBytes;
-        this.budget = new CopyBudget(copyBytes, DirectoryReads.MAX_COPIED_BYTES, clock);
+        this.budget = new CopyBudget(copyBytes, CopyingReads.MAX_COPIED_BYTES, clock);
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.milena.broker.time.BrokerClock;
  * A fetch request in work: reads, and when there is too little, waits for the partitions to grow or the time to run out.
  *
  * <p>Threading: runs on the connection's event loop; appenders only signal. Partitions of the loop's own directory are read in
- * place ({@link PartitionReads}), those of another directory by that directory's threads, which copy ({@link DirectoryReads}).
+ * place ({@link PartitionReads}), those of another directory by that directory's threads, which copy ({@link CopyingReads}).
  */
 final class FetchOperation {
 
@@ -27,7 +27,7 @@ final class FetchOperation {
     /** Takes over when idle partitions of the session have changed. */
     private final Function<List<FetchPartition>, FetchOperation> successor;
     /** Null as long as nothing had to be copied. */
-    private DirectoryReads copies;
+    private CopyingReads copies;
     private boolean finished;
 
     /**
@@ -62,13 +62,13 @@ final class FetchOperation {
         if (finished || !wait.beginRead()) {
             return;
         }
-        List<Integer> toCopy = reads.readInPlace();
+        List<Integer> toCopy = reads.readWithoutCopying();
         if (toCopy == null) {
             decide();
             return;
         }
         if (copies == null) {
-            copies = new DirectoryReads(context, reads, wait, budget, request.maxWaitMs(), this::decide);
+            copies = new CopyingReads(context, reads, wait, budget, request.maxWaitMs(), this::decide);
         }
         copies.start(toCopy);
     }

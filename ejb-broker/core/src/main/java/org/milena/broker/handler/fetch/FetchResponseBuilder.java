@@ -32,7 +32,7 @@ record FetchResponseBuilder(FetchSessionCache sessions, FetchSession session, bo
             PartitionResult result = reads.take(i);
             // remember() records the result in the session, and returns whether an incremental response must include the partition.
             // The operator | does not short-circuit: a full response must be recorded too.
-            boolean include = session == null || session.remember(requested, result, reads.isFavoured(i)) | full;
+            boolean include = session == null || session.remember(requested, result, reads.isSizeLimitExempt(i)) | full;
             if (!include) {
                 if (reads.partition(i) instanceof Partition leader && result.highWatermark() == requested.fetchOffset()) {
                     session.maybeIdle(requested, leader, reads.reader().follower(), result); // later fetches may skip this caught-up partition

@@ -23,8 +23,8 @@ final class PartitionReads {
     private final ReadableReplica[] partitions;
     /** An element is null while a thread of the partition's log directory is still reading the partition. */
     private final PartitionResult[] results;
-    /** The index of the partition marked by {@link #favour} in the current read, or -1. */
-    private int favouredIndex;
+    /** The index of the partition marked by {@link #markSizeLimitExempt} in the current read, or -1. */
+    private int sizeLimitExemptIndex;
     private boolean anySkipped;
 
     /** @param firstIndex the index in {@code requested} of the partition that is read first */
@@ -42,10 +42,10 @@ final class PartitionReads {
     /**
      * Begins a read of all partitions, and reads those that this thread can serve without copying.
      *
-     * @return the indexes of the partitions that must be copied by {@link DirectoryReads}, in read order; null if there are none
+     * @return the indexes of the partitions that must be copied by {@link CopyingReads}, in read order; null if there are none
      */
-    List<Integer> readInPlace() {
-        favouredIndex = -1;
+    List<Integer> readWithoutCopying() {
+        sizeLimitExemptIndex = -1;
         anySkipped = false;
         int remaining = maxBytes;
         boolean minOneBatch = true;
@@ -123,12 +123,12 @@ final class PartitionReads {
      * Marks the partition that a thread of another log directory reads with the right to exceed the size limits by returning one batch of any size.
      * The fetch session counts that partition as served and moves it to the end of its order, even if the read fails or returns nothing.
      */
-    void favour(int i) {
-        favouredIndex = i;
+    void markSizeLimitExempt(int i) {
+        sizeLimitExemptIndex = i;
     }
 
-    boolean isFavoured(int i) {
-        return i == favouredIndex;
+    boolean isSizeLimitExempt(int i) {
+        return i == sizeLimitExemptIndex;
     }
 
     /** Returns how many more bytes the response may hold in addition to the results so far. */
@@ -136,7 +136,7 @@ final class PartitionReads {
         return maxBytes - bytes();
     }
 
-    boolean isEmpty() {
+    boolean hasNoRecords() {
         return bytes() == 0;
     }
 

@@ -22,7 +22,7 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 
 /** AlterShareGroupOffsets v0 (KIP-932). */
@@ -58,7 +58,7 @@ final class AlterShareGroupOffsetsHandler implements RequestHandler<AlterShareGr
 
     private static void changes(AlterShareGroupOffsetsRequestData request, Changes changes) {
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> changes.add(topic.topicName() + "-" + partition.partitionIndex(),
-                Intent.withinGroup(request.groupId(), topic.topicName(), " to " + partition.startOffset() + " of group " + request.groupId(),
+                RequestedChange.withinGroup(request.groupId(), topic.topicName(), " to " + partition.startOffset() + " of group " + request.groupId(),
                         String.valueOf(partition.startOffset())))));
     }
 

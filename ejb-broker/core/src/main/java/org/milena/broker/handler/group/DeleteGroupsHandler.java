@@ -18,7 +18,7 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 
 /** DeleteGroups v0-3 (KIP-229). */
 public final class DeleteGroupsHandler implements RequestHandler<DeleteGroupsRequestData> {
@@ -34,7 +34,8 @@ public final class DeleteGroupsHandler implements RequestHandler<DeleteGroupsReq
                 Routing.groupCoordinator(request -> request.groupsNames().get(0)),
                 AccessRule.of(DeleteGroupsHandler::authorize, request -> request.groupsNames().stream().map(Resource::group).toList()),
                 ResponseFilter.none(),
-                Audit.always((request, changes) -> request.groupsNames().forEach(group -> changes.add(group, Intent.onGroup(group, "", null))),
+                Audit.always((request, changes) ->
+                        request.groupsNames().forEach(group -> changes.add(group, RequestedChange.onGroup(group, "", null))),
                         (response, results) -> response.results().forEach(group -> results.add(group.groupId(), group.errorCode()))),
                 Throttling.REQUEST,
                 this);

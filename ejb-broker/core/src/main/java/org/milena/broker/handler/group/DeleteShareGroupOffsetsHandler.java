@@ -21,7 +21,7 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 
 /** DeleteShareGroupOffsets v0 (KIP-932). */
@@ -55,7 +55,8 @@ final class DeleteShareGroupOffsetsHandler implements RequestHandler<DeleteShare
 
     private static void changes(DeleteShareGroupOffsetsRequestData request, Changes changes) {
         request.topics().forEach(topic ->
-                changes.add(topic.topicName(), Intent.withinGroup(request.groupId(), topic.topicName(), " of group " + request.groupId(), null)));
+                changes.add(topic.topicName(),
+                        RequestedChange.withinGroup(request.groupId(), topic.topicName(), " of group " + request.groupId(), null)));
     }
 
     private static void results(DeleteShareGroupOffsetsResponseData response, Results results) {

@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.controller.placement.Placement;
-import org.milena.broker.handler.ForwardingContext;
+import org.milena.broker.handler.DelegatingContext;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.time.BrokerClock;
@@ -107,7 +107,7 @@ final class InternalTopicCreation {
     }
 
     /** Presents the heartbeat's connection and principal as those of a CreateTopics request, and captures the result. */
-    private static final class CreateTopicsContext extends ForwardingContext {
+    private static final class CreateTopicsContext extends DelegatingContext {
 
         private final CompletableFuture<Optional<String>> failure = new CompletableFuture<>();
 

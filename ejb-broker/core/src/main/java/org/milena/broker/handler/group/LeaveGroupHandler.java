@@ -19,7 +19,7 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
 
 /** LeaveGroup v0-5; one member before version 3, a batch from there on. */
@@ -44,7 +44,8 @@ public final class LeaveGroupHandler implements RequestHandler<LeaveGroupRequest
 
     private static void changes(LeaveGroupRequestData request, Changes changes) {
         request.members().forEach(member ->
-                changes.add("member " + member.memberId(), Intent.withinGroup(request.groupId(), null, " of group " + request.groupId(), null)));
+                changes.add("member " + member.memberId(),
+                        RequestedChange.withinGroup(request.groupId(), null, " of group " + request.groupId(), null)));
     }
 
     private static void results(LeaveGroupResponseData response, Results results) {

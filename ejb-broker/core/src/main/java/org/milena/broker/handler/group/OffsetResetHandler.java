@@ -25,8 +25,8 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.AuditedRequest;
-import org.milena.broker.handler.audit.Intent;
 import org.milena.broker.handler.audit.Outcome;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.protocol.PrivateApiKey;
@@ -84,7 +84,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
         List<Outcome> outcomes = new ArrayList<>();
         if (OffsetResetMessages.removedMembers(response) > 0) {
             outcomes.add(new Outcome(OffsetResetMessages.removedMembers(response) + " members",
-                    Intent.withinGroup(group, null, " of group " + group + " removed, to join again", "removed, to join again"), result));
+                    RequestedChange.withinGroup(group, null, " of group " + group + " removed, to join again", "removed, to join again"), result));
         }
         Map<TopicPartition, Long> previous = OffsetResetMessages.previousOffsets(response);
         for (OffsetResetMessages.Entry entry : OffsetResetMessages.offsets(request)) {
@@ -92,7 +92,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
             String before = offset == OffsetResetMessages.NO_OFFSET ? null : String.valueOf(offset);
             String logSuffix = (before == null ? "" : " from " + before) + " to " + entry.offset() + " of group " + group;
             outcomes.add(new Outcome(entry.partition().toString(),
-                    Intent.withinGroup(group, entry.partition().topic(), logSuffix, String.valueOf(entry.offset())), result, before));
+                    RequestedChange.withinGroup(group, entry.partition().topic(), logSuffix, String.valueOf(entry.offset())), result, before));
         }
         return outcomes;
     }

@@ -17,8 +17,8 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
-import org.milena.broker.handler.member.MemberMessages.Request;
-import org.milena.broker.handler.member.MemberMessages.Response;
+import org.milena.broker.handler.member.HandshakeMessages.Request;
+import org.milena.broker.handler.member.HandshakeMessages.Response;
 import org.milena.broker.handler.member.MembershipHandshake.Side;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
@@ -74,7 +74,7 @@ public final class BrokerAuthenticator {
     }
 
     private void handle(RequestContext context, StructMessage message) {
-        Request request = MemberMessages.request(message.struct());
+        Request request = HandshakeMessages.readRequest(message.struct());
         Response response;
         if (request.proof() == null && request.challenge() != null && request.challenge().length == MembershipHandshake.CHALLENGE_BYTES) {
             response = beginHandshake(context, request);
@@ -82,7 +82,7 @@ public final class BrokerAuthenticator {
             boolean authenticated = verifyAndAdmit(context, request);
             response = new Response(authenticated ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED, clusterId.get(), brokerId, null, null);
         }
-        context.reply(new StructMessage(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.response(response)));
+        context.reply(new StructMessage(PrivateApiKey.PROVE_MEMBERSHIP, HandshakeMessages.response(response)));
     }
 
     private boolean verifyAndAdmit(RequestContext context, Request request) {

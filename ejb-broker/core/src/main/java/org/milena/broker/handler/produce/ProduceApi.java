@@ -16,8 +16,8 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.AuditedRequest;
-import org.milena.broker.handler.audit.Intent;
 import org.milena.broker.handler.audit.Outcome;
+import org.milena.broker.handler.audit.RequestedChange;
 
 /** The descriptor of Produce. {@link ProduceHandler} authorizes the transactional id and each topic. */
 public final class ProduceApi {
@@ -47,8 +47,9 @@ public final class ProduceApi {
     }
 
     private static List<Outcome> outcome(TopicPartition partition, short errorCode, long offset) {
-        Intent intent = errorCode == Errors.NONE.code() ? Intent.onTopic(partition.topic(), " at offset " + offset, "offset " + offset)
-                : Intent.onTopic(partition.topic(), "", null);
+        RequestedChange intent = errorCode == Errors.NONE.code()
+                ? RequestedChange.onTopic(partition.topic(), " at offset " + offset, "offset " + offset)
+                : RequestedChange.onTopic(partition.topic(), "", null);
         return List.of(Outcome.of(partition.toString(), intent, errorCode));
     }
 

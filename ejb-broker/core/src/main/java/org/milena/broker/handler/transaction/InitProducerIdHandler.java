@@ -18,7 +18,7 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.transaction.TransactionCoordinator;
 
 /** InitProducerId v0-5, of idempotent and transactional producers. */
@@ -38,7 +38,7 @@ public final class InitProducerIdHandler implements RequestHandler<InitProducerI
                 AccessRule.of(InitProducerIdHandler::authorize,
                         request -> Stream.ofNullable(request.transactionalId()).map(Resource::transactionalId).toList()),
                 ResponseFilter.none(),
-                Audit.ofOperators((request, changes) -> changes.add(String.valueOf(request.transactionalId()), Intent.other("")),
+                Audit.ofOperators((request, changes) -> changes.add(String.valueOf(request.transactionalId()), RequestedChange.other("")),
                         (response, results) -> results.others(response.errorCode())),
                 Throttling.REQUEST,
                 this);

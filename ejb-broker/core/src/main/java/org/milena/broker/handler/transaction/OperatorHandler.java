@@ -19,8 +19,8 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.AuditedRequest;
-import org.milena.broker.handler.audit.Intent;
 import org.milena.broker.handler.audit.Outcome;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchRequest;
@@ -95,7 +95,7 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
     }
 
     private static Outcome outcome(BranchRequest branch, String result) {
-        return new Outcome(branch.xid() + " of " + branch.resourceManager(), Intent.other(""), result);
+        return new Outcome(branch.xid() + " of " + branch.resourceManager(), RequestedChange.other(""), result);
     }
 
     @Override

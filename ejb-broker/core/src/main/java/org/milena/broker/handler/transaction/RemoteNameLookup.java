@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.protocol.PrivateApiKey;
@@ -24,9 +24,9 @@ public final class RemoteNameLookup {
 
     private final int brokerId;
     private final Supplier<MetadataImage> metadata;
-    private final Peers peers;
+    private final InterBrokerSender peers;
 
-    public RemoteNameLookup(int brokerId, Supplier<MetadataImage> metadata, Peers peers) {
+    public RemoteNameLookup(int brokerId, Supplier<MetadataImage> metadata, InterBrokerSender peers) {
         this.brokerId = brokerId;
         this.metadata = metadata;
         this.peers = peers;

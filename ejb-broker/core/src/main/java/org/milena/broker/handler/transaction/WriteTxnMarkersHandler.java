@@ -27,9 +27,9 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
-import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.handler.audit.Results;
-import org.milena.broker.replication.TransactionPartitions;
+import org.milena.broker.replication.TransactionPartitionRouter;
 import org.milena.broker.transaction.TransactionCoordinator;
 import org.milena.broker.transaction.TransactionMarkers;
 
@@ -75,7 +75,8 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
         for (WritableTxnMarker marker : request.markers()) {
             String result = marker.transactionResult() ? "committed" : "aborted";
             marker.topics().forEach(topic -> topic.partitionIndexes().forEach(partition ->
-                    changes.add(auditedName(marker.producerId(), topic.name(), partition), Intent.onTopic(topic.name(), " " + result, result))));
+                    changes.add(auditedName(marker.producerId(), topic.name(), partition),
+                            RequestedChange.onTopic(topic.name(), " " + result, result))));
         }
     }
 
@@ -110,7 +111,7 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
         Map<TopicPartition, Errors> errors = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(partitions.stream().map(partition -> here.write(partition, marker.producerId(), marker.producerEpoch(),
                         marker.coordinatorEpoch(), marker.transactionResult(), marker.transactionVersion(),
-                        TransactionPartitions.requiresFlush(marker))
+                        TransactionPartitionRouter.requiresFlush(marker))
                 .handle((done, error) ->
                         errors.put(partition, error == null ? Errors.NONE : Errors.forException(Errors.maybeUnwrapException(error)))))
                 .toArray(CompletableFuture[]::new)).thenApply(done -> errors);

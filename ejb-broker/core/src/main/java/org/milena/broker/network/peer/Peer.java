@@ -103,7 +103,7 @@ final class Peer {
     }
 
     private PeerConnection connectionFor(Lane lane) {
-        List<PeerConnection> candidates = connections.stream().filter(each -> each.lane() == lane && !each.isOutdated()).toList();
+        List<PeerConnection> candidates = connections.stream().filter(each -> each.lane() == lane && !each.needsTlsUpgrade()).toList();
         PeerConnection leastLoaded = candidates.stream().min(Comparator.comparingInt(PeerConnection::pendingRequests)).orElse(null);
         boolean mustShare = lane == Lane.CACHE || lane != Lane.FETCH && candidates.size() >= MAX_CONNECTIONS_PER_LANE;
         return leastLoaded != null && (leastLoaded.pendingRequests() == 0 || mustShare) ? leastLoaded : open(lane);
@@ -137,7 +137,7 @@ final class Peer {
     }
 
     /** Whether a connection with this route is in plaintext although a new one would be encrypted. Such a connection takes no further requests. */
-    boolean isOutdated(Route connectionRoute) {
+    boolean needsTlsUpgrade(Route connectionRoute) {
         Route current = connectionRoute.isEncrypted() ? null : client.route(id);
         return current != null && current.isEncrypted();
     }
@@ -163,7 +163,7 @@ final class Peer {
         long now = System.nanoTime();
         for (PeerConnection connection : List.copyOf(connections)) {
             connection.failOverdue(now);
-            if (connection.pendingRequests() == 0 && connection.isOutdated()) {
+            if (connection.pendingRequests() == 0 && connection.needsTlsUpgrade()) {
                 connection.close();
                 if (connections.isEmpty()) {
                     open(Lane.ANY);
@@ -179,7 +179,7 @@ final class Peer {
     private void updateProtection() {
         Route route = client.route(id);
         List<PeerConnection> authenticated = connections.stream().filter(PeerConnection::isAuthenticated).toList();
-        if (route == null || authenticated.isEmpty() || authenticated.stream().anyMatch(PeerConnection::isOutdated)) {
+        if (route == null || authenticated.isEmpty() || authenticated.stream().anyMatch(PeerConnection::needsTlsUpgrade)) {
             return;
         }
         Protection current = authenticated.stream().allMatch(PeerConnection::isEncrypted) ? Protection.ENCRYPTED

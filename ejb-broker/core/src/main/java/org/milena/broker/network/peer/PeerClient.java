@@ -25,8 +25,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Principal;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.PeerListener;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.network.DirectMemory;
 import org.milena.broker.network.EventLoops;
@@ -37,7 +37,7 @@ import org.milena.protocol.PrivateApiKey;
  * The network client for requests to the other brokers of the cluster. It keeps one {@link Peer} per broker, and each peer is confined to one
  * event loop, so no locks are needed. Any thread may send requests.
  */
-public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
+public final class PeerClient implements InterBrokerSender, PeerLinks, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(PeerClient.class.getName());
 
@@ -116,8 +116,8 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     }
 
     @Override
-    public Peers onBehalfOf(Principal principal) {
-        return new Peers() {
+    public InterBrokerSender onBehalfOf(Principal principal) {
+        return new InterBrokerSender() {
             @Override
             public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
                 return PeerClient.this.send(broker, deadline -> Call.of(api, version, request, deadline).onBehalfOf(principal));

@@ -79,8 +79,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Whether this connection is in plaintext although a new one would be encrypted. */
-    boolean isOutdated() {
-        return route != null && peer.isOutdated(route);
+    boolean needsTlsUpgrade() {
+        return route != null && peer.needsTlsUpgrade(route);
     }
 
     boolean isAuthenticated() {

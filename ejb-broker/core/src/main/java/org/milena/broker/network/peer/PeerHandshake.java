@@ -12,8 +12,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.Monitoring;
-import org.milena.broker.handler.member.MemberMessages;
-import org.milena.broker.handler.member.MemberMessages.Response;
+import org.milena.broker.handler.member.HandshakeMessages;
+import org.milena.broker.handler.member.HandshakeMessages.Response;
 import org.milena.broker.handler.member.MembershipHandshake;
 import org.milena.broker.handler.member.MembershipHandshake.Side;
 import org.milena.protocol.ClientSoftware;
@@ -69,8 +69,8 @@ record PeerHandshake(int remoteBroker, int self, String clusterId, List<byte[]> 
 
     private CompletableFuture<Void> prove(Consumer<Call<?>> connection, Side side) {
         byte[] challenge = MembershipHandshake.newChallenge();
-        return sendStep(connection, MemberMessages.challenge(self, challenge))
-                .thenCompose(response -> sendStep(connection, MemberMessages.proof(self, proof(side, challenge, response))))
+        return sendStep(connection, HandshakeMessages.challengeRequest(self, challenge))
+                .thenCompose(response -> sendStep(connection, HandshakeMessages.proofRequest(self, proof(side, challenge, response))))
                 .thenAccept(response -> {
                     if (response.error() != Errors.NONE) {
                         throw new ClusterAuthorizationException("it did not accept this broker as broker " + self + " of its cluster ("
@@ -82,7 +82,7 @@ record PeerHandshake(int remoteBroker, int self, String clusterId, List<byte[]> 
     private CompletableFuture<Response> sendStep(Consumer<Call<?>> connection, Struct request) {
         Call<Struct> call = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, request, deadlineNanos);
         connection.accept(call);
-        return call.response().thenApply(MemberMessages::response);
+        return call.response().thenApply(HandshakeMessages::response);
     }
 
     /** Returns this broker's proof. The other end's proof is verified first, so that only the expected broker ever receives this one. */

@@ -172,7 +172,7 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
 
     /** A plaintext connection ends between two requests once TLS is required. The application then opens a new one. */
     private void endIfOutdated() {
-        if (inFlight.isEmpty() && unsent.isEmpty() && peer.isOutdated(route)) {
+        if (inFlight.isEmpty() && unsent.isEmpty() && peer.needsTlsUpgrade(route)) {
             end(new IOException("it is replaced by an encrypted one"));
         }
     }

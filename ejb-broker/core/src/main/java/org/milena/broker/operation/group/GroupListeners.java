@@ -18,7 +18,7 @@ import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.handler.group.ListenerMessages;
 import org.milena.broker.operation.routing.CoordinatorClient;
@@ -32,7 +32,7 @@ import org.milena.protocol.PrivateApiKey;
  * @param local   the listeners that report to this broker
  * @param answers runs what callers do with the responses of other brokers
  */
-public record GroupListeners(RequestRouter addresses, CoordinatorClient coordinators, int nodeId, ListenerRegistry local, Peers peers,
+public record GroupListeners(RequestRouter addresses, CoordinatorClient coordinators, int nodeId, ListenerRegistry local, InterBrokerSender peers,
                              Authorizer authorizer,
                       Executor answers) {
 

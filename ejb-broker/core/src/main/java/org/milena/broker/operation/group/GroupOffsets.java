@@ -137,7 +137,7 @@ final class GroupOffsets {
      * Previews a reset to {@code target}: returns the current and the new offset of each given partition, and changes nothing. A new offset outside
      * the log is moved to the start or the end of the log.
      */
-    CompletionStage<List<PlannedOffset>> plan(Caller caller, String group, List<PartitionName> names, OffsetTarget target) {
+    CompletionStage<List<PlannedOffset>> previewReset(Caller caller, String group, List<PartitionName> names, OffsetTarget target) {
         return Failures.wrap("The offset reset of group " + group + " can't be previewed", () -> {
             Map<TopicPartition, Long> lookups = new LinkedHashMap<>();
             // Only the offset range of each log is needed, not the age of a record, so no offset is passed.
@@ -264,7 +264,7 @@ final class GroupOffsets {
     private CompletableFuture<Integer> resetConsumerGroup(Caller caller, String group, List<NewOffset> offsets, Members members) {
         Struct request = OffsetResetMessages.request(group, switch (members) {
             case NEW_GROUP -> OffsetReset.MemberHandling.NEW_GROUP;
-            case NONE -> OffsetReset.MemberHandling.NONE;
+            case NONE -> OffsetReset.MemberHandling.REQUIRE_EMPTY;
             case REJOIN -> OffsetReset.MemberHandling.REJOIN;
         }, offsets.stream().map(offset -> new OffsetResetMessages.Entry(new TopicPartition(offset.topic(), offset.partition()), offset.offset()))
                 .toList());

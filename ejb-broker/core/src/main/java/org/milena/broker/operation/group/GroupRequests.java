@@ -45,7 +45,7 @@ import org.milena.broker.operation.overview.Overviews;
 import org.milena.broker.operation.routing.CoordinatorClient;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.FutureUtils;
-import org.milena.broker.operation.routing.Lists;
+import org.milena.broker.operation.routing.ListPaging;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.RequestTarget;
 import org.milena.broker.operation.routing.ShareGroupMessages;
@@ -97,7 +97,7 @@ public final class GroupRequests implements GroupOperations {
     @Override
     public CompletionStage<Page<Group>> list(Caller caller, ListQuery query) {
         return Failures.wrap("Groups can't be listed", () -> coordinators.callAllBrokers(broker -> listGroups(broker, caller))
-                .thenApply(lists -> Lists.page(lists.stream().flatMap(List::stream), Group::name, query)));
+                .thenApply(lists -> ListPaging.page(lists.stream().flatMap(List::stream), Group::name, query)));
     }
 
     private static CompletableFuture<List<Group>> listGroups(RequestTarget broker, Caller caller) {
@@ -188,14 +188,14 @@ public final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<List<GroupListener>> listeners(Caller caller, String group) {
-        return Failures.wrap("The listeners of group " + group + " can't be read", () -> listeners.of(caller, group, () -> topics(group)));
+        return Failures.wrap("The listeners of group " + group + " can't be read", () -> listeners.of(caller, group, () -> topicsUsedBy(group)));
     }
 
     /**
      * Returns the topics that are assigned to a member or have a committed offset. The lookup uses the application server's own identity, so that it
      * also finds topics that the caller may not see.
      */
-    private CompletableFuture<Set<String>> topics(String group) {
+    private CompletableFuture<Set<String>> topicsUsedBy(String group) {
         CompletableFuture<Set<String>> topics = describeAnyType(SERVER, group)
                 .thenCombine(offsets.positions(SERVER, group), (description, positions) -> {
             Stream<String> assigned = description.members().stream().flatMap(member -> member.assigned().stream())
@@ -207,7 +207,7 @@ public final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<List<PlannedOffset>> planOffsets(Caller caller, String group, List<PartitionName> partitions, OffsetTarget target) {
-        return offsets.plan(caller, group, partitions, target);
+        return offsets.previewReset(caller, group, partitions, target);
     }
 
     @Override

@@ -71,7 +71,7 @@ record TopicFigures(GroupLagCache.Snapshot snapshot, ReplicaManager replicas, To
     /** All local partitions of a topic share its counters. */
     TopicRates.Rate rate(TopicImage topic) {
         Partition any = anyLocal(topic);
-        TopicRates.Rate local = any == null ? TopicRates.Rate.ZERO : rates.of(topic.name(), any.counters().sums());
+        TopicRates.Rate local = any == null ? TopicRates.Rate.ZERO : rates.rateOf(topic.name(), any.counters().sums());
         TopicStatistics remote = remote(topic);
         return remote == null ? local : local.plus(remote.rate());
     }

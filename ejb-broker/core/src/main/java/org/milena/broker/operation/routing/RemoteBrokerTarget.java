@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.Caller;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.handler.RequestContext;
 import org.milena.protocol.StructMessage;
 
@@ -12,7 +12,7 @@ import org.milena.protocol.StructMessage;
  * Sends requests to another broker of the cluster. A request is authorized and audited on this broker, like a local one, and then forwarded with the
  * caller's principal. If forwarding fails, the request fails with BROKER_NOT_AVAILABLE.
  */
-public record RemoteBrokerTarget(int id, LocalBrokerTarget localBroker, Peers peers) implements RequestTarget {
+public record RemoteBrokerTarget(int id, LocalBrokerTarget localBroker, InterBrokerSender peers) implements RequestTarget {
 
     @Override
     public <R extends ApiMessage> CompletableFuture<R> send(Caller caller, ApiMessage request, Class<R> responseType) {
@@ -20,7 +20,7 @@ public record RemoteBrokerTarget(int id, LocalBrokerTarget localBroker, Peers pe
     }
 
     private void forward(RequestContext context, ApiMessage request) {
-        Peers brokers = peers.onBehalfOf(context.authorization().forwardedPrincipal());
+        InterBrokerSender brokers = peers.onBehalfOf(context.authorization().forwardedPrincipal());
         CompletableFuture<? extends ApiMessage> future = request instanceof StructMessage privateRequest
                 ? brokers.send(id, privateRequest.api(), privateRequest.struct())
                         .thenApply(struct -> new StructMessage(privateRequest.api(), struct))

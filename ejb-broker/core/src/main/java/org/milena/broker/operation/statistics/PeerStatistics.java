@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.protocol.PrivateApiKey;
@@ -36,12 +36,12 @@ public final class PeerStatistics {
 
     private final Supplier<MetadataImage> metadata;
     private final int localId;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final Executor executor;
     private final LongFunction<CompletableFuture<Void>> delay;
 
     /** @param delay returns a future that completes after the given number of milliseconds */
-    public PeerStatistics(Supplier<MetadataImage> metadata, int localId, Peers peers, Executor executor,
+    public PeerStatistics(Supplier<MetadataImage> metadata, int localId, InterBrokerSender peers, Executor executor,
                           LongFunction<CompletableFuture<Void>> delay) {
         this.metadata = metadata;
         this.localId = localId;

@@ -70,7 +70,7 @@ public final class TopicRates {
      *
      * @param current the topic's counters, which restart from zero if the topic is re-created
      */
-    public Rate of(String topic, TopicCounters.Sums current) {
+    public Rate rateOf(String topic, TopicCounters.Sums current) {
         Sample baseline = previous;
         double seconds = (clock.nanoTime() - baseline.nanos) / NANOS_PER_SECOND;
         Counts start = baseline.topics.getOrDefault(topic, new Counts(0, 0));

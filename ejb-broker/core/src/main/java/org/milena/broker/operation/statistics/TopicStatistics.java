@@ -31,7 +31,7 @@ public record TopicStatistics(long bytes, TopicRates.Rate rate, Retention retent
                 readable.put(partition.topicPartition().partition(), new Readable(partition.log().logStartOffset(), partition.highWatermark()));
                 TopicStatistics existing = topics.get(topic);
                 // Each partition's counters are those of the whole topic, so the rate is added only for the first partition.
-                TopicRates.Rate rate = existing == null ? rates.of(topic, partition.counters().sums()) : TopicRates.Rate.ZERO;
+                TopicRates.Rate rate = existing == null ? rates.rateOf(topic, partition.counters().sums()) : TopicRates.Rate.ZERO;
                 topics.merge(topic, new TopicStatistics(partition.log().size(), rate, retention(partition.log().config()), readable,
                         laggingFollowers(partition)), TopicStatistics::plus);
             }

@@ -41,7 +41,7 @@ import org.milena.broker.config.ConfigDescriber;
 import org.milena.broker.operation.config.ConfigRequests;
 import org.milena.broker.operation.overview.Overviews;
 import org.milena.broker.operation.routing.Failures;
-import org.milena.broker.operation.routing.Lists;
+import org.milena.broker.operation.routing.ListPaging;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.Partition;
@@ -121,7 +121,7 @@ public final class TopicRequests implements TopicOperations {
     @Override
     public CompletionStage<Page<Topic>> list(Caller caller, ListQuery query) {
         return Failures.wrap("Topics can't be listed", () -> {
-            Page<String> names = Lists.page(router.visibleTopics(caller), name -> name, query);
+            Page<String> names = ListPaging.page(router.visibleTopics(caller), name -> name, query);
             if (names.entries().isEmpty()) {
                 return CompletableFuture.completedFuture(new Page<>(List.of(), names.total()));
             }

@@ -24,7 +24,7 @@ import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.broker.operation.routing.CoordinatorClient;
 import org.milena.broker.operation.routing.Failures;
-import org.milena.broker.operation.routing.Lists;
+import org.milena.broker.operation.routing.ListPaging;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.RequestTarget;
 import org.milena.broker.transaction.BranchId;
@@ -60,7 +60,7 @@ public final class TransactionRequests implements TransactionOperations {
     @Override
     public CompletionStage<Page<Transaction>> list(Caller caller, ListQuery query) {
         return Failures.wrap("Transactions can't be listed", () -> coordinators.callAllBrokers(broker -> listTransactions(broker, caller))
-                .thenApply(lists -> Lists.page(lists.stream().flatMap(List::stream), Transaction::transactionalId, query)));
+                .thenApply(lists -> ListPaging.page(lists.stream().flatMap(List::stream), Transaction::transactionalId, query)));
     }
 
     private static CompletableFuture<List<Transaction>> listTransactions(RequestTarget broker, Caller caller) {

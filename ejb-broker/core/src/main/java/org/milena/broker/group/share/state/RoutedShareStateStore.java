@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -18,10 +18,10 @@ public final class RoutedShareStateStore implements ShareStateStore {
 
     private final int self;
     private final Supplier<MetadataImage> metadata;
-    private final Peers peers;
+    private final InterBrokerSender peers;
     private final LocalShareStateStore local;
 
-    public RoutedShareStateStore(int self, Supplier<MetadataImage> metadata, Peers peers, LocalShareStateStore local) {
+    public RoutedShareStateStore(int self, Supplier<MetadataImage> metadata, InterBrokerSender peers, LocalShareStateStore local) {
         this.self = self;
         this.metadata = metadata;
         this.peers = peers;

@@ -1,7 +1,0 @@
-package org.milena.web.reference;
-
-import java.util.List;
-
-/** A section of the REST API reference: the operations that share the OpenAPI tag {@code name}. */
-public record Subject(String name, List<Operation> operations) {
-}

@@ -8,8 +8,9 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
 
 /**
- * Handles the CoordinateTransactions requests of other brokers; see {@link CoordinatorMessages}. The sender has looked up the coordinator, so a
- * request is never forwarded: the methods named {@code here} or {@code ...Here} act only on this broker's coordinator.
+ * Handles the CoordinateTransactions requests of other brokers, which list transactions and XA branches, abort or fence a transaction, or complete
+ * an XA branch heuristically; see {@link CoordinatorMessages}. The sender has looked up the coordinator, so a request is executed by this broker's
+ * coordinator and never forwarded.
  */
 final class CoordinatorResponder {
 
@@ -43,7 +44,7 @@ final class CoordinatorResponder {
         return switch (action) {
             case ABORT -> coordinator.abortHere(transaction.transactionalId(), value.producerId(), value.producerEpoch())
                     .thenApply(done -> XaAnswer.OK);
-            // FENCE is only requested for a transaction that has lost records in a power failure. The constant is the text of that reason.
+            // The request carries no reason, because a producer is fenced only when its transaction has lost records in a power failure.
             case FENCE -> coordinator.fenceHere(transaction.transactionalId(), value, HangingTransactions.TORN_BY_POWER_CUT)
                     .thenApply(done -> XaAnswer.OK);
             case COMMIT_HEURISTICALLY -> coordinator.branches().completeHere(branch(transaction), true);

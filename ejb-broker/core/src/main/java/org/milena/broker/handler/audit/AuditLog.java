@@ -3,6 +3,7 @@ package org.milena.broker.handler.audit;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,13 +55,23 @@ public final class AuditLog {
     }
 
     /**
-     * Records the outcomes of a request, except for coordinator errors after which the client retries. When an operator produces many records, most
-     * are only counted here, and {@link #summarizeProducedRecords} records them later.
+     * Writes the outcomes of a request to the log and the audit trail, except for coordinator errors after which the client retries.
+     *
+     * <p>Produce requests are audited only if they come from inside the server, such as from the console. When a user produces in bulk there,
+     * most outcomes are added to a summary instead, which {@link #summarizeProducedRecords} writes later.
      */
     public void record(Requester requester, AuditedRequest<?> request, List<Outcome> allOutcomes) {
         boolean produce = request.operation().equals(ApiKeys.PRODUCE.name);
-        List<Outcome> outcomes = allOutcomes.stream()
-                .filter(outcome -> !outcome.willBeRetried() && !(produce && produceSummaries.count(requester, outcome))).toList();
+        List<Outcome> outcomes = new ArrayList<>();
+        for (Outcome outcome : allOutcomes) {
+            if (outcome.willBeRetried()) {
+                continue;
+            }
+            boolean isSummarized = produce && produceSummaries.addToSummary(requester, outcome);
+            if (!isSummarized) {
+                outcomes.add(outcome);
+            }
+        }
         if (outcomes.isEmpty()) {
             return;
         }
@@ -80,13 +91,13 @@ public final class AuditLog {
 
     /** The entry's id is 0 until the store assigns one. */
     private static AuditedChange toEntry(Instant now, Requester requester, String operation, Outcome outcome, String before) {
-        RequestedChange intent = outcome.change();
+        RequestedChange change = outcome.change();
         return new AuditedChange(new Entry(0, now, LogSanitizer.sanitize(requester.principal().getName()), requester.address().getHostAddress(),
                 LogSanitizer.sanitize(requester.listener()), operation,
-                LogSanitizer.sanitize(outcome.name() + intent.subjectSuffix(), MAX_SUBJECT_LENGTH),
+                LogSanitizer.sanitize(outcome.name() + change.subjectSuffix(), MAX_SUBJECT_LENGTH),
                 before == null ? null : LogSanitizer.sanitize(before, MAX_VALUE_LENGTH),
-                intent.newValue() == null ? null : LogSanitizer.sanitize(intent.newValue(), MAX_VALUE_LENGTH), outcome.result()), intent.topic(),
-                intent.group());
+                change.newValue() == null ? null : LogSanitizer.sanitize(change.newValue(), MAX_VALUE_LENGTH), outcome.result()), change.topic(),
+                change.group());
     }
 
     /**
@@ -118,7 +129,7 @@ public final class AuditLog {
         }
     }
 
-    /** Formats the outcomes for a log line. Consecutive outcomes with the same result state it only once. */
+    /** Formats the outcomes for a log line. A result is printed once for consecutive outcomes that share it. */
     private static String format(List<Outcome> outcomes) {
         StringBuilder text = new StringBuilder();
         IntStream.range(0, outcomes.size()).forEach(i -> {

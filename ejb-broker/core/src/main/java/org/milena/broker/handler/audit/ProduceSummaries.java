@@ -26,7 +26,7 @@ final class ProduceSummaries {
     private final Map<Key, Long> counted = new LinkedHashMap<>();
 
     /** Returns false if the record needs its own entry. */
-    synchronized boolean count(Requester requester, Outcome outcome) {
+    synchronized boolean addToSummary(Requester requester, Outcome outcome) {
         if (singleEntries.size() + counted.size() >= MAX_COUNTERS) {
             return false;
         }

@@ -8,9 +8,10 @@ import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.time.Timer;
 
 /**
- * Reads those partitions of a fetch whose records must be copied to the heap, instead of being sent straight from the segment file. Each log
- * directory has its own threads, and a connection's event loop belongs to one directory: it may block only on that directory's disk. Records are
- * copied in two cases:
+ * Reads those partitions of a fetch whose records must be copied to the heap, instead of being sent straight from the segment file.
+ *
+ * <p>Each log directory has its own threads, so that a slow disk stalls nothing else. A connection's "own directory" is the one on whose thread it
+ * runs, which is the case only on a broker with a single log directory. Records are copied in two cases:
  *
  * <ul>
  * <li>The partition is in another directory. A thread of that directory reads and copies the records. If it does not finish in time, the response is
@@ -69,7 +70,8 @@ final class CopyingReads {
         outstanding = 1;
         int remaining = Math.min(reads.remainingBytes(), MAX_COPIED_BYTES);
         boolean minOneBatch = reads.hasNoRecords();
-        for (int n = 0; n < indexes.size() && !closed; n++) { // reserving budget may close a connection, including this one
+        // To make room, the budget may close a connection whose client does not read its responses. That can be this connection.
+        for (int n = 0; n < indexes.size() && !closed; n++) {
             int i = indexes.get(n);
             FetchPartition requested = reads.requestedPartition(i);
             ReadableReplica partition = reads.partition(i);
@@ -81,7 +83,8 @@ final class CopyingReads {
                 reads.skip(i);
                 continue;
             }
-            if (partition.inContext()) { // the connection's own directory: file descriptors are scarce, so the response must not keep a file open
+            boolean isInOwnDirectory = partition.inContext();
+            if (isInOwnDirectory) {
                 reads.setResult(i, PartitionReader.copied(reads.reader().read(partition, requested, limit, minOneBatch), reservation));
             } else {
                 readOnDirectoryThread(i, partition, requested, limit, minOneBatch, reservation);
@@ -91,7 +94,7 @@ final class CopyingReads {
             remaining -= copied;
             minOneBatch &= result != null && copied == 0;
         }
-        completePart();
+        decrementOutstanding();
     }
 
     private void readOnDirectoryThread(int i, ReadableReplica partition, FetchPartition requested, int limit, boolean minOneBatch,
@@ -106,7 +109,7 @@ final class CopyingReads {
             context.executor().execute(() -> {
                 if (!closed) {
                     reads.setResult(i, result);
-                    completePart();
+                    decrementOutstanding();
                     return;
                 }
                 reservation.release();
@@ -133,8 +136,8 @@ final class CopyingReads {
         }
     }
 
-    /** Counts one partition read, or the loop in {@link #start}, as finished. The last one completes the read of the fetch. */
-    private void completePart() {
+    /** Calls {@code onComplete} once {@link #start} has issued all reads and each of them has a result. */
+    private void decrementOutstanding() {
         if (--outstanding == 0 && !closed) {
             onComplete.run();
         }

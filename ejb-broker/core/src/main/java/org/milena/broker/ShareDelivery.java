@@ -10,6 +10,7 @@ import org.milena.broker.handler.share.ShareSessions;
 import org.milena.broker.handler.share.TxnShareAcknowledgeHandler;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.share.CoalescedCall;
+import org.milena.broker.share.DeadLetterTopicCreation;
 import org.milena.broker.share.RoutedDeadLetterProducer;
 import org.milena.broker.share.ShareEnvironment;
 import org.milena.broker.share.SharePartitions;
@@ -21,7 +22,8 @@ record ShareDelivery(SharePartitions partitions, ShareSessions sessions) {
         Topology topology = stage.topology();
         ShareEnvironment environment = new ShareEnvironment(
                 new RoutedShareStateStore(context.nodeId(), context.metadata()::image, topology.peers(), transactions.shareStates()),
-                new RoutedDeadLetterProducer(stage.replicas(), topology.peers(), context.metrics()),
+                new DeadLetterTopicCreation(new RoutedDeadLetterProducer(stage.replicas(), topology.peers(), context.metrics()), context.config(),
+                        context.metadata()::image, request -> stage.topics().createAtController(() -> request)),
                 context.config(), context.metadata()::image, new CoalescedCall(topology::catchUp), logs.network().timer(), context.clock());
         SharePartitions partitions = context.resources().add(new SharePartitions(environment));
         return new ShareDelivery(partitions, new ShareSessions(partitions, () -> context.config().get().intValue(ShareKeys.MAX_SHARE_SESSIONS),

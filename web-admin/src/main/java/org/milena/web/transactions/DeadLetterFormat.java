@@ -27,6 +27,9 @@ public enum DeadLetterFormat {
     private static final List<String> SPRING_PREFIXES = List.of("kafka_dlt-", "kafka_original-", "kafka_exception-", "kafka_key-exception-",
             "retry_topic-");
 
+    /** Kafka's headers for share groups, which the broker may write beside the connector's. */
+    private static final String SHARE_GROUP_PREFIX = "__dlq.errors.";
+
     private final String originPrefix;
     private final List<String> exceptionNames;
     private final List<String> messageNames;
@@ -83,6 +86,9 @@ public enum DeadLetterFormat {
 
     /** Whether the framework added the header, so that a replay removes it. */
     boolean owns(Header header) {
+        if (this == CONNECTOR && header.name().startsWith(SHARE_GROUP_PREFIX)) {
+            return true;
+        }
         return isSpring() ? SPRING_PREFIXES.stream().anyMatch(header.name()::startsWith) : header.name().startsWith(originPrefix);
     }
 

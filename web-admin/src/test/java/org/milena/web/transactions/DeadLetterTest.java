@@ -93,7 +93,7 @@ class DeadLetterTest {
     @Test
     void aReplayRestoresTheOriginalRecord() {
         NewRecord replayed = letter(1, header("trace", "x"), header(DeadLetter.TOPIC, "orders"), header(DeadLetter.PARTITION, "2"),
-                header(DeadLetter.TIMESTAMP, "1000"), header(DeadLetter.CAUSE, "c")).toReplayRecord(3);
+                header(DeadLetter.TIMESTAMP, "1000"), header(DeadLetter.CAUSE, "c"), header("__dlq.errors.offset", "7")).toReplayRecord(3);
         assertThat(replayed.partition()).isEqualTo(2);
         assertThat(replayed.timestamp()).as("gets the time of the replay").isNull();
         assertThat(replayed.key()).containsExactly(1);

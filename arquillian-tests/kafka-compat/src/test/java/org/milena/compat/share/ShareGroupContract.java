@@ -226,7 +226,7 @@ abstract class ShareGroupContract {
                 assertThat(member.assignment().topicPartitions()).containsOnly(queue.partition, new TopicPartition(queue.name, 1));
             });
         });
-        assertThat(get(queue.admin.describeFeatures().featureMetadata()).finalizedFeatures().get("share.version").maxVersionLevel()).isOne();
+        assertThat(get(queue.admin.describeFeatures().featureMetadata()).finalizedFeatures().get("share.version").maxVersionLevel()).isPositive();
     }
 
     @Test

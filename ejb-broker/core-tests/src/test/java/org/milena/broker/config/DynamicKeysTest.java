@@ -77,8 +77,9 @@ class DynamicKeysTest {
     @Test
     void whatActsWithoutARestartIsShownTo() {
         Set<String> defaults = TopicKeys.KEYS.all().values().stream().flatMap(key -> key.synonyms().stream()).collect(Collectors.toSet());
-        // ReplicatedCacheTest, GrowingClusterTest
-        Set<String> inClusters = Set.of("milena.segment.cache.bytes", "milena.segment.cache.always", "milena.move.bytes.per.second");
+        // ReplicatedCacheTest, GrowingClusterTest, ShareDeadLetterTest
+        Set<String> inClusters = Set.of("milena.segment.cache.bytes", "milena.segment.cache.always", "milena.move.bytes.per.second",
+                "errors.deadletterqueue.auto.create.topics.enable", "errors.deadletterqueue.topic.name.prefix");
         // AclBrokerTest, TlsBrokerTest, QuotaManagerTest, ThrottlingTest
         Set<String> security = Set.of("milena.acl.mode", "ssl.keystore.location", "max.connection.creation.rate", "max.connections.per.ip.overrides");
         assertThat(BrokerKeys.KEYS.all().values()).filteredOn(ConfigKey::actsWithoutRestart).isNotEmpty().extracting(ConfigKey::name)

@@ -46,7 +46,7 @@ class KafkaTopicConfigsTest {
 
     @ParameterizedTest
     @CsvSource({"preallocate, true, does not preallocate", "remote.storage.enable, true, no tiered storage",
-        "errors.deadletterqueue.group.enable, true, requires WRITE", "max.decompressed.message.bytes, 0, at least 1",
+        "max.decompressed.message.bytes, 0, at least 1",
         "local.retention.ms, -3, at least -2", "unclean.leader.election.enable, sí, true or false"})
     void otherValuesAreRefusedWithTheCause(String name, String value, String cause) {
         assertThatThrownBy(() -> ConfigValidation.topic(Map.of(name, value), BrokerConfig.of(Map.of())))

@@ -35,6 +35,7 @@ class LogConfigsTest {
         Set<String> all = new HashSet<>(TopicKeys.KEYS.all().keySet());
         all.removeIf(key -> key.endsWith(".replication.throttled.replicas")); // not the log's
         all.remove("unclean.leader.election.enable");
+        all.remove("errors.deadletterqueue.group.enable");
         all.removeAll(InactiveTopicKeys.NAMES);
         all.removeAll(SchemaValidationKeys.NAMES);
         all.remove(SchemaRegistryKeys.OWNER);

@@ -26,8 +26,6 @@ public final class InactiveTopicKeys {
     static ConfigKeys define(ConfigKeys keys) {
         onlyFalse(keys, TopicConfig.PREALLOCATE_CONFIG, "Milena does not preallocate segment files");
         onlyFalse(keys, TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG, "Milena has no tiered storage");
-        onlyFalse(keys, TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG,
-                "Milena requires WRITE on a share group's dead-letter topic instead of this config");
 
         String tiered = "Accepted for compatibility with Kafka. It has no effect, because Milena has no tiered storage.";
         key(keys, TopicConfig.LOCAL_LOG_RETENTION_MS_CONFIG, Type.LONG, "-2").atLeast(-2).in(MILLISECONDS).add(tiered);

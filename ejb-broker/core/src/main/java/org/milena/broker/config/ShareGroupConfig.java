@@ -58,6 +58,11 @@ public record ShareGroupConfig(AutoOffsetReset autoOffsetReset, boolean readComm
                 bounded(broker, overrides, ShareKeys.PARTITION_MAX_RECORD_LOCKS), deadLetterTopic.isEmpty() ? null : deadLetterTopic);
     }
 
+    /** @param overrides the group's own configs */
+    public static boolean copiesDeadLetterRecords(Map<String, String> overrides) {
+        return (Boolean) value(overrides, ShareKeys.COPY_DEAD_LETTER_RECORD);
+    }
+
     private static Object value(Map<String, String> overrides, String name) {
         ConfigKey key = GroupKeys.KEYS.get(name);
         return key.parse(overrides.getOrDefault(name, key.defaultValue()));

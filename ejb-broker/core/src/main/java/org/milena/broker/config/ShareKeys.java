@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.milena.broker.authorizer.Service;
@@ -30,6 +31,11 @@ public final class ShareKeys {
     /** The name is that of KIP-1191. */
     public static final String DEAD_LETTER_TOPIC = GroupConfig.Share.DEAD_LETTER_TOPIC;
 
+    public static final String COPY_DEAD_LETTER_RECORD = "errors.deadletterqueue.copy.record.enable";
+    /** A broker key. */
+    public static final String AUTO_CREATE_DEAD_LETTER_TOPICS = "errors.deadletterqueue.auto.create.topics.enable";
+    /** A broker key. */
+    public static final String DEAD_LETTER_TOPIC_PREFIX = "errors.deadletterqueue.topic.name.prefix";
     /** A broker key. */
     public static final String MAX_SHARE_SESSIONS = "group.share.max.share.sessions";
 
@@ -76,7 +82,7 @@ public final class ShareKeys {
 
     /** Whether a group key belongs to share groups. */
     public static boolean isGroupKey(String name) {
-        return name.startsWith("share.") || name.equals(DEAD_LETTER_TOPIC);
+        return name.startsWith("share.") || name.equals(DEAD_LETTER_TOPIC) || name.equals(COPY_DEAD_LETTER_RECORD);
     }
 
     /** A warning for the operator if the configuration sets broker keys of share groups, which earlier releases accepted and ignored. */
@@ -99,6 +105,16 @@ public final class ShareKeys {
                 .add("The maximum number of share sessions on this broker. A share consumer has one session on each broker that it fetches from.");
         keys.key("group.share.assignors", Type.LIST, "simple", Scope.BROKER).check(Validators.listOf(false, "simple")).low()
                 .add("The assignor of share groups. Unlike Kafka, Milena does not load custom assignor classes.");
+        keys.key(AUTO_CREATE_DEAD_LETTER_TOPICS, Type.BOOLEAN, "false", Scope.BROKER).clusterWide()
+                .add("Whether the broker creates a share group's dead-letter topic if it is missing when a record fails.");
+        keys.key(DEAD_LETTER_TOPIC_PREFIX, Type.STRING, "", Scope.BROKER).clusterWide()
+                .add("The prefix that a topic name must have when it is set as a share group's dead-letter topic. Kafka's default is dlq.");
+    }
+
+    static void defineForTopics(ConfigKeys keys) {
+        keys.key(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG, Type.BOOLEAN, "false", Scope.TOPIC).low()
+                .add("Whether the dead letters that share groups write to this topic also have Kafka's __dlq.errors.* headers. Unlike in Kafka, "
+                        + "a dead-letter topic does not need this config.");
     }
 
     static void defineGroupKeys(ConfigKeys keys) {
@@ -119,6 +135,9 @@ public final class ShareKeys {
                 .check(ConfigDef.LambdaValidator.with((name, value) -> checkDeadLetterTopic((String) value), () -> "a topic name, or empty"))
                 .add("The topic to which a share group writes the records that were rejected or have reached the delivery count limit. If it is "
                         + "empty, they are skipped. Setting it needs WRITE on that topic.");
+        keys.key(COPY_DEAD_LETTER_RECORD, Type.BOOLEAN, "true", Scope.GROUP)
+                .add("Whether a dead letter has the key, value and headers of its record. If not, it has only Kafka's __dlq.errors.* headers, "
+                        + "and cannot be replayed. Kafka's default is false.");
     }
 
     private static void checkDeadLetterTopic(String topic) {

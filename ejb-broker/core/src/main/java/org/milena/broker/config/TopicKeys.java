@@ -24,6 +24,7 @@ public final class TopicKeys {
         replication();
         SchemaRegistryKeys.defineForTopics(KEYS);
         SchemaValidationKeys.defineForTopics(KEYS);
+        ShareKeys.defineForTopics(KEYS);
         InactiveTopicKeys.define(KEYS);
     }
 

@@ -331,15 +331,18 @@ public final class TopicAdministration {
         return createWithDefaults(mine).whenComplete((done, error) -> mine.forEach(beingCreated::remove));
     }
 
-    /** Creates the topics here if this broker is the controller, and otherwise forwards the request. */
     private CompletableFuture<CreateTopicsResponseData> createWithDefaults(Collection<String> names) {
-        Supplier<CreateTopicsRequestData> request = () -> {
+        return createAtController(() -> {
             CreateTopicsRequestData wanted = new CreateTopicsRequestData();
             Placement placement = new Placement(context.image(), registered.all(), broker -> 0);
             names.stream().filter(name -> context.image().topic(name) == null)
                     .forEach(name -> wanted.topics().add(InternalTopics.creatable(name, context.config().get(), placement)));
             return wanted;
-        };
+        });
+    }
+
+    /** Creates topics with the broker's own rights: here if this broker is the controller, and otherwise by forwarding the request. */
+    public CompletableFuture<CreateTopicsResponseData> createAtController(Supplier<CreateTopicsRequestData> request) {
         return controller.isLocalController() ? begin(0, inTime -> creation.create(request.get(), inTime))
                 : controller.send(ApiKeys.CREATE_TOPICS, ApiKeys.CREATE_TOPICS.latestVersion(), request.get(), ControllerRequests.MAX_WAIT_MS)
                 .thenApply(CreateTopicsResponseData.class::cast);

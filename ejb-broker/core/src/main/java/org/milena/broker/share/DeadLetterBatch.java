@@ -18,22 +18,33 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
- * Dead letters in the connector's format, which the console can replay: the original key, value and headers, and headers that describe
- * the origin and the cause. Their timestamp is the current time, so that the retention of the dead-letter topic starts when they are written.
+ * Dead letters with headers that describe their origin and cause. Their timestamp is the current time, so that the retention of the dead-letter topic
+ * starts when they are written.
  *
  * @param lastOffset the last offset of the source partition that the batch accounts for
  */
 record DeadLetterBatch(MemoryRecords records, int count, long lastOffset) {
 
     private static final String PREFIX = "milena.dead-letter.";
+    private static final String KAFKA_PREFIX = "__dlq.errors.";
     private static final int MAX_BYTES = 256 * 1024;
+
+    /** What a dead letter contains. */
+    enum Format {
+        /** The original key, value and headers, and the connector's headers, by which the console replays it. */
+        COPY,
+        /** The same, and the headers of KIP-1191. */
+        COPY_WITH_KAFKA_HEADERS,
+        /** Only the headers of KIP-1191. With the connector's headers it could be replayed, which would write an empty record. */
+        KAFKA_HEADERS_ONLY
+    }
 
     /**
      * Returns the dead letters for the first records of a run. They are compressed as their source was, so that they fit where it did.
      *
      * @param source the first batch of the log that ends at or after the run's first offset
      */
-    static DeadLetterBatch of(ByteBuffer source, Run run, int maxLetters, String groupId, TopicPartition partition, long nowMs) {
+    static DeadLetterBatch of(ByteBuffer source, Run run, int maxLetters, String groupId, TopicPartition partition, Format format, long nowMs) {
         RecordBatch batch = MemoryRecords.readableRecords(source.duplicate()).batches().iterator().next();
         long lastOffset = Math.min(run.last, batch.lastOffset());
         List<SimpleRecord> letters = new ArrayList<>();
@@ -46,30 +57,54 @@ record DeadLetterBatch(MemoryRecords records, int count, long lastOffset) {
                     lastOffset = Math.min(lastOffset, record.offset() - 1);
                     break;
                 }
-                if (record.offset() >= run.first) {
+                if (record.offset() < run.first) {
+                    continue;
+                }
+                List<Header> added = headers(run, groupId, partition, record.offset(), record.timestamp(), format);
+                if (format == Format.KAFKA_HEADERS_ONLY) {
+                    letters.add(new SimpleRecord(nowMs, (byte[]) null, null, added.toArray(Header[]::new)));
+                } else {
                     List<Header> headers = new ArrayList<>(List.of(record.headers()));
-                    headers.addAll(headers(run, groupId, partition, record.offset(), record.timestamp()));
+                    headers.addAll(added);
                     letters.add(new SimpleRecord(nowMs, Utils.toNullableArray(record.key()),
                             Utils.toNullableArray(record.value()), headers.toArray(Header[]::new)));
                     bytes += record.sizeInBytes();
                 }
             }
         } catch (KafkaException unreadable) {
-            List<Header> headers = headers(run, groupId, partition, run.first, batch.maxTimestamp());
+            List<Header> headers = headers(run, groupId, partition, run.first, batch.maxTimestamp(), format);
             headers.add(header("last-offset", lastOffset));
-            SimpleRecord whole = new SimpleRecord(nowMs, null, source, headers.toArray(Header[]::new));
+            SimpleRecord whole = new SimpleRecord(nowMs, null, format == Format.KAFKA_HEADERS_ONLY ? null : source, headers.toArray(Header[]::new));
             return new DeadLetterBatch(MemoryRecords.withRecords(Compression.NONE, whole), 1, lastOffset);
         }
         return new DeadLetterBatch(MemoryRecords.withRecords(Compression.of(batch.compressionType()).build(), letters.toArray(SimpleRecord[]::new)),
                 letters.size(), lastOffset);
     }
 
-    private static List<Header> headers(Run run, String groupId, TopicPartition partition, long offset, long timestamp) {
-        return new ArrayList<>(List.of(header("topic", partition.topic()), header("partition", partition.partition()), header("offset", offset),
+    private static List<Header> headers(Run run, String groupId, TopicPartition partition, long offset, long timestamp, Format format) {
+        List<Header> headers = new ArrayList<>();
+        if (format != Format.COPY) {
+            // Applications compare the message with Kafka's two texts to find the cause.
+            headers.addAll(List.of(kafkaHeader("topic", partition.topic()), kafkaHeader("partition", partition.partition()),
+                    kafkaHeader("offset", offset), kafkaHeader("group", groupId), kafkaHeader("delivery.count", run.deliveryCount),
+                    kafkaHeader("message", run.rejected ? "Offset rejected by client." : "Offset delivery count exceeded the threshold.")));
+        }
+        if (format != Format.KAFKA_HEADERS_ONLY) {
+            headers.addAll(connectorHeaders(run, groupId, partition, offset, timestamp));
+        }
+        return headers;
+    }
+
+    private static List<Header> connectorHeaders(Run run, String groupId, TopicPartition partition, long offset, long timestamp) {
+        return List.of(header("topic", partition.topic()), header("partition", partition.partition()), header("offset", offset),
                 header("timestamp", timestamp), header("group", groupId), header("attempts", run.deliveryCount),
                 header("cause", run.rejected ? "Rejected" : "DeliveryLimitReached"),
                 header("cause.message", run.rejected ? "A consumer rejected the record."
-                        : "The record was delivered " + run.deliveryCount + " times without being accepted.")));
+                        : "The record was delivered " + run.deliveryCount + " times without being accepted."));
+    }
+
+    private static Header kafkaHeader(String name, Object value) {
+        return new RecordHeader(KAFKA_PREFIX + name, value.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private static Header header(String name, Object value) {

@@ -24,7 +24,7 @@ import org.milena.broker.replication.TopicMetrics;
 
 /**
  * Appends dead letters at this broker if it leads their partition, and otherwise sends them to the leader. The broker writes with its own rights:
- * WRITE on the topic was checked when the group's config was set. It does not create the topic, which would need CREATE.
+ * WRITE on the topic was checked when the group's config was set.
  */
 public record RoutedDeadLetterProducer(ReplicaManager replicas, InterBrokerSender peers, TopicMetrics metrics) implements DeadLetterProducer {
 

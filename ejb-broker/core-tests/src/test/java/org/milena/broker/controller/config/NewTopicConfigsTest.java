@@ -59,6 +59,15 @@ class NewTopicConfigsTest {
     }
 
     @Test
+    void kafkasDeadLetterConfigsAreRefusedWhileABrokerWouldIgnoreThem() {
+        for (String name : List.of("group.enable", "auto.create.topics.enable", "topic.name.prefix")) {
+            Map<String, String> changes = Map.of("errors.deadletterqueue." + name, "true");
+            assertThatThrownBy(() -> NewTopicConfigs.check(changes, brokers(4, 4))).hasMessageContaining("run an earlier release");
+        }
+        assertThatCode(() -> NewTopicConfigs.check(Map.of("errors.deadletterqueue.group.enable", "false"), brokers(4, 4))).doesNotThrowAnyException();
+    }
+
+    @Test
     void everythingElseIsAccepted() {
         assertThatCode(() -> {
             NewTopicConfigs.check(UNCLEAN, brokers(1, 2));

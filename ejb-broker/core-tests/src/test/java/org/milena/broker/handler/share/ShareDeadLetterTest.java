@@ -2,6 +2,7 @@ package org.milena.broker.handler.share;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.broker.handler.share.ShareWire.REJECT;
 import static org.milena.broker.handler.share.ShareWire.RELEASE;
 
@@ -10,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
@@ -28,6 +32,10 @@ import org.milena.testing.Wait;
 class ShareDeadLetterTest {
 
     private static final String TOPIC_KEY = "errors.deadletterqueue.topic.name";
+    private static final String KAFKA_HEADERS_KEY = "errors.deadletterqueue.group.enable";
+    private static final String COPY_KEY = "errors.deadletterqueue.copy.record.enable";
+    private static final String AUTO_CREATE_KEY = "errors.deadletterqueue.auto.create.topics.enable";
+    private static final String PREFIX_KEY = "errors.deadletterqueue.topic.name.prefix";
 
     @TempDir
     Path dir;
@@ -65,6 +73,58 @@ class ShareDeadLetterTest {
             assertThat(headers(letters.get(1))).contains("offset=2", "attempts=2", "cause=DeliveryLimitReached");
             Wait.until("all are archived", () -> queue.startOffset() == 3);
             assertThat(queue.statistics().deadLetters()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    @Proves({KAFKA_HEADERS_KEY, COPY_KEY})
+    void kafkasConfigsAddItsHeadersAndOmitTheRecord() throws Exception {
+        try (EmbeddedBroker broker = EmbeddedBroker.start(dir); Admin admin = Admin.create(broker.properties())) {
+            admin.createTopics(List.of(new NewTopic("dead", 1, (short) 1).configs(Map.of(KAFKA_HEADERS_KEY, "true")))).all().get();
+            ShareQueue queue = new ShareQueue(broker, admin, TOPIC_KEY, "dead", "share.delivery.count.limit", "2");
+            int largest = 1_048_588 - 72;
+            queue.append(1, largest);
+            queue.append(Compression.NONE, new SimpleRecord(1, new byte[1], new byte[1], new Header[] {new RecordHeader("own", new byte[1])}));
+            try (ShareWire a = queue.member()) {
+                a.take(1);
+                a.acknowledge(0, 0, REJECT);
+                Wait.until("the first is archived", () -> queue.startOffset() == 1);
+                queue.configure(COPY_KEY, "false");
+                for (int delivery = 0; delivery < 2; delivery++) {
+                    a.take(1);
+                    a.acknowledge(1, 1, RELEASE);
+                }
+            }
+
+            List<ConsumerRecord<String, String>> letters = ShareQueue.read(broker, "dead", 2);
+            assertThat(letters.get(0).value()).hasSize(largest);
+            assertThat(headers(letters.get(0))).contains("__dlq.errors.offset=0", "__dlq.errors.message=Offset rejected by client.", "offset=0");
+            assertThat(letters.get(1)).extracting(ConsumerRecord::key, ConsumerRecord::value).containsOnlyNulls();
+            assertThat(headers(letters.get(1))).containsExactly("__dlq.errors.topic=" + queue.name, "__dlq.errors.partition=0",
+                    "__dlq.errors.offset=1", "__dlq.errors.group=" + queue.name, "__dlq.errors.delivery.count=2",
+                    "__dlq.errors.message=Offset delivery count exceeded the threshold.");
+        }
+    }
+
+    @Test
+    @Proves({AUTO_CREATE_KEY, PREFIX_KEY})
+    void aMissingTopicWithTheRequiredPrefixIsCreatedByAnyBroker() throws Exception {
+        InMemoryMetadataStore store = new InMemoryMetadataStore();
+        try (EmbeddedBroker controller = member(store, 2); EmbeddedBroker one = member(store, 1); Admin admin = Admin.create(one.properties())) {
+            Wait.until("both brokers are active",
+                    () -> Stream.of(controller, one).allMatch(each -> each.broker().metadata().image().brokers().size() == 2));
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""),
+                    List.of(set(AUTO_CREATE_KEY, "true"), set(PREFIX_KEY, "dlq.")))).all().get();
+            ShareQueue queue = new ShareQueue(one, admin, TOPIC_KEY, "dlq.jobs");
+            assertThatThrownBy(() -> queue.configure(TOPIC_KEY, "dead")).hasMessageContaining("must start with \"dlq.\"");
+            queue.append(1, 1);
+            try (ShareWire a = queue.member()) {
+                a.take(1);
+                a.acknowledge(0, 0, REJECT);
+            }
+
+            Wait.until("the record is archived", () -> queue.startOffset() == 1);
+            assertThat(headers(ShareQueue.read(one, "dlq.jobs", 1).get(0))).contains("__dlq.errors.offset=0", "offset=0");
         }
     }
 
@@ -150,5 +210,9 @@ class ShareDeadLetterTest {
     private EmbeddedBroker member(InMemoryMetadataStore store, int id) {
         return EmbeddedBroker.startMember(dir.resolve("broker-" + id), store.forAnother(),
                 Map.of("node.id", Integer.toString(id), "offsets.topic.replication.factor", "1"));
+    }
+
+    private static AlterConfigOp set(String name, String value) {
+        return new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
     }
 }

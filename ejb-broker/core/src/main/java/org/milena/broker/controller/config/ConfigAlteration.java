@@ -179,7 +179,7 @@ public final class ConfigAlteration {
         Map<String, String> current = context.image().groupConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, GroupKeys.KEYS, current);
         ConfigValidation.group(next, context.config().get());
-        GroupConfigGuard.check(changes(alteration, current, next), sender, registered);
+        GroupConfigGuard.check(changes(alteration, current, next), sender, registered, context.config().get());
         if (validateOnly) {
             return;
         }

@@ -8,6 +8,7 @@ import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.cluster.FeatureLevel;
 import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.config.StreamsKeys;
 import org.milena.broker.controller.context.RegisteredBrokers;
@@ -20,12 +21,13 @@ final class GroupConfigGuard {
 
     /**
      * @param changes the group configs to store; null deletes a config, which is always allowed
-     * @throws org.apache.kafka.common.errors.ApiException if a rolling upgrade is not finished, or the caller may not write to the dead-letter topic
+     * @throws org.apache.kafka.common.errors.ApiException if a rolling upgrade is not finished, or the dead-letter topic is not allowed
      */
-    static void check(Map<String, String> changes, Authorization sender, RegisteredBrokers brokers) {
+    static void check(Map<String, String> changes, Authorization sender, RegisteredBrokers brokers, BrokerConfig config) {
         changes.forEach((name, value) -> {
-            List<Integer> older = ShareKeys.isGroupKey(name) ? brokers.olderThan(FeatureLevel.LEVEL)
-                    : StreamsKeys.isGroupKey(name) ? brokers.olderThan(LevelGate.RELEASE_0_4) : List.of();
+            boolean isNewest = StreamsKeys.isGroupKey(name) || name.equals(ShareKeys.COPY_DEAD_LETTER_RECORD);
+            List<Integer> older = isNewest ? brokers.olderThan(LevelGate.RELEASE_0_4)
+                    : ShareKeys.isGroupKey(name) ? brokers.olderThan(FeatureLevel.LEVEL) : List.of();
             if (value != null && !older.isEmpty()) {
                 throw new InvalidConfigurationException(name + " cannot be set yet: brokers " + older
                         + " run an earlier release that does not know it. Finish the rolling upgrade first");
@@ -35,6 +37,11 @@ final class GroupConfigGuard {
         String deadLetterTopic = changes.get(ShareKeys.DEAD_LETTER_TOPIC);
         if (deadLetterTopic != null && !deadLetterTopic.isBlank()) {
             sender.require(Operation.WRITE, Resource.topic(deadLetterTopic.trim()));
+            String prefix = config.text(ShareKeys.DEAD_LETTER_TOPIC_PREFIX);
+            if (!deadLetterTopic.trim().startsWith(prefix)) {
+                throw new InvalidConfigurationException("The name of a dead-letter topic must start with \"" + prefix + "\", which is the broker's "
+                        + ShareKeys.DEAD_LETTER_TOPIC_PREFIX);
+            }
         }
     }
 }

@@ -8,6 +8,7 @@ import org.milena.broker.cluster.FeatureLevel;
 import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.InactiveTopicKeys;
 import org.milena.broker.config.SchemaValidationKeys;
+import org.milena.broker.config.ShareKeys;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.log.LogConfig;
 
@@ -42,7 +43,11 @@ public final class NewTopicConfigs {
             // Earlier releases store this config, but only with a value that limits nothing.
             return value.strip().equals(String.valueOf(LogConfig.UNLIMITED_RECORD_BYTES)) ? SINCE_LEVEL : LevelGate.RELEASE_0_4;
         }
-        if (SchemaValidationKeys.SUBJECT_NAMES.contains(name)) {
+        if (name.equals(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG)) {
+            return Boolean.parseBoolean(value.strip()) ? LevelGate.RELEASE_0_4 : SINCE_LEVEL; // Earlier releases accept only false.
+        }
+        if (SchemaValidationKeys.SUBJECT_NAMES.contains(name) || name.equals(ShareKeys.AUTO_CREATE_DEAD_LETTER_TOPICS)
+                || name.equals(ShareKeys.DEAD_LETTER_TOPIC_PREFIX)) {
             return LevelGate.RELEASE_0_4;
         }
         if (SchemaValidationKeys.NAMES.contains(name)) {

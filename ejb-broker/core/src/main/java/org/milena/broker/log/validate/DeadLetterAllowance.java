@@ -17,7 +17,7 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
  */
 final class DeadLetterAllowance {
 
-    private static final List<String> PREFIXES = List.of("milena.dead-letter.", "milena.sql.", "__connect.errors.");
+    private static final List<String> PREFIXES = List.of("milena.dead-letter.", "milena.sql.", "__connect.errors.", "__dlq.errors.");
     private static final int LONGEST_PREFIX = 32;
     private static final int MAX_HEADER_BYTES = 32 * 1024;
     /** Longer length fields, a codec's frame, and the header of an unreadable batch that becomes a value. */

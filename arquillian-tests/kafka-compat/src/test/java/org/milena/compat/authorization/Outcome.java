@@ -19,7 +19,7 @@ final class Outcome {
 
     /** Their entries differ between the two products, so only their presence counts. */
     private static final Set<String> OPAQUE = Set.of("configs", "brokers", "nodeEndpoints", "apiKeys", "supportedFeatures", "finalizedFeatures",
-            "activeProducers");
+            "listeners", "activeProducers");
 
     private Outcome() {
     }

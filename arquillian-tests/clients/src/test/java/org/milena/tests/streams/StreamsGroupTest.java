@@ -38,7 +38,7 @@ class StreamsGroupTest {
             }
             Wait.untilAsserted("an empty group", () -> assertThat(run(tools, "--list", "--state").table()).contains(List.of(group, "Empty")));
 
-            run(tools, "--reset-offsets", "--group", group, "--input-topic", input, "--to-earliest", "--execute");
+            run(tools, "--reset-offsets", "--group", group, "--all-input-topics", "--to-earliest", "--execute");
             assertThat(Cluster.committed(group)).anySatisfy((partition, offset) -> assertThat(partition.topic()).isEqualTo(input))
                     .allSatisfy((partition, offset) -> assertThat(partition.topic().equals(input) ? offset.offset() : 0).isZero());
             run(tools, "--delete", "--group", group, "--delete-all-internal-topics");
@@ -49,6 +49,6 @@ class StreamsGroupTest {
     }
 
     private static Tools.Result run(Tools tools, String... arguments) {
-        return tools.run("streams.StreamsGroupCommand", arguments).ok();
+        return tools.run("org.apache.kafka.tools.streams.StreamsGroupCommand", arguments).ok();
     }
 }

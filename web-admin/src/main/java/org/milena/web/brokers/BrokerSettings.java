@@ -34,7 +34,8 @@ public class BrokerSettings extends SettingsPage {
 
     /** Matches the names of the broker configs that are the defaults of topic configs. */
     private static final Pattern TOPIC_DEFAULT = Pattern.compile("log\\.(retention\\.(?!check)|roll|segment|cleanup|flush\\.interval|message|index"
-            + "|cleaner\\.(min|max|delete)\\.).*|compression\\..*|message\\.max\\.bytes|min\\.insync\\.replicas|unclean\\.leader\\..*");
+            + "|cleaner\\.(min|max|delete)\\.).*|compression\\..*|message\\.max\\.bytes|min\\.insync\\.replicas|unclean\\.leader\\..*"
+            + "|max\\.decompressed\\.message\\.bytes");
     /** Matches the names of the configs whose change can make the broker delete messages. */
     private static final Pattern DELETES_MESSAGES = Pattern.compile("log\\.(retention\\.(ms|bytes)|cleanup\\.policy)");
 

@@ -354,6 +354,10 @@ public final class SegmentCache implements LogCache {
         }
     }
 
+    public RemoteChunks remoteChunks() {
+        throw new UnsupportedOperationException();
+    }
+
     // ---- monitoring
 
     public CacheCounters counters() {

@@ -217,7 +217,8 @@ public final class BrokerConfig {
             return none;
         }
         long value = Long.parseLong(setting.value().trim());
-        return value < 0 ? -1 : Math.multiplyExact(value, BrokerKeys.KEYS.get(setting.name()).unit().toMillis());
+        boolean isUnlimited = value < 0 && !setting.name().equals("log.local.retention.ms"); // whose -2 stands for the total retention
+        return isUnlimited ? -1 : Math.multiplyExact(value, BrokerKeys.KEYS.get(setting.name()).unit().toMillis());
     }
 
     /** @throws IllegalArgumentException for a key that does not act: a programming error */

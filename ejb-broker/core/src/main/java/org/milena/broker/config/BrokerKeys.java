@@ -54,6 +54,7 @@ public final class BrokerKeys {
         OidcKeys.define(KEYS);
         ShareKeys.define(KEYS);
         JmsKeys.defineBrokerKeys(KEYS);
+        RemoteStorageKeys.defineBrokerKeys(KEYS);
         StreamsKeys.define(KEYS);
         SchemaRegistryKeys.define(KEYS);
         ExternalRegistryKeys.define(KEYS);

@@ -1,8 +1,5 @@
 package org.milena.broker.config;
 
-import static org.milena.common.config.ConfigKey.Unit.BYTES;
-import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
-
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.ConfigDef;
@@ -26,16 +23,6 @@ public final class InactiveTopicKeys {
 
     static ConfigKeys define(ConfigKeys keys) {
         onlyFalse(keys, TopicConfig.PREALLOCATE_CONFIG, "Milena does not preallocate segment files");
-        onlyFalse(keys, TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG, "Milena has no tiered storage");
-
-        String tiered = "Accepted for compatibility with Kafka. It has no effect, because Milena has no tiered storage.";
-        key(keys, TopicConfig.LOCAL_LOG_RETENTION_MS_CONFIG, Type.LONG, "-2").atLeast(-2).in(MILLISECONDS).add(tiered);
-        key(keys, TopicConfig.LOCAL_LOG_RETENTION_BYTES_CONFIG, Type.LONG, "-2").atLeast(-2).in(BYTES).add(tiered);
-        key(keys, TopicConfig.REMOTE_COPY_LAG_MS_CONFIG, Type.LONG, "0").atLeast(-1).in(MILLISECONDS).add(tiered);
-        key(keys, TopicConfig.REMOTE_COPY_LAG_BYTES_CONFIG, Type.LONG, "-1").atLeast(-1).in(BYTES).add(tiered);
-        key(keys, TopicConfig.REMOTE_LOG_COPY_DISABLE_CONFIG, Type.BOOLEAN, "false").add(tiered);
-        key(keys, TopicConfig.REMOTE_LOG_DELETE_ON_DISABLE_CONFIG, Type.BOOLEAN, "false").add(tiered);
-
         return keys;
     }
 

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.record.TimestampType;
 import org.milena.broker.log.LogConfig;
+import org.milena.broker.log.RemoteLogConfig;
+import org.milena.broker.log.RemoteLogConfig.Mode;
 import org.milena.broker.log.RetentionGroups;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.common.config.ConfigKey;
@@ -63,8 +65,9 @@ public final class LogConfigs {
     private LogConfig build(boolean held) {
         List<?> policy = (List<?>) value("cleanup.policy");
         RetentionGroups groups = new RetentionGroups(RetentionKeys.groups(overrides), number(RetentionKeys.MAX_HELD_BYTES));
-        // The controller refuses the combination, but a broker's static default can still ask for compaction.
-        boolean compact = policy.contains("compact") && groups.isEmpty();
+        RemoteLogConfig remote = remote();
+        // The controller refuses these combinations, but a broker's static default can still ask for compaction.
+        boolean compact = policy.contains("compact") && groups.isEmpty() && !remote.isEnabled();
         return new LogConfig(
                 integer("segment.bytes"), number("segment.ms"), number("segment.jitter.ms"), integer("segment.index.bytes"),
                 integer("index.interval.bytes"), number("flush.messages"), number("flush.ms"),
@@ -77,6 +80,23 @@ public final class LogConfigs {
                 integer("compression.zstd.level"),
                 TimestampType.forName((String) value("message.timestamp.type")),
                 number("message.timestamp.before.max.ms"), number("message.timestamp.after.max.ms"), held,
-                integer("max.decompressed.message.bytes"), groups);
+                integer("max.decompressed.message.bytes"), groups, remote);
+    }
+
+    private RemoteLogConfig remote() {
+        Mode mode = (Boolean) value("remote.storage.enable") ? (Boolean) value("remote.log.copy.disable") ? Mode.READ_ONLY : Mode.COPY
+                : (Boolean) value("remote.log.delete.on.disable") ? Mode.DELETE : Mode.OFF;
+        if (mode == Mode.OFF) {
+            return RemoteLogConfig.OFF;
+        }
+        long localMs = resolved("local.retention.ms", -2, number("retention.ms"));
+        long localBytes = resolved("local.retention.bytes", -2, number("retention.bytes"));
+        return new RemoteLogConfig(mode, localMs, localBytes, resolved("remote.copy.lag.ms", -1, localMs),
+                resolved("remote.copy.lag.bytes", -1, localBytes));
+    }
+
+    private long resolved(String name, long placeholder, long meaning) {
+        long value = number(name);
+        return value == placeholder ? meaning : value;
     }
 }

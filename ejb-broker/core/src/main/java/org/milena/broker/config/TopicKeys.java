@@ -22,6 +22,7 @@ public final class TopicKeys {
         flushing();
         retention();
         RetentionKeys.define(KEYS);
+        RemoteStorageKeys.defineTopicKeys(KEYS);
         compaction();
         messages();
         replication();

@@ -20,12 +20,12 @@ public record LogConfig(
         int maxMessageBytes, int minInsyncReplicas,
         String compressionType, int gzipLevel, int lz4Level, int zstdLevel,
         TimestampType timestampType, long timestampBeforeMaxMs, long timestampAfterMaxMs,
-        boolean held, int maxDecompressedMessageBytes, RetentionGroups retentionGroups) {
+        boolean held, int maxDecompressedMessageBytes, RetentionGroups retentionGroups, RemoteLogConfig remote) {
 
     /** The default of {@link #maxDecompressedMessageBytes()}: the size of the largest array. */
     public static final int UNLIMITED_RECORD_BYTES = Integer.MAX_VALUE - 8;
 
-    /** A configuration that does not limit the decompressed size of a record, and whose retention waits for no group. */
+    /** A configuration that does not limit the decompressed size of a record, waits for no group, and has no tiered storage. */
     public LogConfig(int segmentBytes, long segmentMs, long segmentJitterMs, int segmentIndexBytes, int indexIntervalBytes, long flushMessages,
                      long flushMs, long retentionBytes, long retentionMs, long fileDeleteDelayMs, boolean cleanupDelete, boolean cleanupCompact,
                      long deleteRetentionMs, long minCompactionLagMs, long maxCompactionLagMs, double minCleanableDirtyRatio, int maxMessageBytes,
@@ -34,7 +34,7 @@ public record LogConfig(
         this(segmentBytes, segmentMs, segmentJitterMs, segmentIndexBytes, indexIntervalBytes, flushMessages, flushMs, retentionBytes, retentionMs,
                 fileDeleteDelayMs, cleanupDelete, cleanupCompact, deleteRetentionMs, minCompactionLagMs, maxCompactionLagMs, minCleanableDirtyRatio,
                 maxMessageBytes, minInsyncReplicas, compressionType, gzipLevel, lz4Level, zstdLevel, timestampType, timestampBeforeMaxMs,
-                timestampAfterMaxMs, held, UNLIMITED_RECORD_BYTES, RetentionGroups.NONE);
+                timestampAfterMaxMs, held, UNLIMITED_RECORD_BYTES, RetentionGroups.NONE, RemoteLogConfig.OFF);
     }
 
     /** The same with {@link #held()} set. */
@@ -42,6 +42,6 @@ public record LogConfig(
         return new LogConfig(segmentBytes, segmentMs, segmentJitterMs, segmentIndexBytes, indexIntervalBytes, flushMessages, flushMs,
                 retentionBytes, retentionMs, fileDeleteDelayMs, cleanupDelete, cleanupCompact, deleteRetentionMs, minCompactionLagMs,
                 maxCompactionLagMs, minCleanableDirtyRatio, maxMessageBytes, minInsyncReplicas, compressionType, gzipLevel, lz4Level,
-                zstdLevel, timestampType, timestampBeforeMaxMs, timestampAfterMaxMs, true, maxDecompressedMessageBytes, retentionGroups);
+                zstdLevel, timestampType, timestampBeforeMaxMs, timestampAfterMaxMs, true, maxDecompressedMessageBytes, retentionGroups, remote);
     }
 }

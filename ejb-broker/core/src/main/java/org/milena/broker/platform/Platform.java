@@ -7,6 +7,7 @@ import org.milena.broker.access.AccessControl;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.LastShutdown;
+import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.log.validate.NativeCodecs;
 import org.milena.broker.time.BrokerClock;
@@ -33,6 +34,11 @@ public interface Platform {
 
     /** Creates the segment cache and adds it to {@code resources}. */
     Caching openCache(Supplier<BrokerConfig> config, Resources resources);
+
+    /** Opens the bucket of tiered storage without a request to it, and adds it to {@code resources}. Called only if tiered storage is enabled. */
+    default ObjectStore openObjectStore(BrokerConfig config, Resources resources) {
+        throw new UnsupportedOperationException("This platform has no object store");
+    }
 
     /** Called before the logs are opened. A broker whose start matters more than its throughput loads nothing. */
     default void loadNativeCodecs() {

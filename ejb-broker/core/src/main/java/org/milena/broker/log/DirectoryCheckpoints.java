@@ -108,7 +108,7 @@ final class DirectoryCheckpoints {
     /** As Kafka does, only where the first segment does not say the same. */
     private static Long logStart(SegmentedLog log) {
         long start = log.logStartOffset();
-        return start > log.segments().iterator().next().baseOffset() ? start : null;
+        return log.tier().localFrom() > 0 || start > log.segments().iterator().next().baseOffset() ? start : null;
     }
 
     /** @param found the partitions that have a directory: what the files say of any other is over */

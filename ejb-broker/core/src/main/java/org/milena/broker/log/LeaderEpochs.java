@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.milena.broker.log.PartitionLog.EpochEnd;
 
 /**
@@ -143,6 +144,17 @@ final class LeaderEpochs {
             history = shorter;
             dirty = true;
         }
+    }
+
+    EpochHistory snapshot() {
+        History h = history;
+        return new EpochHistory(IntStream.range(0, h.size()).mapToObj(i -> new EpochHistory.Entry(h.epochs[i], h.starts[i])).toList());
+    }
+
+    void replace(EpochHistory next) {
+        history = new History(next.entries().stream().mapToInt(EpochHistory.Entry::epoch).toArray(),
+                next.entries().stream().mapToLong(EpochHistory.Entry::startOffset).toArray());
+        dirty = true;
     }
 
     /** The content of the file for the current history. */

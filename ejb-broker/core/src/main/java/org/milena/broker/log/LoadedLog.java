@@ -9,7 +9,9 @@ import org.apache.kafka.common.Uuid;
  * What opening a partition directory found.
  *
  * @param snapshotOffset of the producer snapshot that {@code producers} began with, or -1
+ * @param localFrom      the base offset of the first segment if the log has a {@link RemoteMarker}, or 0
  */
 record LoadedLog(TopicPartition partition, Path path, Uuid topicId, ConcurrentSkipListMap<Long, LogSegment> segments,
-                 LeaderEpochs epochs, ProducerStates producers, long snapshotOffset, long logStartOffset, long logEndOffset, long recoveryPoint) {
+                 LeaderEpochs epochs, ProducerStates producers, long snapshotOffset, long logStartOffset, long logEndOffset, long recoveryPoint,
+                 long localFrom) {
 }

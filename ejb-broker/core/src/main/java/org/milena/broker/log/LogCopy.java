@@ -25,7 +25,8 @@ final class LogCopy {
     /** Bounds the dirty pages, so that the final fsync is short and does not delay the other logs of the target. */
     private static final int MAX_UNFORCED_BYTES = 32 << 20;
     private static final List<String> SEGMENT_FILES = List.of(LogSegment.LOG, LogSegment.INDEX, LogSegment.TIME_INDEX, LogSegment.TXN_INDEX);
-    private static final List<String> STATE_FILES = List.of(TopicConfigsFile.NAME, LogRecovery.UNCOMPACTED, OffsetGaps.NAME, ReplicaCopy.NAME);
+    private static final List<String> STATE_FILES = List.of(TopicConfigsFile.NAME, LogRecovery.UNCOMPACTED, OffsetGaps.NAME, ReplicaCopy.NAME,
+            RemoteMarker.NAME);
 
     /** A read from the source. */
     private interface Read<T> {

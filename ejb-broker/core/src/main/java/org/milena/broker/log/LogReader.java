@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -43,6 +46,49 @@ final class LogReader {
         if (offset >= bound) {
             return new SegmentRead(offset, false);
         }
+        while (true) {
+            long localFrom = log.tier().localFrom();
+            LogRead read = offset < localFrom ? log.tier().history().read(offset, Math.min(bound, localFrom), maxBytes, minOneBatch) : null;
+            if (read != null || bound <= localFrom) {
+                return read != null ? read : new SegmentRead(offset, false);
+            }
+            // If segments were deleted meanwhile, the search has skipped their records or has missed a file.
+            try {
+                read = readLocal(Math.max(offset, localFrom), maxBytes, bound, end, minOneBatch);
+                if (isLocalFrom(localFrom)) {
+                    return read;
+                }
+                read.release();
+            } catch (ApiException e) {
+                if (isLocalFrom(localFrom)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private boolean isLocalFrom(long offset) {
+        return log.tier().localFrom() == offset;
+    }
+
+    /** Runs a lookup that is given the first local offset, and repeats it if segments were moved to remote storage meanwhile. */
+    private <T> T acrossTiers(LongFunction<T> lookup) {
+        while (true) {
+            long localFrom = log.tier().localFrom();
+            try {
+                T result = lookup.apply(localFrom);
+                if (isLocalFrom(localFrom)) {
+                    return result;
+                }
+            } catch (ApiException e) {
+                if (isLocalFrom(localFrom)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private LogRead readLocal(long offset, int maxBytes, long bound, long end, boolean minOneBatch) {
         LogLocation.Place place = log.location().place();
         try {
             return search.read(offset, maxBytes, bound, end, minOneBatch);
@@ -115,17 +161,35 @@ final class LogReader {
     }
 
     List<FetchResponseData.AbortedTransaction> abortedTransactions(long fromOffset, long toOffset) {
-        return lookUp(fromOffset, () -> told(overlapping(fromOffset, toOffset), toOffset));
+        return acrossTiers(localFrom -> {
+            long remoteFrom = Math.max(fromOffset, log.logStartOffset());
+            if (remoteFrom >= Math.min(toOffset, localFrom)) {
+                return lookUp(fromOffset, () -> told(overlapping(fromOffset, toOffset), toOffset));
+            }
+            List<FetchResponseData.AbortedTransaction> remote = log.tier().history().abortedTransactions(remoteFrom, Math.min(toOffset, localFrom));
+            return toOffset <= localFrom ? remote
+                    : Stream.concat(remote.stream(), lookUp(localFrom, () -> told(overlapping(localFrom, toOffset), toOffset)).stream()).distinct()
+                            .toList();
+        });
     }
 
     /** Where the read ends is only asked when that matters: most logs hold no aborted transaction. */
     List<FetchResponseData.AbortedTransaction> abortedTransactions(long fromOffset, LogRead read, long bound) {
+        if (read instanceof RemoteRead remote) {
+            return remote.aborted();
+        }
         LogLocation.Place place = log.location().place();
         try {
             List<AbortedTransactions.Entry> found = overlapping(fromOffset, bound);
             ensureKept(fromOffset); // else what was found may not be all
+            if (hasLeftDisk(fromOffset, read)) {
+                return abortedTransactions(fromOffset, read.endOffset(bound));
+            }
             return found.isEmpty() ? List.of() : told(found, read.endOffset(bound));
         } catch (IOException e) {
+            if (hasLeftDisk(fromOffset, read)) {
+                throw new RemotePendingException(log.topicPartition(), CompletableFuture.completedFuture(null));
+            }
             if (read instanceof SegmentRead held && held.isOutside(place.path())) { // the disk that failed may be the one that the log has left
                 throw new KafkaStorageException("A read of " + log.topicPartition() + " failed while it moved to another log directory", e);
             }
@@ -133,7 +197,12 @@ final class LogReader {
         }
     }
 
-    private List<AbortedTransactions.Entry> overlapping(long from, long to) throws IOException {
+    /** Whether the segment of a local read was deleted since, together with its index of aborted transactions. */
+    private boolean hasLeftDisk(long fromOffset, LogRead read) {
+        return read.sizeInBytes() > 0 && Math.max(fromOffset, read.startOffset()) < log.tier().localFrom();
+    }
+
+    List<AbortedTransactions.Entry> overlapping(long from, long to) throws IOException {
         List<AbortedTransactions.Entry> found = new ArrayList<>(0);
         Long floor = segments.floorKey(from);
         for (LogSegment segment : segments.tailMap(floor == null ? from : floor, true).values()) {
@@ -152,19 +221,36 @@ final class LogReader {
     Optional<TimestampedOffset> offsetForTimestamp(long timestamp, long upperBound) {
         log.ensureOpen();
         long from = log.logStartOffset();
-        return lookUp(from, () -> timestamps.atOrAfter(timestamp, from, Math.min(upperBound, log.logEndOffset())));
+        long bound = Math.min(upperBound, log.logEndOffset());
+        return acrossTiers(localFrom -> {
+            long remoteEnd = Math.min(bound, localFrom);
+            Optional<TimestampedOffset> remote =
+                    from < remoteEnd ? log.tier().history().offsetForTimestamp(timestamp, from, remoteEnd) : Optional.empty();
+            return remote.or(() -> lookUp(from, () -> timestamps.atOrAfter(timestamp, Math.max(from, localFrom), bound)));
+        });
     }
 
     OptionalLong timestampFrom(long offset, long upperBound) {
         log.ensureOpen();
         long from = Math.max(offset, log.logStartOffset());
         long bound = Math.min(upperBound, log.logEndOffset());
-        return from >= bound ? OptionalLong.empty() : lookUp(from, () -> timestamps.ofFirst(from, bound, overlapping(from, bound)));
+        return acrossTiers(localFrom -> {
+            long remoteEnd = Math.min(bound, localFrom);
+            OptionalLong remote = from < remoteEnd ? log.tier().history().timestampFrom(from, remoteEnd) : OptionalLong.empty();
+            long local = Math.max(from, localFrom);
+            return remote.isPresent() || local >= bound ? remote : lookUp(local, () -> timestamps.ofFirst(local, bound, overlapping(local, bound)));
+        });
     }
 
     Optional<TimestampedOffset> offsetOfMaxTimestamp(long upperBound) {
         log.ensureOpen();
         long from = log.logStartOffset();
-        return lookUp(from, () -> timestamps.largest(from, Math.min(upperBound, log.logEndOffset())));
+        long bound = Math.min(upperBound, log.logEndOffset());
+        return acrossTiers(localFrom -> {
+            Optional<TimestampedOffset> local = lookUp(from, () -> timestamps.largest(Math.max(from, localFrom), bound));
+            long remoteEnd = Math.min(bound, localFrom);
+            return from >= remoteEnd ? local
+                    : log.tier().history().offsetOfMaxTimestamp(from, remoteEnd, local.map(TimestampedOffset::timestamp).orElse(0L)).or(() -> local);
+        });
     }
 }

@@ -38,8 +38,10 @@ final class LogRecovery {
     private final TopicPartition partition;
     private final Path path;
     private final boolean clean;
-    private final long recoveryPoint;
-    private final long checkpointedStart;
+    private long recoveryPoint;
+    private long checkpointedStart;
+    /** Records below this offset are in remote storage; 0 if the log has no {@link RemoteMarker}. */
+    private long localFrom;
     private final long nowMs;
     private final ConcurrentSkipListMap<Long, LogSegment> segments = new ConcurrentSkipListMap<>();
     private final LeaderEpochs epochs;
@@ -81,6 +83,12 @@ final class LogRecovery {
                 directory.trash().add(file, nowMs);
             }
         }
+        RemoteMarker marker = files.containsKey(RemoteMarker.NAME) ? RemoteMarker.read(disk, path) : null;
+        if (marker != null) {
+            localFrom = marker.localStartOffset();
+            checkpointedStart = Math.max(checkpointedStart, marker.logStartOffset());
+            recoveryPoint = Math.max(recoveryPoint, localFrom);
+        }
         epochs.load();
         if (!clean) { // what the file says of later records may have been truncated since; the batches that are there tell
             epochs.truncateFromEnd(recoveryPoint);
@@ -92,16 +100,19 @@ final class LogRecovery {
             }
         }
         bases.sort(Comparator.naturalOrder());
+        while (!bases.isEmpty() && bases.get(0) < localFrom) {
+            deleteSegment(bases.remove(0));
+        }
         long end = bases.isEmpty() ? createFirst() : open(bases);
         cut(segments.lastEntry().getValue());
         if (end < checkpointedStart) {
             end = startOver(end);
         }
-        long start = Math.max(checkpointedStart, segments.firstKey());
+        long start = marker != null ? checkpointedStart : Math.max(checkpointedStart, segments.firstKey());
         epochs.truncateFromEnd(end);
         long snapshot = new ProducerLoader(disk, partition, path, segments, producers).load(end, scanned ? recoveryPoint : Long.MAX_VALUE);
         return new LoadedLog(partition, path, PartitionMetadataFile.read(disk, path), segments, epochs, producers, snapshot, start, end,
-                Math.min(unfinishedFrom, clean ? end : Math.min(recoveryPoint, end)));
+                Math.min(unfinishedFrom, clean ? end : Math.min(recoveryPoint, end)), marker != null ? segments.firstKey() : 0);
     }
 
     /** What an unclean stop made {@link #load} read of the log. */
@@ -111,10 +122,11 @@ final class LogRecovery {
 
     private long createFirst() throws IOException {
         disk.open(path.resolve(UNCOMPACTED), Disk.Mode.CREATE).close();
-        LogSegment segment = new LogSegment(directory.files(), path, checkpointedStart, true, nowMs);
+        long base = Math.max(checkpointedStart, localFrom);
+        LogSegment segment = new LogSegment(directory.files(), path, base, true, nowMs);
         segment.create();
-        segments.put(checkpointedStart, segment);
-        return checkpointedStart;
+        segments.put(base, segment);
+        return base;
     }
 
     /**
@@ -175,12 +187,16 @@ final class LogRecovery {
             LOG.log(System.Logger.Level.ERROR, "{0}: the end of {1} did not reach the disk before the crash: the log ends at "
                     + "offset {2,number,#}, above the recovery point {3,number,#}. Removing {4} with {5} bytes",
                     partition, segment.log(), end, recoveryPoint, file, sizeOf(file));
-            for (String suffix : List.of(LogSegment.INDEX, LogSegment.TIME_INDEX, LogSegment.TXN_INDEX, LogSegment.LOG)) {
-                disk.delete(LogSegment.file(path, base, suffix));
-            }
+            deleteSegment(base);
         }
         if (!later.isEmpty()) {
             disk.syncDirectory(path);
+        }
+    }
+
+    private void deleteSegment(long base) throws IOException {
+        for (String suffix : List.of(LogSegment.INDEX, LogSegment.TIME_INDEX, LogSegment.TXN_INDEX, LogSegment.LOG)) {
+            disk.delete(LogSegment.file(path, base, suffix));
         }
     }
 

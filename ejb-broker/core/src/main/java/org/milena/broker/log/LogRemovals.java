@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.milena.broker.log.clean.CleanedSegment;
@@ -91,7 +92,8 @@ final class LogRemovals {
                 return 0;
             }
             try {
-                return removeDue(now, nowMs, Math.min(upperBound, log.stableOffset()));
+                long bound = log.tier().ownsRetention(now) ? Math.min(upperBound, log.logStartOffset()) : upperBound;
+                return removeDue(now, nowMs, Math.min(bound, log.stableOffset()));
             } catch (IOException e) {
                 throw log.directory().failed("the deletion of old segments of " + log.topicPartition(), e);
             }
@@ -101,6 +103,9 @@ final class LogRemovals {
     /** Takes segments from the front of the log. Holds {@code maintenance}. */
     private int removeDue(LogConfig config, long nowMs, long bound) throws IOException {
         long oldStart = log.logStartOffset();
+        if (!log.tier().hasRemoteOnlyRecords()) {
+            log.tier().forget();
+        }
         List<LogSegment> due;
         synchronized (lock) {
             // Chosen and removed at once: a record that came in between would go with its segment.
@@ -116,15 +121,78 @@ final class LogRemovals {
             }
             // First the start: a reader that finds it unmoved has missed nothing.
             moveStart(segments.higherKey(due.get(due.size() - 1).baseOffset()));
-            due.forEach(segment -> segments.remove(segment.baseOffset()));
-            log.recountClosedBytes();
-            hold.removed(due.stream().mapToLong(LogSegment::size).sum());
+            detach(due);
         }
-        log.flushes().frontRemoved(segments.firstKey());
-        discard(due, nowMs);
-        deleteSnapshots(0, segments.firstKey());
+        discardFront(due, nowMs);
         logDeletion(due.size(), oldStart, config);
         return due.size();
+    }
+
+    /** See {@link RemoteTier#deleteUploaded}. The marker is written without {@code lock}, so that no append waits for it. */
+    void removeUploaded(LongSupplier uploadedEnd, boolean mayRoll) {
+        synchronized (maintenance) {
+            log.ensureOpen();
+            if (log.config().held() || log.config().remote().mode() != RemoteLogConfig.Mode.COPY) {
+                return;
+            }
+            try {
+                long nowMs = log.nowMs();
+                LogSegment active = log.active();
+                List<LogSegment> due = Retention.dueLocally(log, nowMs, log.stableOffset());
+                long bound = Math.max(log.logStartOffset(), uploadedEnd.getAsLong());
+                List<LogSegment> uploaded = due.stream().filter(segment -> endsBy(segment, bound)).toList();
+                if (!uploaded.isEmpty()) {
+                    removeUploaded(uploaded, nowMs);
+                }
+                if (mayRoll && due.contains(active)) {
+                    rollIfOnly(active, nowMs);
+                }
+            } catch (IOException e) {
+                throw log.directory().failed("the deletion of uploaded segments of " + log.topicPartition(), e);
+            }
+        }
+    }
+
+    private boolean endsBy(LogSegment segment, long offset) {
+        Long end = segments.higherKey(segment.baseOffset());
+        return end != null && end <= offset;
+    }
+
+    private void removeUploaded(List<LogSegment> uploaded, long nowMs) throws IOException {
+        long localStart = segments.higherKey(uploaded.get(uploaded.size() - 1).baseOffset());
+        log.directory().reserve().runWithReserve(() -> {
+            log.tier().commit(log.logStartOffset(), localStart);
+            return null;
+        });
+        synchronized (lock) {
+            detach(uploaded);
+        }
+        discardFront(uploaded, nowMs);
+        LOG.log(System.Logger.Level.INFO, "Deleted {0,number,#} uploaded segment(s) of {1} from the disk. The local start offset is now {2,number,#}",
+                uploaded.size(), log.topicPartition(), localStart);
+    }
+
+    /** A quiet partition would otherwise keep its last records on the disk until {@code segment.ms}. While uploads lag, a roll would not help. */
+    private void rollIfOnly(LogSegment active, long nowMs) throws IOException {
+        synchronized (lock) {
+            if (segments.size() == 1 && log.active() == active && !log.directory().full()) {
+                log.roll(log.logEndOffset(), nowMs);
+            }
+        }
+    }
+
+    /** Takes segments from the front of the log. Holds both locks. */
+    void detach(List<LogSegment> front) {
+        front.forEach(segment -> segments.remove(segment.baseOffset()));
+        log.recountClosedBytes();
+        hold.removed(front.stream().mapToLong(LogSegment::size).sum());
+    }
+
+    /** Deletes the files of segments after {@link #detach}. Holds {@code maintenance}. */
+    void discardFront(List<LogSegment> front, long nowMs) throws IOException {
+        log.flushes().frontRemoved(segments.firstKey());
+        discard(front, nowMs);
+        deleteSnapshots(0, segments.firstKey());
     }
 
     /** Segments that are no longer part of the log; their files go after {@code file.delete.delay.ms}. */

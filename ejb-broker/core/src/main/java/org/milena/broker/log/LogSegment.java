@@ -369,6 +369,13 @@ final class LogSegment {
         return new CorruptRecordException(Damage.describe(log.path(), position, what));
     }
 
+    /** The position of the first batch that reaches {@code offset}; the size if there is none. */
+    int positionOf(long offset) throws IOException {
+        int limit = size;
+        BatchPosition batch = walkTo(floorPosition(offset), offset, limit);
+        return batch == null ? limit : batch.position();
+    }
+
     /** Index position to start walking from for an offset. */
     int floorPosition(long offset) throws IOException {
         return Math.max(0, offsets.valueAtFloor(offset - baseOffset));

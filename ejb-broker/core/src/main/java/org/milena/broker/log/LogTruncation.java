@@ -1,9 +1,11 @@
 package org.milena.broker.log;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Truncates a log's tail or the whole log, as a follower does with records that its leader does not have. Each operation takes the maintenance lock
@@ -29,7 +31,8 @@ final class LogTruncation {
 
     /**
      * Removes all records from {@code offset} on; does nothing if the log ends at or before it. If the offset is inside a batch, the whole batch is
-     * removed. If the offset is below the log start offset, the log becomes empty and starts at that offset.
+     * removed. If the offset is below the log start offset, the log becomes empty and starts at that offset. If it is among the remote records,
+     * the log becomes empty at its start offset, because the producers as of that offset are unknown.
      */
     void truncateTo(long offset) {
         synchronized (maintenanceLock) {
@@ -40,7 +43,7 @@ final class LogTruncation {
                 }
                 long end = endAfterTruncation(offset);
                 long start = Math.min(log.logStartOffset(), offset);
-                if (end < start) {
+                if (end < start || offset < log.tier().localFrom()) {
                     runTruncation(0, () -> clearAndStartAt(start));
                 } else {
                     runTruncation(end, () -> truncate(offset, end));
@@ -69,6 +72,46 @@ final class LogTruncation {
                 log.ensureOpen();
                 runTruncation(0, () -> clearAndStartAt(offset));
             }
+        }
+    }
+
+    /** See {@link RemoteTier#skipTo}. */
+    boolean skipTo(ReplicaStart start, long expectedEnd) {
+        synchronized (maintenanceLock) {
+            synchronized (lock) {
+                log.ensureOpen();
+                if (log.logEndOffset() != expectedEnd || start.offset() <= expectedEnd) {
+                    return false;
+                }
+                commitSkip(start);
+                try {
+                    List<LogSegment> removed = List.copyOf(segments.values());
+                    LogSegment first = new LogSegment(log.directory().files(), log.path(), start.offset(), true, log.nowMs());
+                    first.create();
+                    segments.put(start.offset(), first);
+                    log.removals().detach(removed);
+                    log.endAt(start.logStartOffset(), start.offset());
+                    log.removals().discardFront(removed, log.nowMs());
+                    return true;
+                } catch (IOException e) {
+                    throw log.directory().fail("moving " + log.topicPartition() + " to the end of its remote records", e);
+                }
+            }
+        }
+    }
+
+    /** Until the marker is written, recovery ignores the snapshot and the epochs, because they lie beyond the end of the log. */
+    private void commitSkip(ReplicaStart start) {
+        EpochHistory before = log.epochs().snapshot();
+        Path snapshot = ProducerSnapshots.file(log.path(), start.offset());
+        try {
+            log.directory().disk().replace(snapshot, start.producerSnapshot().hasRemaining() ? Utils.toArray(start.producerSnapshot())
+                    : ProducerSnapshots.encode(List.of()), true);
+            log.epochs().replace(start.epochs());
+            log.tier().commit(start.logStartOffset(), start.offset());
+        } catch (IOException e) {
+            log.epochs().replace(before);
+            throw log.directory().failed("storing where the remote records of " + log.topicPartition() + " end", e);
         }
     }
 
@@ -108,6 +151,7 @@ final class LogTruncation {
         for (long snapshot : ProducerLoader.snapshots(disk, log.path())) {
             disk.delete(ProducerSnapshots.file(log.path(), snapshot));
         }
+        log.tier().forget();
         log.endAt(offset, offset); // sets the log start offset and the log end offset
         log.gaps().restarted(); // tells the tracker of offset gaps that the log is empty
     }

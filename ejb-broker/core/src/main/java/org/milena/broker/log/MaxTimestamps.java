@@ -22,6 +22,8 @@ public final class MaxTimestamps {
         for (LogSegment segment = segmented.segmentBefore(Long.MAX_VALUE); segment != null; segment = segmented.segmentBefore(segment.baseOffset())) {
             largest = Math.max(largest, segment.maxTimestamp());
         }
-        return largest;
+        long start = log.logStartOffset();
+        long localStart = log.localStartOffset();
+        return start < localStart ? Math.max(largest, segmented.tier().history().maxTimestamp(start, localStart)) : largest;
     }
 }

@@ -127,6 +127,19 @@ public interface PartitionLog {
 
     long logStartOffset();
 
+    /**
+     * The first offset on this broker's disk. The records from the log start offset up to here are in remote storage. All methods that read serve
+     * them too, but may throw {@link RemotePendingException} or {@link RemoteReadException} instead of waiting for the bucket.
+     */
+    default long localStartOffset() {
+        return logStartOffset();
+    }
+
+    /** The offset after the last record that was uploaded to remote storage; -1 if there is none. May throw as a read of remote records does. */
+    default long remoteEndOffset() {
+        return -1;
+    }
+
     long logEndOffset();
 
     /** Who leads the partition says how far its records are committed. Until then all that the log holds counts as committed. */
@@ -166,7 +179,7 @@ public interface PartitionLog {
     /** Everything below is known to be on disk. */
     long recoveryPoint();
 
-    /** Bytes of all segments. */
+    /** Bytes of all local segments. */
     long size();
 
     /** Aborted transactions that overlap the range, for a read_committed fetch. May block on the disk. */

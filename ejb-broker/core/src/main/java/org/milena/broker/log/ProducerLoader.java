@@ -1,5 +1,6 @@
 package org.milena.broker.log;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,6 +57,25 @@ final class ProducerLoader {
         }
         producers.loaded();
         return snapshot;
+    }
+
+    /** Returns the producers as of the base offset of a segment, as in a snapshot file. Changes no file. */
+    byte[] snapshotAt(long baseOffset) throws IOException {
+        long from = 0;
+        for (long offset : snapshots(disk, path).stream().filter(each -> each <= baseOffset).toList()) {
+            try {
+                producers.load(ProducerSnapshots.read(disk, ProducerSnapshots.file(path, offset)));
+                from = offset;
+                break;
+            } catch (ProducerSnapshots.DamagedException | FileNotFoundException e) {
+                LOG.log(System.Logger.Level.DEBUG, "Using an older producer snapshot of " + partition, e);
+            }
+        }
+        Long floor = segments.floorKey(from);
+        for (LogSegment segment : segments.subMap(floor == null ? from : floor, baseOffset).values()) {
+            replay(segment, from);
+        }
+        return producers.snapshot();
     }
 
     private void replay(LogSegment segment, long from) throws IOException {

@@ -37,4 +37,34 @@ final class Retention {
         }
         return due;
     }
+
+    /**
+     * The segments at the front of a tiered log that its local retention no longer keeps, whether they are uploaded or not.
+     *
+     * @param bound nothing that reaches beyond it is taken
+     */
+    static List<LogSegment> dueLocally(SegmentedLog log, long nowMs, long bound) throws IOException {
+        RemoteLogConfig remote = log.config().remote();
+        List<LogSegment> all = List.copyOf(log.segments());
+        long surplus = remote.localRetentionBytes() >= 0 ? log.size() - remote.localRetentionBytes() : 0;
+        int due = 0;
+        for (; due < all.size(); due++) {
+            LogSegment segment = all.get(due);
+            boolean isActive = due + 1 == all.size();
+            long end = isActive ? log.logEndOffset() : all.get(due + 1).baseOffset();
+            boolean tooOld = remote.localRetentionMs() >= 0 && nowMs - localTimestamp(segment, nowMs) > remote.localRetentionMs();
+            boolean tooMuch = surplus > 0 && surplus >= segment.size();
+            if (isActive && segment.size() == 0 || end > bound || end > log.logStartOffset() && !tooOld && !tooMuch) {
+                break;
+            }
+            surplus -= segment.size();
+        }
+        return all.subList(0, due);
+    }
+
+    /** The local retention counts from here. A timestamp in the future must not keep a segment on the disk. */
+    static long localTimestamp(LogSegment segment, long nowMs) throws IOException {
+        long timestamp = segment.retentionTimestamp();
+        return timestamp > nowMs ? segment.modifiedMs() : timestamp;
+    }
 }

@@ -113,7 +113,9 @@ public final class RetentionHold {
         if (named.contains(GroupOffset.UNKNOWN) || !config.equals(log.config())) {
             requestRetention();
         } else if (!named.contains(GroupOffset.NONE)) {
-            log.removals().enforceRetention(config, nowMs, named.stream().mapToLong(GroupOffset::offset).min().orElse(0));
+            long consumed = named.stream().mapToLong(GroupOffset::offset).min().orElse(0);
+            log.removals().enforceRetention(config, nowMs, consumed);
+            log.tier().permitRetention(new RemoteHistory.RetentionPermit(config, nowMs, consumed));
         }
     }
 
@@ -167,6 +169,11 @@ public final class RetentionHold {
     }
 
     private long position(long offset) throws IOException {
+        long localStart = log.localStartOffset();
+        if (offset < localStart && log.tier().hasRemoteOnlyRecords()) {
+            RemoteHistory.Remainder remote = log.tier().history().remainder(offset, localStart);
+            return position(remote.endOffset()) - remote.bytes();
+        }
         LogSegment segment;
         long base;
         int size;
@@ -198,7 +205,8 @@ public final class RetentionHold {
     }
 
     private long heldBytes(Mark mark) {
-        return mark == null ? log.size() : Math.max(0, log.size() - Math.max(0, mark.position() - removedBytes.get()));
+        long before = mark == null ? 0 : mark.position() - removedBytes.get(); // negative if the group holds remote records
+        return Math.max(0, log.size() - (log.tier().hasRemoteOnlyRecords() ? before : Math.max(0, before)));
     }
 
     /** What each named group holds now, by its last measured offset. Never blocks. */

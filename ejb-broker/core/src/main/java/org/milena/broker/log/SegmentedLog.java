@@ -11,15 +11,13 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
-import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.apache.kafka.common.errors.NotEnoughReplicasException;
-import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
-import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.milena.broker.log.PartitionLog.EpochEnd;
+import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.log.clean.CleanableLog;
 import org.milena.broker.log.validate.CheckedBatch;
 import org.milena.broker.log.validate.RecordValidator;
@@ -42,7 +40,9 @@ final class SegmentedLog implements PartitionLog {
     private final LeaderEpochs epochs;
     private final ProducerStates producers;
     private final TailCache tail = new TailCache();
+    private final LogAppender appender;
     private final LogReader reader;
+    private final RemoteTier tier;
     private final LogFlushes flushes;
     private final LogRemovals removals;
     private final LogTruncation truncation;
@@ -58,8 +58,6 @@ final class SegmentedLog implements PartitionLog {
     private volatile boolean closed;
     private volatile LongSupplier highWatermark = this::logEndOffset;
     private volatile boolean bounded;
-    /** The latest leader epoch that has written here since the log was opened. Guarded by {@code lock}. */
-    private int fencedEpoch = -1;
 
     SegmentedLog(LoadedLog loaded, FileLogDirectory directory, LogConfig config, BrokerClock clock) {
         this.partition = loaded.partition();
@@ -77,6 +75,8 @@ final class SegmentedLog implements PartitionLog {
                 segments.floorKey(Math.max(loaded.recoveryPoint(), segments.firstKey())), clock.millis());
         this.removals = new LogRemovals(this, segments, maintenance, lock);
         this.truncation = new LogTruncation(this, segments, maintenance, lock);
+        this.appender = new LogAppender(this, producers, tail);
+        this.tier = new RemoteTier(this, loaded.localFrom());
         this.reader = new LogReader(this, segments, tail);
         this.copy = new ReplicaCopy(location);
         tail.reset(active.baseOffset());
@@ -133,7 +133,7 @@ final class SegmentedLog implements PartitionLog {
         try {
             synchronized (lock) {
                 ensureOpen();
-                admit(leaderEpoch);
+                appender.admit(leaderEpoch);
                 long nowMs = clock.millis();
                 ValidationResult valid = validator.validate(partition, source, checked, origin, config, leaderEpoch, logEndOffset, nowMs);
                 ProducerEntry.Batch original = producers.checkAll(valid.records(), origin, guard, logEndOffset);
@@ -156,7 +156,7 @@ final class SegmentedLog implements PartitionLog {
         try {
             synchronized (lock) {
                 ensureOpen();
-                admit(leaderEpoch);
+                appender.admit(leaderEpoch);
                 producers.check(end, logEndOffset);
                 long nowMs = clock.millis();
                 return append(validator.validate(partition, end.marker(nowMs), AppendOrigin.TRANSACTION_MARKER, config, leaderEpoch,
@@ -187,73 +187,11 @@ final class SegmentedLog implements PartitionLog {
 
     private LogAppendInfo append(ValidationResult valid, AppendOrigin origin, long nowMs) {
         LogConfig now = config;
-        ByteBuffer bytes = valid.records();
-        int size = bytes.remaining();
-        if (size == 0) {
-            throw new InvalidRecordException("An append to " + partition + " holds no whole record batch");
-        }
-        if (size > now.segmentBytes() && origin != AppendOrigin.TRANSACTION_MARKER && origin != AppendOrigin.REPLICATION) {
-            throw new RecordBatchTooLargeException("The append of " + size + " bytes to " + partition
-                    + " exceeds segment.bytes " + now.segmentBytes());
-        }
-        boolean ending = origin == AppendOrigin.TRANSACTION_MARKER || origin == AppendOrigin.TRANSACTION_STATE;
-        if (!ending && directory().full()) { // at once, or the space that was given up for others would be gone
-            throw refused(directory().noSpace("an append to " + partition, null));
-        }
-        try {
-            int start = bytes.position();
-            long base = origin == AppendOrigin.REPLICATION ? gaps().beforeReplication(bytes, logEndOffset) : logEndOffset;
-            LogSegment segment = ending ? directory().reserve().runWithReserve(() -> write(valid, base, nowMs, now)) : write(valid, base, nowMs, now);
-            int position = segment.size();
-            bytes.position(start);
-            account(segment, bytes, position, now.indexIntervalBytes());
-            segment.content().onAppend(topicId, partition, bytes, position);
-            segment.publish(position + size, nowMs);
-        } catch (Disk.FullException e) {
-            throw refused(directory().failed("an append to " + partition, e));
-        } catch (IOException | RuntimeException | Error e) {
-            // Whatever it was: the append is half done, and a retry could be taken for a duplicate of what is not there.
-            throw directory().fail("an append to " + active.log(), e);
-        }
+        appender.append(valid, origin, nowMs, now);
         logEndOffset = valid.lastOffset() + 1;
         flushes.requestCheckIfPending();
         boolean flush = logEndOffset - flushes.recoveryPoint() >= now.flushMessages();
         return new LogAppendInfo(valid.firstOffset(), valid.lastOffset(), valid.logAppendTime(), logStartOffset, false, flush);
-    }
-
-    /** The error by which producers wait: docs/decisions/0003-disk-full-error.md. */
-    private static NotEnoughReplicasException refused(KafkaStorageException cause) {
-        return new NotEnoughReplicasException(cause.getMessage() + "; nothing was appended", cause);
-    }
-
-    /**
-     * Brings the bytes into the active segment's file, of a new segment at {@code base} if need be.
-     *
-     * @throws Disk.FullException the log is as it was
-     */
-    private LogSegment write(ValidationResult valid, long base, long nowMs, LogConfig now) throws IOException {
-        if (RollPolicy.shouldRoll(active, valid.records().remaining(), valid.maxTimestamp(), valid.lastOffset(), nowMs, now, partition)) {
-            roll(base, nowMs);
-        }
-        active.write(valid.records());
-        return active;
-    }
-
-    private void account(LogSegment segment, ByteBuffer bytes, int position, int indexInterval) throws IOException {
-        for (int at = bytes.position(); at < bytes.limit(); ) {
-            int size = BatchHeader.size(bytes, at);
-            long base = BatchHeader.baseOffset(bytes, at);
-            long last = BatchHeader.lastOffset(bytes, at);
-            epochs.assign(BatchHeader.leaderEpoch(bytes, at), base);
-            segment.index(position, size, last, BatchHeader.largestRecordTimestamp(bytes, at), indexInterval);
-            AbortedTransactions.Entry aborted = producers.apply(bytes, at);
-            if (aborted != null) {
-                segment.aborted().append(aborted);
-            }
-            tail.add(base, last, position, size);
-            position += size;
-            at += size;
-        }
     }
 
     /** Opens a new active segment; the flusher brings the old one to disk. Holds {@code lock}. */
@@ -286,6 +224,34 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public long logStartOffset() {
         return logStartOffset;
+    }
+
+    @Override
+    public long localStartOffset() {
+        return Math.max(logStartOffset, tier.localFrom());
+    }
+
+    @Override
+    public long remoteEndOffset() {
+        return config.remote().isEnabled() || tier.hasRemoteOnlyRecords() ? tier.history().endOffset() : -1;
+    }
+
+    RemoteTier tier() {
+        return tier;
+    }
+
+    LogReader reader() {
+        return reader;
+    }
+
+    LogTruncation truncation() {
+        return truncation;
+    }
+
+    /** The producers as of the base offset of a segment, as in a snapshot file. */
+    byte[] producersAt(long baseOffset) throws IOException {
+        return new ProducerLoader(directory().disk(), partition, path(), segments, new ProducerStates(partition, directory().deletedSequences()))
+                .snapshotAt(baseOffset);
     }
 
     @Override
@@ -438,17 +404,8 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void fence(int leaderEpoch) {
         synchronized (lock) {
-            admit(leaderEpoch);
+            appender.admit(leaderEpoch);
         }
-    }
-
-    /** No write of an earlier leader comes in between those of a later one. Holds {@code lock}. */
-    private void admit(int leaderEpoch) {
-        if (leaderEpoch < fencedEpoch) {
-            throw new NotLeaderOrFollowerException("Partition " + partition + " is now in leader epoch " + fencedEpoch
-                    + ", which fences epoch " + leaderEpoch);
-        }
-        fencedEpoch = leaderEpoch;
     }
 
     @Override
@@ -503,6 +460,12 @@ final class SegmentedLog implements PartitionLog {
 
     Collection<LogSegment> segmentsFrom(long baseOffset) {
         return segments.tailMap(baseOffset, true).values();
+    }
+
+    /** The segment that has this offset, or would have it, and all later ones. */
+    Collection<LogSegment> segmentsAround(long offset) {
+        Long floor = segments.floorKey(offset);
+        return segmentsFrom(floor == null ? offset : floor);
     }
 
     /** Returns the last segment with a lower base offset, or null. */

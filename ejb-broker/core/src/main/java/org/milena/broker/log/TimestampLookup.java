@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 
 /**
@@ -168,41 +165,14 @@ final class TimestampLookup {
     /** The first record of the batch in [from, bound) that is as late as {@code timestamp}, or null. */
     private static TimestampedOffset first(LogSegment segment, BatchPosition position, long timestamp, long from, long bound) throws IOException {
         MutableRecordBatch batch = read(segment, position, timestamp);
-        if (batch == null) {
-            return null;
-        }
-        try (CloseableIterator<Record> records = batch.skipKeyValueIterator(BufferSupplier.NO_CACHING)) {
-            while (records.hasNext()) {
-                Record record = records.next();
-                if (record.timestamp() >= timestamp && record.offset() >= from && record.offset() < bound) {
-                    return found(record, batch);
-                }
-            }
-        }
-        return null;
+        return batch == null ? null : RecordTimestamps.first(batch, timestamp, from, bound);
     }
 
     /** The first with the largest timestamp of the batch's records in [from, bound), if it is later than {@code best}; else that one. */
     private static TimestampedOffset later(LogSegment segment, BatchPosition position, TimestampedOffset best, long from, long bound)
             throws IOException {
         MutableRecordBatch batch = read(segment, position, best == null ? 0 : best.timestamp() + 1);
-        if (batch == null) {
-            return best;
-        }
-        TimestampedOffset latest = best;
-        try (CloseableIterator<Record> records = batch.skipKeyValueIterator(BufferSupplier.NO_CACHING)) {
-            while (records.hasNext()) {
-                Record record = records.next();
-                if (record.offset() >= from && record.offset() < bound && record.timestamp() > (latest == null ? -1 : latest.timestamp())) {
-                    latest = found(record, batch);
-                }
-            }
-        }
-        return latest;
-    }
-
-    private static TimestampedOffset found(Record record, RecordBatch batch) {
-        return new TimestampedOffset(record.timestamp(), record.offset(), batch.partitionLeaderEpoch());
+        return batch == null ? best : RecordTimestamps.later(batch, best, from, bound);
     }
 
     /** The batch as it is stored, or null when none of its records is as late as {@code timestamp}. */

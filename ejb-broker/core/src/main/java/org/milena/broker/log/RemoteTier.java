@@ -1,0 +1,221 @@
+package org.milena.broker.log;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.milena.broker.log.RemoteHistory.RetentionPermit;
+import org.milena.broker.log.RemoteLogConfig.Mode;
+
+/**
+ * What a log knows about its records in remote storage: where its local segments begin, and the {@link RemoteHistory} that reads the records before
+ * them. It selects the segments to upload, and is the only way to move the local start offset. The bucket itself belongs to package {@code remote}.
+ *
+ * <p>Invariant: every record from the log start offset up to the local start offset is in remote storage. Thread-safe; methods block on the log's
+ * disk unless they say otherwise.
+ */
+public final class RemoteTier {
+
+    /**
+     * The closed segments that are not uploaded yet.
+     *
+     * @param firstEndOffset the end of the oldest of them; -1 if there is none
+     */
+    public record Backlog(int segments, long bytes, long firstEndOffset) {
+    }
+
+    private final SegmentedLog log;
+    private volatile RemoteHistory history;
+    /** The base offset of the first segment while the log has a {@link RemoteMarker}, and 0 otherwise. It moves before any segment is removed. */
+    private volatile long localFrom;
+
+    RemoteTier(SegmentedLog log, long localFrom) {
+        this.log = log;
+        this.localFrom = localFrom;
+    }
+
+    /** Empty for a log that is not on a disk. */
+    public static Optional<RemoteTier> of(PartitionLog log) {
+        return log instanceof SegmentedLog segmented ? Optional.of(segmented.tier()) : Optional.empty();
+    }
+
+    // ---- state; no I/O
+
+    public void attach(RemoteHistory remote) {
+        history = remote;
+    }
+
+    RemoteHistory history() {
+        RemoteHistory attached = history;
+        if (attached == null) {
+            throw new RemoteReadException("The remote log of " + log.topicPartition() + " is not open yet");
+        }
+        return attached;
+    }
+
+    long localFrom() {
+        return localFrom;
+    }
+
+    /** Whether some records are only in remote storage. */
+    public boolean hasRemoteOnlyRecords() {
+        return log.logStartOffset() < localFrom;
+    }
+
+    /** Whether only the remote log's leader may apply {@code retention.ms} and {@code retention.bytes}. */
+    boolean ownsRetention(LogConfig config) {
+        return config.remote().mode() == Mode.COPY || hasRemoteOnlyRecords();
+    }
+
+    /** Passes a permit on. If no remote log is open yet, it requests another one when it needs it. */
+    void permitRetention(RetentionPermit permit) {
+        RemoteHistory attached = history;
+        if (attached != null) {
+            attached.permitRetention(permit);
+        }
+    }
+
+    /** Asks for a call of {@link RemoteHistory#permitRetention}. */
+    public void requestRetentionPermit() {
+        log.removals().hold().requestRetention();
+    }
+
+    public EpochHistory epochs() {
+        return log.epochs().snapshot();
+    }
+
+    /** The offset below which records are committed and their transactions decided. */
+    public long stableOffset() {
+        return log.stableOffset();
+    }
+
+    public Backlog backlog(long uploadedEnd) {
+        long from = Math.max(uploadedEnd, log.logStartOffset());
+        Backlog backlog = new Backlog(0, 0, -1);
+        LogSegment previous = null;
+        for (LogSegment next : log.segmentsAround(from)) {
+            if (previous != null) {
+                backlog = new Backlog(backlog.segments() + 1, backlog.bytes() + previous.size(),
+                        backlog.segments() == 0 ? next.baseOffset() : backlog.firstEndOffset());
+            }
+            previous = next;
+        }
+        return backlog;
+    }
+
+    // ---- uploads
+
+    /** The bytes of the local batches from this offset on. */
+    public long bytesFrom(long offset) throws IOException {
+        long bytes = 0;
+        for (LogSegment segment : log.segmentsAround(offset)) {
+            bytes += segment.size() - (segment.baseOffset() < offset ? segment.positionOf(offset) : 0);
+        }
+        return bytes;
+    }
+
+    /** The segment that has this offset, if it is closed and stable and has waited for {@code remote.copy.lag.*}. It is flushed if necessary. */
+    public Optional<ClosedSegment> segmentToUpload(long offset) throws IOException {
+        Iterator<LogSegment> segments = log.segmentsAround(offset).iterator();
+        LogSegment segment = segments.hasNext() ? segments.next() : null;
+        long end = segments.hasNext() ? segments.next().baseOffset() : Long.MAX_VALUE;
+        if (segment == null || offset < log.localStartOffset() || end > log.stableOffset() || !hasLagged(segment, end)) {
+            return Optional.empty();
+        }
+        if (log.recoveryPoint() < end) {
+            log.flush();
+        }
+        return Optional.of(new ClosedSegment(log, segment, end));
+    }
+
+    private boolean hasLagged(LogSegment segment, long end) throws IOException {
+        RemoteLogConfig config = log.config().remote();
+        long nowMs = log.nowMs();
+        return config.copyLagMs() == 0 || config.copyLagBytes() == 0 || config.copyLagMs() < 0 && config.copyLagBytes() < 0
+                || config.copyLagMs() > 0 && nowMs - Retention.localTimestamp(segment, nowMs) >= config.copyLagMs()
+                || config.copyLagBytes() > 0 && bytesFrom(end) >= config.copyLagBytes();
+    }
+
+    // ---- local deletion
+
+    /** Whether the local retention would delete the oldest segment if it were uploaded. */
+    public boolean isDeletionDue() throws IOException {
+        return log.config().remote().mode() == Mode.COPY && !Retention.dueLocally(log, log.nowMs(), log.stableOffset()).isEmpty();
+    }
+
+    /**
+     * Deletes the segments that the local retention no longer keeps and that are uploaded, and rolls the active segment if it is the next one.
+     *
+     * @param uploadedEnd returns the offset below which remote storage has this log's records. It is called while the log cannot be truncated
+     * @param mayRoll     false to leave the active segment alone, which bounds the rate of rolls for records that are old when they arrive
+     */
+    public void deleteUploaded(LongSupplier uploadedEnd, boolean mayRoll) {
+        log.removals().removeUploaded(uploadedEnd, mayRoll);
+    }
+
+    /** Makes it durable that the segments below this offset are gone, with the epoch history that recovery could no longer find in them. */
+    void commit(long logStartOffset, long offset) throws IOException {
+        log.epochs().write(true);
+        new RemoteMarker(logStartOffset, offset).write(log.directory().disk(), log.path());
+        localFrom = offset;
+    }
+
+    /** Deletes the marker, after which the log begins with its first segment again. */
+    void forget() throws IOException {
+        if (localFrom > 0) {
+            RemoteMarker.delete(log.directory().disk(), log.path());
+            localFrom = 0;
+        }
+    }
+
+    /** Raises the log start offset to {@code offset}, as far as that removes no record that is uncommitted or undecided. */
+    public void advanceLogStart(long offset) {
+        long start = Math.min(offset, log.stableOffset());
+        if (start > log.logStartOffset()) {
+            log.advanceLogStart(start);
+        }
+    }
+
+    // ---- new replicas
+
+    /**
+     * Where a follower should begin instead of fetching from this offset, if anywhere. No I/O.
+     *
+     * @param isEmpty whether the follower has no records. It then skips all that are uploaded (KIP-1023), and otherwise only what it has to
+     * @return -1 if it can fetch from there
+     */
+    public long startForFollower(long fetchOffset, boolean isEmpty) {
+        RemoteHistory attached = history;
+        if (attached == null || !isEmpty && fetchOffset >= localFrom || !log.config().remote().isEnabled()) {
+            return fetchOffset < localFrom ? localFrom : -1;
+        }
+        LogSegment first = log.segmentBefore(Math.min(attached.verifiedEndOffset(), log.stableOffset()) + 1);
+        long start = Math.max(localFrom, first == null ? 0 : first.baseOffset());
+        return start > fetchOffset ? start : -1;
+    }
+
+    /** @param offset a result of {@link #startForFollower} */
+    public ReplicaStart replicaStart(long offset) {
+        long logStartOffset = Math.min(log.logStartOffset(), offset);
+        try {
+            ByteBuffer producers = ByteBuffer.wrap(log.producersAt(offset));
+            if (offset >= localFrom) { // else the snapshot may have been deleted with its segment meanwhile
+                return new ReplicaStart(logStartOffset, offset, epochs().slice(logStartOffset, offset), producers);
+            }
+        } catch (IOException e) {
+            throw new KafkaStorageException("The producer state of " + log.topicPartition() + " at offset " + offset + " cannot be read", e);
+        }
+        throw new RemoteReadException("The local start offset of " + log.topicPartition() + " has just moved");
+    }
+
+    /**
+     * Replaces all local segments by an empty one beyond the log's end. A crash leaves the log as it was before or after.
+     *
+     * @return false, without any change, unless the log ends at {@code expectedEnd}
+     */
+    public boolean skipTo(ReplicaStart start, long expectedEnd) {
+        return log.truncation().skipTo(start, expectedEnd);
+    }
+}

@@ -1,0 +1,45 @@
+package org.milena.broker.log;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/**
+ * Everything that a replica needs to begin its local log at an offset below which all records are in remote storage.
+ *
+ * @param epochs           of the offsets from {@code logStartOffset} to {@code offset}
+ * @param producerSnapshot the producers as of {@code offset}, as in a snapshot file; empty if they are unknown
+ */
+public record ReplicaStart(long logStartOffset, long offset, EpochHistory epochs, ByteBuffer producerSnapshot) {
+
+    /** The tagged field of a partition in a Fetch response that carries this to a follower, with OFFSET_MOVED_TO_TIERED_STORAGE. */
+    private static final int TAG = 10_000;
+    private static final int HEADER_BYTES = 20;
+    private static final int EPOCH_BYTES = 12;
+
+    public int sizeInBytes() {
+        return HEADER_BYTES + epochs.entries().size() * EPOCH_BYTES + producerSnapshot.remaining();
+    }
+
+    public void addTo(PartitionData response) {
+        ByteBuffer out = ByteBuffer.allocate(sizeInBytes()).putLong(logStartOffset).putLong(offset).putInt(epochs.entries().size());
+        epochs.entries().forEach(entry -> out.putInt(entry.epoch()).putLong(entry.startOffset()));
+        response.unknownTaggedFields().add(new RawTaggedField(TAG, out.put(producerSnapshot.duplicate()).array()));
+    }
+
+    public static Optional<ReplicaStart> in(PartitionData response) {
+        return response.unknownTaggedFields().stream().filter(field -> field.tag() == TAG).findAny().map(field -> {
+            ByteBuffer in = ByteBuffer.wrap(field.data());
+            long logStartOffset = in.getLong();
+            long offset = in.getLong();
+            List<EpochHistory.Entry> epochs = new ArrayList<>();
+            for (int count = in.getInt(); count > 0; count--) {
+                epochs.add(new EpochHistory.Entry(in.getInt(), in.getLong()));
+            }
+            return new ReplicaStart(logStartOffset, offset, new EpochHistory(epochs), in.slice());
+        });
+    }
+}

@@ -14,6 +14,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.EpochEnd;
+import org.milena.broker.log.RemoteTier;
+import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
 /**
@@ -341,6 +343,15 @@ public final class FollowedPartition implements ReadableReplica {
             log.restartAt(endOffset);
         } else {
             log.truncateTo(endOffset);
+        }
+    }
+
+    /** Handles OFFSET_MOVED_TO_TIERED_STORAGE: the log continues where the leader's local records, or those that are not uploaded yet, begin. */
+    void handleMovedToTieredStorage(Position requested, ReplicaStart start) {
+        if (!ended && RemoteTier.of(log).orElseThrow().skipTo(start, requested.offset())) {
+            highWatermark = Math.max(highWatermark, start.offset());
+            LOG.log(Level.INFO, "Replica {0} continues at offset {1,number,#}, because the records from offset {2,number,#} up to there are in "
+                    + "remote storage", topicPartition(), start.offset(), start.logStartOffset());
         }
     }
 

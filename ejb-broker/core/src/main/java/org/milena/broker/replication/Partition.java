@@ -13,6 +13,8 @@ import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.RemoteTier;
+import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.log.validate.CheckedBatch;
@@ -61,6 +63,7 @@ public final class Partition implements ReadableReplica {
     private final Waiters followers = new Waiters();
     private final CommitProtocol protocol;
     private volatile ApiException endReason;
+    private volatile boolean awaitsRemoteLog;
 
     /** A partition with one replica. */
     Partition(Uuid topicId, PartitionLog log, int leaderEpoch, AppendGate gate, TopicCounters counters) {
@@ -323,6 +326,44 @@ public final class Partition implements ReadableReplica {
     /** Each follower's lag in records; -1 if it is unknown. */
     public Map<Integer, Long> lags() {
         return protocol.lags();
+    }
+
+    // ---- tiered storage
+
+    /**
+     * Whether this leader serves no request until it has compared its log with the remote records. That follows an unclean election: the bucket may
+     * have committed records that the log lacks, and the first append would take their offsets.
+     */
+    public boolean awaitsRemoteLog() {
+        return awaitsRemoteLog && log.config().remote().isEnabled();
+    }
+
+    void awaitRemoteLog() {
+        awaitsRemoteLog = true;
+    }
+
+    /** Ends {@link #awaitsRemoteLog}. Blocks on the disk. */
+    public void remoteLogChecked() {
+        if (awaitsRemoteLog) {
+            log.copy().complete();
+            awaitsRemoteLog = false;
+        }
+    }
+
+    /**
+     * Continues the log at the end of its remote records, which are committed. The followers do the same with their next fetch. Like an append, it is
+     * called only by the log's executor.
+     *
+     * @return false, without any change, unless the log ends at {@code expectedEnd}
+     */
+    public boolean skipTo(ReplicaStart start, long expectedEnd) {
+        ensureNotEnded();
+        if (!RemoteTier.of(log).orElseThrow().skipTo(start, expectedEnd)) {
+            return false;
+        }
+        long last = start.offset() - 1;
+        protocol.commit(new LogAppendInfo(last, last, -1, start.logStartOffset(), false, false), false, 1, error -> { });
+        return true;
     }
 
     // ---- leadership

@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.cluster.InterBrokerSender;
+import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.replication.FollowedPartition.Position;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -314,6 +315,8 @@ final class ReplicaFetcher {
                 state.partition.processPartitionData(requested, data);
             } else if (error == Errors.OFFSET_OUT_OF_RANGE && data.logStartOffset() >= 0) {
                 state.partition.handleOutOfRange(data.logStartOffset(), data.highWatermark());
+            } else if (error == Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
+                state.partition.handleMovedToTieredStorage(requested, ReplicaStart.in(data).orElseThrow(error::exception));
             } else {
                 failure = describeErrorCode(data.errorCode());
             }

@@ -26,6 +26,7 @@ import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.ReplicaCopy;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -54,6 +55,8 @@ public final class ReplicaManager implements PartitionLifecycle {
     private final Set<FollowedPartition> read = ConcurrentHashMap.newKeySet();
     /** Why the logs of replicas could not be opened. */
     private final Map<TopicPartition, String> unopened = new ConcurrentHashMap<>();
+    /** Tiered partitions whose logs may end before their remote records. A file beside the log keeps this across a restart. */
+    private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
     private final StalledReplicas stalled = new StalledReplicas();
     private final AtomicLong elections = new AtomicLong();
     private final LeaderContext context;
@@ -108,6 +111,11 @@ public final class ReplicaManager implements PartitionLifecycle {
             PartitionLog log = logs.getOrCreate(tp, topic.id(), config, partition.leaderEpoch() < 0);
             unopened.remove(tp);
             log.updateConfig(config);
+            if (config.remote().isEnabled() && unchecked.contains(tp)) {
+                log.copy().incomplete(ReplicaCopy.UNKNOWN_SOURCE);
+            } else if (config.remote().isEnabled() && log.copy().source().isPresent()) {
+                unchecked.add(tp);
+            }
             if (config.flushMessages() != Long.MAX_VALUE && log.recoveryPoint() < log.logEndOffset()) {
                 log.flush(); // what a crash left unsynced becomes readable now: a power cut must not take it back
             }
@@ -117,6 +125,11 @@ public final class ReplicaManager implements PartitionLifecycle {
     @Override
     public void notOpened(TopicPartition partition, Throwable cause) {
         unopened.put(partition, "its log cannot be opened (" + cause.getMessage() + ")");
+    }
+
+    @Override
+    public void electedUncleanly(TopicPartition partition) {
+        unchecked.add(partition);
     }
 
     /** The log of another topic with the same name does not count. */
@@ -151,7 +164,11 @@ public final class ReplicaManager implements PartitionLifecycle {
             leave(following);
             log.doubtTransactions();
         }
-        topic.partitions.put(state.index(), new Partition(topic.id, log, state, gate, topic.counters, context));
+        Partition now = new Partition(topic.id, log, state, gate, topic.counters, context);
+        if (unchecked.remove(log.topicPartition()) || before != null && before.awaitsRemoteLog()) {
+            now.awaitRemoteLog();
+        }
+        topic.partitions.put(state.index(), now);
         elections.incrementAndGet();
         if (before != null) {
             before.end(notLeader(log.topicPartition(), before.leaderEpoch()));
@@ -178,6 +195,7 @@ public final class ReplicaManager implements PartitionLifecycle {
         if (before != null) {
             leave(before);
         }
+        unchecked.remove(tp); // a follower is elected cleanly only when it has caught up
         FollowedPartition now = new FollowedPartition(image.id(), log, state, context.broker());
         now.begin();
         followed.put(tp, now);
@@ -220,6 +238,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     @Override
     public void stop(TopicImage image, List<PartitionImage> partitions) {
         for (PartitionImage partition : partitions) {
+            unchecked.remove(new TopicPartition(image.name(), partition.index()));
             FollowedPartition following = followed.get(new TopicPartition(image.name(), partition.index()));
             if (following != null && following.topicId().equals(image.id()) && followed.remove(following.topicPartition(), following)) {
                 leave(following);
@@ -382,6 +401,9 @@ public final class ReplicaManager implements PartitionLifecycle {
         if (!partition.online()) {
             throw new KafkaStorageException("Partition " + name + "-" + index + " is in an offline log directory: "
                     + partition.log().directory().failure().orElse("deleted"));
+        }
+        if (partition.awaitsRemoteLog()) {
+            throw new NotLeaderOrFollowerException("Partition " + name + "-" + index + " waits for remote storage after an unclean election");
         }
         return partition;
     }

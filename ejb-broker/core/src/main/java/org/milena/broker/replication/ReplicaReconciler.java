@@ -165,6 +165,9 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
             boolean isLedElsewhere = partition.leader() >= 0 && partition.leader() != self;
             if (partition.leader() == self) {
                 led.add(partition);
+                if (previous != null && previous.leaderEpoch() >= 0 && !previous.isr().contains(self) && !previous.eligible().contains(self)) {
+                    electedUncleanly(after, partition);
+                }
             } else if (previous != null && previous.leader() == self && (isLedElsewhere || partition.leaderEpoch() > previous.leaderEpoch())) {
                 // A partition that has become leaderless within the same epoch is not resigned, so that clients get the actual error.
                 resigned.add(partition);
@@ -183,6 +186,12 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
         openThen(after, followed, openedStates -> partitions.follow(after, openedStates));
         if (deletesStaleLogs) {
             unassigned.forEach(partition -> deleteUnassigned(after, partition));
+        }
+    }
+
+    private void electedUncleanly(TopicImage topic, PartitionImage partition) {
+        if (logConfig(topic).remote().isEnabled()) {
+            partitions.electedUncleanly(new TopicPartition(topic.name(), partition.index()));
         }
     }
 
@@ -296,6 +305,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
 
     /** Creates empty logs for partitions that have had a leader and whose records are lost. They are reported to the controller like new ones. */
     public void recreateLostLogs(TopicImage lost) {
+        lost.partitions().forEach(partition -> electedUncleanly(lost, partition));
         createLogs(List.of(new TopicImage(lost.id(), lost.name(), lost.internal(), lost.partitions().stream()
                 .map(p -> new PartitionImage(p.index(), -1, -1, p.replicas(), p.isr(), p.version())).toList(), lost.configs(), lost.configsHeld())),
                 List.of());

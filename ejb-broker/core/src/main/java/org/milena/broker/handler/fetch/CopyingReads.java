@@ -11,12 +11,13 @@ import org.milena.broker.time.Timer;
  * Reads those partitions of a fetch whose records must be copied to the heap, instead of being sent straight from the segment file.
  *
  * <p>Each log directory has its own threads, so that a slow disk stalls nothing else. A connection's "own directory" is the one on whose thread it
- * runs, which is the case only on a broker with a single log directory. Records are copied in two cases:
+ * runs, which is the case only on a broker with a single log directory. Records are copied in three cases:
  *
  * <ul>
  * <li>The partition is in another directory. A thread of that directory reads and copies the records. If it does not finish in time, the response is
  * sent without them, so that a slow disk does not delay the others.
  * <li>The partition is in the connection's own directory, but file descriptors are scarce, so the response must not keep a file open.
+ * <li>The records are in remote storage. They are copied from the segment cache.
  * </ul>
  *
  * <p>Threading: runs on the connection's event loop, except for the reads in other directories.
@@ -25,6 +26,9 @@ final class CopyingReads {
 
     /** The limit of copied bytes in one response. They occupy the heap until the client has read them. */
     static final int MAX_COPIED_BYTES = 1 << 20;
+    /** The limit instead if some records are remote: a reader of history always has more to read, and benefits from fewer round trips. */
+    private static final int MAX_REMOTE_BYTES = 8 << 20;
+
     private static final Logger LOG = System.getLogger(CopyingReads.class.getName());
     /**
      * When several partitions divide that limit, each may read at least this much while bytes remain. A batch that exceeds its partition's limit is
@@ -68,7 +72,8 @@ final class CopyingReads {
      */
     void start(List<Integer> indexes) {
         outstanding = 1;
-        int remaining = Math.min(reads.remainingBytes(), MAX_COPIED_BYTES);
+        boolean anyRemote = indexes.stream().anyMatch(i -> reads.reader().isRemote(reads.partition(i), reads.requestedPartition(i)));
+        int remaining = Math.min(reads.remainingBytes(), anyRemote ? MAX_REMOTE_BYTES : MAX_COPIED_BYTES);
         boolean minOneBatch = reads.hasNoRecords();
         // To make room, the budget may close a connection whose client does not read its responses. That can be this connection.
         for (int n = 0; n < indexes.size() && !closed; n++) {

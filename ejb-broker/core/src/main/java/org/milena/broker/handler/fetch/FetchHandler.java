@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -24,6 +25,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
 
     private static final int FINAL_EPOCH = -1;
     private static final int INITIAL_EPOCH = 0;
+    private static final int DEFAULT_REMOTE_WAIT_MS = 500;
     static final short TOPIC_IDS_SINCE = 13;
 
     private final ReplicaManager replicas;
@@ -33,6 +35,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     private final int maxBytes;
     private final CopyBudget budget;
     private final boolean redirects;
+    private final IntSupplier remoteWaitMs;
 
     /** Sends no consumer to a follower. */
     public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes) {
@@ -46,6 +49,13 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
      */
     public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes,
                         boolean redirects) {
+        this(replicas, metrics, clock, sessionSlots, maxBytes, copyBytes, redirects, () -> DEFAULT_REMOTE_WAIT_MS);
+    }
+
+    /** @param remoteWaitMs {@code remote.fetch.max.wait.ms} */
+    public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes,
+                        boolean redirects, IntSupplier remoteWaitMs) {
+        this.remoteWaitMs = remoteWaitMs;
         this.redirects = redirects;
         this.replicas = replicas;
         this.metrics = metrics;
@@ -99,8 +109,8 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         PartitionLookup lookup = new PartitionLookup(replicas, context, reader.follows() ? "" : request.rackId(), redirects,
                 TopicAuthorization.of(context.authorization(), Operation.READ));
         long deadlineNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.maxWaitMs()));
-        new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, partitions, limit, budget, reader, deadlineNanos)
-                .start();
+        new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, partitions, limit, budget, reader, deadlineNanos,
+                remoteWaitMs).start();
     }
 
     /** Only a broker of this cluster counts as a replica: a high watermark must not move by a stranger's word. */

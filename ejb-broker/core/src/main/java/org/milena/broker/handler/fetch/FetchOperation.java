@@ -3,8 +3,10 @@ package org.milena.broker.handler.fetch;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.log.RemotePendingException;
 import org.milena.broker.replication.TopicMetrics;
 import org.milena.broker.time.BrokerClock;
 
@@ -19,6 +21,7 @@ final class FetchOperation {
     private final RequestContext context;
     private final FetchRequestData request;
     private final CopyBudget budget;
+    private final IntSupplier remoteWaitMs;
     private final FetchWait wait;
     private final PartitionReads reads;
     private final FetchResponseBuilder answer;
@@ -33,13 +36,15 @@ final class FetchOperation {
     /**
      * @param session       null when the client is served without one
      * @param deadlineNanos until when the client waits
+     * @param remoteWaitMs  {@code remote.fetch.max.wait.ms}
      */
     FetchOperation(RequestContext context, FetchRequestData request, PartitionLookup lookup, TopicMetrics metrics, BrokerClock clock,
                    FetchSessionCache sessions, FetchSession session, boolean full, List<FetchPartition> wanted, int maxBytes, CopyBudget budget,
-                   PartitionReader reader, long deadlineNanos) {
+                   PartitionReader reader, long deadlineNanos, IntSupplier remoteWaitMs) {
         this.context = context;
         this.request = request;
         this.budget = budget;
+        this.remoteWaitMs = remoteWaitMs;
         this.wait = new FetchWait(context, metrics, clock, deadlineNanos, reader.follows(), this::read);
         // Chance comes from the clock, so that a simulation can repeat it.
         int first = session != null || wanted.size() < 2 ? 0 : new SplittableRandom(clock.nanoTime()).nextInt(wanted.size());
@@ -47,7 +52,7 @@ final class FetchOperation {
         this.answer = new FetchResponseBuilder(sessions, session, full, context, metrics, lookup.replicas()::metadata);
         this.session = session;
         this.successor = active -> new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, active, maxBytes, budget,
-                reader, deadlineNanos);
+                reader, deadlineNanos, remoteWaitMs);
     }
 
     void start() {
@@ -74,7 +79,9 @@ final class FetchOperation {
     }
 
     private void decide() {
-        if (wait.expired() || reads.canComplete(request.minBytes())) {
+        List<RemotePendingException> downloads = reads.downloads();
+        boolean awaitsDownloads = !downloads.isEmpty() && reads.isEmpty() && wait.awaitsDownloads(remoteWaitMs);
+        if (!awaitsDownloads && (wait.expired() || reads.canComplete(request.minBytes()))) {
             end();
             context.reply(context.quota().admitFetch(reads.bytes()) ? answer.build(reads) : answer.buildThrottled(reads));
             return;
@@ -84,6 +91,7 @@ final class FetchOperation {
             end();
             context.executor().execute(() -> successor.apply(session.activateChanged()).start()); // the loop's other tasks go first
         } else if (wait.registered()) {
+            downloads.forEach(download -> download.ready().thenRun(wait::signal));
             wait.endRead();
         } else {
             wait.register(reads.partitions());

@@ -2,6 +2,7 @@ package org.milena.broker.handler.fetch;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReadableReplica;
@@ -38,6 +39,9 @@ final class FetchWait implements ReadableReplica.Waiter {
     private boolean expired;
     /** Null until this object is registered with the partitions. */
     private Timer.Task timeoutTask;
+    /** Null until a read has had to wait for remote storage. */
+    private Timer.Task downloadTimeoutTask;
+    private boolean downloadsExpired;
     private long waitStartNanos;
     /** When the latest read began, which is the end of the waiting time. */
     private long lastReadStartNanos;
@@ -94,6 +98,20 @@ final class FetchWait implements ReadableReplica.Waiter {
     /** Ends the wait, so that the current read is the last one. */
     void expire() {
         expired = true;
+    }
+
+    /**
+     * Returns whether a fetch that has nothing to return should still wait for its downloads, even beyond its own max wait time. The first call
+     * starts that wait, and must be followed by {@link #register} unless that has been called.
+     */
+    boolean awaitsDownloads(IntSupplier maxWaitMs) {
+        if (downloadTimeoutTask == null) {
+            downloadTimeoutTask = context.schedule(maxWaitMs.getAsInt(), () -> {
+                downloadsExpired = true;
+                signal();
+            });
+        }
+        return !downloadsExpired;
     }
 
     /** Returns whether {@link #register} has been called. */
@@ -164,6 +182,9 @@ final class FetchWait implements ReadableReplica.Waiter {
             metrics.fetchWaitEnded();
             context.waited(lastReadStartNanos - waitStartNanos);
             timeoutTask.cancel();
+            if (downloadTimeoutTask != null) {
+                downloadTimeoutTask.cancel();
+            }
             for (ReadableReplica partition : partitions) {
                 unwatch(partition);
             }

@@ -14,6 +14,11 @@ import org.milena.broker.log.DeletionHistory;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.EpochEnd;
+import org.milena.broker.log.RemotePendingException;
+import org.milena.broker.log.RemoteRead;
+import org.milena.broker.log.RemoteReadException;
+import org.milena.broker.log.RemoteTier;
+import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReadableReplica;
@@ -70,6 +75,8 @@ final class PartitionReader {
     PartitionResult read(ReadableReplica partition, FetchPartition request, int maxBytes, boolean minOneBatch) {
         try {
             return readOrThrow(partition, request, maxBytes, minOneBatch);
+        } catch (RemoteReadException e) {
+            return (e instanceof RemotePendingException ? nothing(partition) : PartitionResult.failed(e)).with(e);
         } catch (ApiException e) {
             return PartitionResult.failed(e);
         } catch (RuntimeException e) {
@@ -117,6 +124,10 @@ final class PartitionReader {
             }
             return result(partition, null, readCommitted ? List.of() : null, null, lastStable, highWatermark);
         }
+        PartitionResult moved = follower == null ? null : movedToTieredStorage(partition, request, maxBytes, minOneBatch);
+        if (moved != null) {
+            return moved;
+        }
         LogRead read = log.read(offset, maxBytes, bound, minOneBatch);
         try {
             return result(partition, read, readCommitted ? log.abortedTransactions(offset, read, bound) : null, null, lastStable, highWatermark);
@@ -124,6 +135,26 @@ final class PartitionReader {
             read.release();
             throw e;
         }
+    }
+
+    /** Returns null if the follower is to fetch records. The producer snapshot counts towards the size of the response, as they would. */
+    private static PartitionResult movedToTieredStorage(ReadableReplica partition, FetchPartition request, int maxBytes, boolean minOneBatch) {
+        boolean isEmpty = request.lastFetchedEpoch() < 0 && request.fetchOffset() == request.logStartOffset();
+        if (!isEmpty && request.fetchOffset() >= partition.log().localStartOffset()) {
+            return null;
+        }
+        RemoteTier tier = RemoteTier.of(partition.log()).orElse(null);
+        long offset = tier == null ? -1 : tier.startForFollower(request.fetchOffset(), isEmpty);
+        if (offset < 0) {
+            return null;
+        }
+        ReplicaStart start = tier.replicaStart(offset);
+        return start.sizeInBytes() <= maxBytes || minOneBatch ? PartitionResult.movedToTieredStorage(start) : nothing(partition);
+    }
+
+    /** Whether a consumer's records have to come from remote storage. */
+    boolean isRemote(ReadableReplica partition, FetchPartition request) {
+        return follower == null && request.fetchOffset() < partition.log().localStartOffset();
     }
 
     /** The answer for a partition that was not read: no records now. */
@@ -134,7 +165,8 @@ final class PartitionReader {
     /** The answer for a partition that the consumer is to read at another broker. */
     static PartitionResult elsewhere(ReadableReplica partition, int broker) {
         long lastStable = partition.lastStableOffset();
-        return new PartitionResult(Errors.NONE, null, partition.highWatermark(), lastStable, partition.log().logStartOffset(), null, null, broker);
+        return new PartitionResult(Errors.NONE, null, partition.highWatermark(), lastStable, partition.log().logStartOffset(), null, null, broker,
+                null, null);
     }
 
     private static PartitionResult unread(ReadableReplica partition, EpochEnd diverging) {
@@ -160,7 +192,7 @@ final class PartitionReader {
         CopiedRead copy = null;
         try {
             if (share.settle(read.sizeInBytes())) {
-                copy = new CopiedRead(read, bytes(read), share);
+                copy = new CopiedRead(read, read instanceof RemoteRead remote ? remote.bytes() : bytes(read), share);
             }
             return new PartitionResult(result.error(), copy, result.highWatermark(), result.lastStableOffset(), result.logStartOffset(),
                     result.aborted(), result.diverging());

@@ -2,7 +2,9 @@ package org.milena.broker.handler.fetch;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
+import org.milena.broker.log.RemotePendingException;
 import org.milena.broker.replication.ReadableReplica;
 
 /**
@@ -67,7 +69,8 @@ final class PartitionReads {
                 results[i] = PartitionReader.elsewhere(partition, preferredReplica); // no records; redirects the consumer to that replica
             } else if (fetchPartition.late()) { // a read for an earlier fetch has timed out and is still running
                 results[i] = PartitionReader.nothing(partition); // a result without records
-            } else if (!reader.touchesDisk(partition, fetchPartition) || partition.inContext() && !partition.log().directory().filesScarce()) {
+            } else if (!reader.touchesDisk(partition, fetchPartition)
+                    || partition.inContext() && !partition.log().directory().filesScarce() && !reader.isRemote(partition, fetchPartition)) {
                 // No disk access is needed, or this thread may block on the partition's disk and a file descriptor can be spared.
                 results[i] = reader.read(partition, fetchPartition, Math.max(0, Math.min(fetchPartition.maxBytes(), remaining)), minOneBatch);
                 remaining -= results[i].bytes();
@@ -153,7 +156,8 @@ final class PartitionReads {
         long bytes = 0;
         boolean truncated = anySkipped;
         for (PartitionResult result : results) {
-            if (result.isUrgent()) { // an error, a diverging epoch or a redirect to another replica
+            // An error, a diverging epoch or a redirect to another replica. One of remote storage waits, or the client would retry without pause.
+            if (result.isUrgent() && result.remote() == null) {
                 return true;
             }
             bytes += result.bytes();
@@ -161,6 +165,23 @@ final class PartitionReads {
         }
         // If a size limit has cut the results short, waiting would not add to them, even if they are smaller than minBytes.
         return requested.isEmpty() || bytes >= Math.min(minBytes, maxBytes) || truncated && bytes > 0;
+    }
+
+    /** The downloads from remote storage that the results are waiting for. */
+    List<RemotePendingException> downloads() {
+        List<RemotePendingException> downloads = List.of();
+        for (PartitionResult result : results) {
+            if (result.remote() instanceof RemotePendingException pending) {
+                downloads = downloads.isEmpty() ? new ArrayList<>() : downloads;
+                downloads.add(pending);
+            }
+        }
+        return downloads;
+    }
+
+    /** Whether the response would give the client neither records nor anything else to act on. */
+    boolean isEmpty() {
+        return hasNoRecords() && Stream.of(results).noneMatch(PartitionResult::isUrgent);
     }
 
     /** Transfers the result to the caller. The slot is cleared because a hung disk read keeps this object reachable, and would retain the records. */

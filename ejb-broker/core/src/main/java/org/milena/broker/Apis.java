@@ -5,6 +5,7 @@ import java.util.function.ToIntFunction;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.handler.ApiRegistry;
@@ -80,7 +81,8 @@ final class Apis {
                 context.newSchemaValidation())));
         FetchHandler fetch = new FetchHandler(partitions.replicas(), context.metrics(), context.clock(),
                 config.intValue("max.incremental.fetch.session.cache.slots"), config.intValue("fetch.max.bytes"), COPY_BYTES,
-                config.text("replica.selector.class") != null && !config.text("replica.selector.class").isEmpty());
+                config.text("replica.selector.class") != null && !config.text("replica.selector.class").isEmpty(),
+                () -> context.config().get().intValue(RemoteStorageKeys.FETCH_MAX_WAIT_MS));
         registry.register(FetchApi.of(fetch));
         context.metrics().gauge("milena_fetch_copied_bytes", "Heap held by fetch responses that are not yet sent", fetch::copiedBytes);
         shares.register(registry, context, partitions.replicas(), fetch.copyBudget());

@@ -25,6 +25,7 @@ import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.statistics.ActivitySources;
 import org.milena.broker.registry.TopicSchemaStorage;
+import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.resource.DiskSpaceGuard;
 import org.milena.broker.service.ServiceOperations;
@@ -194,6 +195,10 @@ public final class Broker implements AutoCloseable {
 
     public TransactionCoordinator transactions() {
         return transactions.get().coordinator();
+    }
+
+    public RemoteLogManager remoteLogs() {
+        return housekeeping.get().remoteLogs();
     }
 
     public AccessControl access() {

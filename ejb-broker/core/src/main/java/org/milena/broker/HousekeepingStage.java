@@ -1,12 +1,13 @@
 package org.milena.broker;
 
 import org.milena.broker.housekeeping.Housekeeping;
+import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.retention.HoldMonitor;
 import org.milena.broker.retention.RetentionOffsets;
 import org.milena.broker.transaction.HangingTransactions;
 
-/** The fifth stage: retention, compaction, flushes, checkpoints and the periodic checks. */
-record HousekeepingStage(Housekeeping tasks) {
+/** The fifth stage: retention, compaction, flushes, checkpoints, tiered storage and the periodic checks. */
+record HousekeepingStage(Housekeeping tasks, RemoteLogManager remoteLogs) {
 
     static HousekeepingStage start(BrokerContext context, LogStage logs, PartitionStage partitions, GroupStage groups,
                                    TransactionStage transactions) {
@@ -19,6 +20,6 @@ record HousekeepingStage(Housekeeping tasks) {
         tasks.everySecond(new HoldMonitor(offsets, logs.network().timer(), context.clock())::tick);
         tasks.everySecond(logs.caching().cache()::tick);
         partitions.topology().scheduleReviews(tasks);
-        return new HousekeepingStage(tasks);
+        return new HousekeepingStage(tasks, TieredStorageSetup.start(context, logs, partitions));
     }
 }

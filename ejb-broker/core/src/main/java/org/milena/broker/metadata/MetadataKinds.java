@@ -39,6 +39,10 @@ public final class MetadataKinds {
     public static final ResourceKind<String, AclSet> ACLS =
             declare(new ResourceKind<>(AclMetadata.TYPE, Codec.identity(), new Codec<>(AclSet::encode, AclSet.EMPTY::with), Backup.LOG_DIRS));
 
+    /** The state of tiered storage: {@link BucketOwner} and {@link RemoteDeletions}. A restored database must not know the latest owner. */
+    public static final ResourceKind<String, Map<String, String>> REMOTE_STORAGE =
+            declare(new ResourceKind<>("remote", Codec.identity(), Codec.identity(), Backup.NONE));
+
     private MetadataKinds() {
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicDeletionDisabledException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -22,8 +23,10 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicRe
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.partition.PendingPartitions;
+import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.OutcomeUnknownException;
+import org.milena.broker.metadata.RemoteDeletions;
 import org.milena.broker.metadata.SchemaTopic;
 
 /** Deletes topics; called on the serial executor. */
@@ -131,12 +134,24 @@ public final class TopicDeletion {
         }, context.serial());
     }
 
+    /** Any topic may have had tiered storage, once the cluster has a bucket. If this fails, the topic is certainly not deleted. */
+    private void scheduleRemoteDeletion(TopicImage topic) {
+        try {
+            if (BucketOwner.of(context.image()).number() > 0) {
+                context.cache().publish(RemoteDeletions.add(context.store(), context.image(), topic.id()));
+            }
+        } catch (OutcomeUnknownException e) {
+            throw new TimeoutException("Topic " + topic.name() + " was not deleted, because the metadata database did not respond", e);
+        }
+    }
+
     /**
      * The database first: if it fails nothing has changed. Then clients stop seeing the topic, then brokers remove its logs. The database knows
      * the topic as deleted until all of them are gone; what a crash or an offline directory keeps goes at the next start that sees it.
      */
     private CompletableFuture<Void> delete(TopicImage topic, Publication publication) {
         try {
+            scheduleRemoteDeletion(topic);
             context.store().deleteTopic(topic.id());
             return publication.delete(topic).handle((gone, error) -> {
                 if (error != null) {

@@ -1,0 +1,171 @@
+package org.milena.broker.remote;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.milena.broker.cache.RemoteChunks;
+import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.PartitionLog.TimestampedOffset;
+import org.milena.broker.log.RemoteHistory;
+import org.milena.broker.log.RemoteRead;
+import org.milena.broker.log.RemoteReadException;
+import org.milena.broker.log.RemoteTier;
+
+/**
+ * The remote half of one replica's log: its manifests, and the reads from them. It lives as long as the log is open on this broker, whether that
+ * leads or follows. Thread-safe.
+ */
+final class RemoteLog implements RemoteHistory {
+
+    private final RemoteEnvironment environment;
+    private final PartitionLog log;
+    private final RemoteTier tier;
+    private final RemoteCounters counters;
+    private final ManifestStore manifests;
+    private final Downloads downloads;
+    private final ReadAhead readAhead;
+    private final RemoteReader reader;
+    private final AtomicReference<RetentionPermit> permit = new AtomicReference<>();
+    private volatile long verifiedEndOffset = -1;
+    /** The number of times that this broker's role has changed, and that number when the manifest was last read. */
+    private final AtomicLong role = new AtomicLong();
+    private volatile long roleOfManifest = -1;
+
+    RemoteLog(RemoteEnvironment environment, RemoteChunks cache, IndexCache indexes, LongSupplier readAheadBudget, RemoteCounters counters,
+              PartitionLog log, RemoteTier tier) {
+        this.environment = environment;
+        this.log = log;
+        this.tier = tier;
+        this.counters = counters;
+        manifests = new ManifestStore(environment, environment.layout().partition(log.topicId(), log.topicPartition().partition()));
+        downloads = new Downloads(environment, cache, indexes, manifests, counters, log);
+        readAhead = new ReadAhead(readAheadBudget, environment.clock());
+        reader = new RemoteReader(downloads, readAhead, counters, this::adoptExpiry);
+    }
+
+    /** Local records stay: the manifest may be that of the cluster which this one was cloned from. */
+    private CompletableFuture<Void> adoptExpiry(long start) {
+        return CompletableFuture.runAsync(() -> {
+            long offset = Math.min(start, log.localStartOffset());
+            tier.advanceLogStart(offset);
+            if (log.logStartOffset() < offset) {
+                throw new RemoteReadException("They have expired, and this replica cannot move its log start offset yet");
+            }
+        }, environment.disk());
+    }
+
+    PartitionLog log() {
+        return log;
+    }
+
+    RemoteTier tier() {
+        return tier;
+    }
+
+    RemoteCounters counters() {
+        return counters;
+    }
+
+    ManifestStore manifests() {
+        return manifests;
+    }
+
+    Downloads downloads() {
+        return downloads;
+    }
+
+    int activeReaders() {
+        return readAhead.activeReaders();
+    }
+
+    /** This broker has become a leader or a follower, so the manifest that it knows may be far behind. */
+    void roleChanged() {
+        verifiedEndOffset = -1;
+        role.incrementAndGet();
+    }
+
+    CompletableFuture<Manifest> loadManifest() {
+        long current = role.get();
+        return manifests.load().thenApply(manifest -> {
+            roleOfManifest = current;
+            return manifest;
+        });
+    }
+
+    /** Whether the manifest has been read since {@link #roleChanged}. */
+    boolean isManifestCurrent() {
+        return roleOfManifest == role.get();
+    }
+
+    void verified(long endOffset) {
+        verifiedEndOffset = endOffset;
+    }
+
+    boolean hasRetentionPermit() {
+        return permit.get() != null;
+    }
+
+    /** Returns null if there is none. A permit is good for one deletion. */
+    RetentionPermit takeRetentionPermit() {
+        return permit.getAndSet(null);
+    }
+
+    @Override
+    public void permitRetention(RetentionPermit next) {
+        permit.set(next);
+    }
+
+    @Override
+    public long endOffset() {
+        if (!isManifestCurrent()) {
+            throw downloads.unavailable("end offset", () -> loadManifest().thenRun(() -> { }));
+        }
+        Manifest manifest = manifests.known();
+        return manifest.segments().isEmpty() && manifest.epochs().entries().isEmpty() ? -1 : manifest.endOffset();
+    }
+
+    @Override
+    public long verifiedEndOffset() {
+        return verifiedEndOffset;
+    }
+
+    @Override
+    public RemoteRead read(long offset, long end, int maxBytes, boolean minOneBatch) {
+        return reader.read(offset, end, maxBytes, minOneBatch);
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedTransactions(long from, long end) {
+        return reader.abortedTransactions(from, end);
+    }
+
+    @Override
+    public Optional<TimestampedOffset> offsetForTimestamp(long timestamp, long from, long end) {
+        return reader.offsetForTimestamp(timestamp, from, end);
+    }
+
+    @Override
+    public Optional<TimestampedOffset> offsetOfMaxTimestamp(long from, long end, long minTimestamp) {
+        return reader.offsetOfMaxTimestamp(from, end, minTimestamp);
+    }
+
+    @Override
+    public OptionalLong timestampFrom(long from, long end) {
+        return reader.timestampFrom(from, end);
+    }
+
+    @Override
+    public long maxTimestamp(long from, long end) {
+        return reader.maxTimestamp(from, end);
+    }
+
+    @Override
+    public Remainder remainder(long from, long end) {
+        return reader.remainder(from, end);
+    }
+}

@@ -16,6 +16,7 @@ final class BrokerConfigRules {
         InterBrokerConfig.of(config);
         OidcKeys.settings(config);
         ExternalRegistryKeys.settings(config);
+        ObjectStoreKeys.check(config);
         order(config, "group.min.session.timeout.ms", "group.max.session.timeout.ms");
         order(config, "group.consumer.min.session.timeout.ms", "group.consumer.session.timeout.ms");
         order(config, "group.consumer.session.timeout.ms", "group.consumer.max.session.timeout.ms");

@@ -55,6 +55,7 @@ public final class BrokerKeys {
         ShareKeys.define(KEYS);
         JmsKeys.defineBrokerKeys(KEYS);
         RemoteStorageKeys.defineBrokerKeys(KEYS);
+        ObjectStoreKeys.define(KEYS);
         StreamsKeys.define(KEYS);
         SchemaRegistryKeys.define(KEYS);
         ExternalRegistryKeys.define(KEYS);

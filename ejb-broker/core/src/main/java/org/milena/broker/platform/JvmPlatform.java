@@ -9,6 +9,7 @@ import org.milena.broker.log.Disk;
 import org.milena.broker.log.LastShutdown;
 import org.milena.broker.log.MachineCrashDetector;
 import org.milena.broker.network.EventLoops;
+import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.time.BrokerClock;
 
@@ -61,5 +62,10 @@ public class JvmPlatform implements Platform {
     @Override
     public Caching openCache(Supplier<BrokerConfig> config, Resources resources) {
         return resources.add(new DirectMemoryCaching(config, threads));
+    }
+
+    @Override
+    public ObjectStore openObjectStore(BrokerConfig config, Resources resources) {
+        return ObjectStores.open(config, threads, resources);
     }
 }

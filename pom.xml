@@ -82,6 +82,8 @@
     <version.avro>1.12.2</version.avro>
     <!-- The minor version that Kafka Connect is built with. -->
     <version.jackson>2.21.9</version.jackson>
+    <version.awssdk>2.59.7</version.awssdk>
+    <version.s3proxy>4.1.0</version.s3proxy>
     <version.jose4j>0.9.7</version.jose4j>
     <version.slf4j>2.0.17</version.slf4j>
     <version.junit>5.13.4</version.junit>
@@ -158,6 +160,7 @@
       <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-broker-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-broker-in-memory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><version>${project.version}</version><type>ejb</type></dependency>

@@ -21,6 +21,7 @@
         <exclusion><groupId>org.antlr</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-broker-s3</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-web-admin</artifactId><type>war</type></dependency>
     <!-- For the console. In lib, because Payara would prefer its own Nimbus to one in the WAR. -->

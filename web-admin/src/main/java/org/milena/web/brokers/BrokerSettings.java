@@ -35,7 +35,7 @@ public class BrokerSettings extends SettingsPage {
     /** Matches the names of the broker configs that are the defaults of topic configs. */
     private static final Pattern TOPIC_DEFAULT = Pattern.compile("log\\.(retention\\.(?!check)|roll|segment|cleanup|flush\\.interval|message|index"
             + "|cleaner\\.(min|max|delete)\\.).*|compression\\..*|message\\.max\\.bytes|min\\.insync\\.replicas|unclean\\.leader\\..*"
-            + "|max\\.decompressed\\.message\\.bytes");
+            + "|max\\.decompressed\\.message\\.bytes|log\\.(local\\.retention|remote\\.copy\\.lag)\\..*");
     /** Matches the names of the configs whose change can make the broker delete messages. */
     private static final Pattern DELETES_MESSAGES = Pattern.compile("log\\.(retention\\.(ms|bytes)|cleanup\\.policy)");
     /** This config has no cluster-wide default, not even on a standalone broker, whose form offers no choice of scope. */

@@ -2,18 +2,22 @@ package org.milena.common.http;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -26,6 +30,8 @@ final class HttpConnection {
     private static final System.Logger LOG = System.getLogger(HttpConnection.class.getName());
     /** Firewalls drop idle connections without notice. */
     private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** Some proxies never send 100 Continue. */
+    private static final Duration CONTINUE_TIMEOUT = Duration.ofSeconds(3);
 
     private final URI origin;
     private final SSLContext tls;
@@ -36,7 +42,8 @@ final class HttpConnection {
     private final Socket socket;
     private long idleSinceNanos;
 
-    HttpConnection(HttpRequest request, Proxy proxy, HttpLimits limits, long startNanos) throws IOException {
+    /** @param closers receives what closes the socket from another thread, before it connects */
+    HttpConnection(HttpRequest request, Proxy proxy, HttpLimits limits, long startNanos, Consumer<Runnable> closers) throws IOException {
         Target target = request.target();
         origin = target.origin();
         tls = request.tls();
@@ -44,6 +51,7 @@ final class HttpConnection {
         toProxy = proxy.type() == Proxy.Type.HTTP && !target.isHttps();
         tcp = new TimedSocket(proxy.type() == Proxy.Type.SOCKS ? proxy : Proxy.NO_PROXY);
         tcp.limit(limits, startNanos);
+        closers.accept(this::close);
         try {
             connect(target, proxy, limits);
             socket = target.isHttps() ? handshake(target) : tcp;
@@ -135,6 +143,65 @@ final class HttpConnection {
             if (!reusable) {
                 close();
             }
+        }
+    }
+
+    /** @param awaitsContinue whether the request has the header {@code Expect: 100-continue} */
+    BinaryResponse exchange(HttpRequest request, Transfer transfer, HttpLimits limits, boolean awaitsContinue) throws IOException {
+        long startNanos = System.nanoTime();
+        tcp.limit(limits, startNanos);
+        boolean reusable = false;
+        try {
+            InputStream in = new BufferedInputStream(new ReportingStream(socket.getInputStream(), transfer));
+            ResponseReader reader = new ResponseReader(in, limits.maxBodyBytes());
+            socket.getOutputStream().write(request.encodeHead(toProxy, true, transfer.bodyLength()));
+            boolean refused = awaitsContinue && respondsEarly(in, limits, startNanos) && reader.readHead() >= 200;
+            if (!refused && transfer.bodyLength() > 0) {
+                try {
+                    transfer.writeBody(socket.getOutputStream());
+                } catch (SocketException | SSLException e) {
+                    return refusal(reader, e);
+                }
+            }
+            BinaryResponse response = reader.readBinary(!request.method().equals("HEAD"));
+            // A server that returns an error may not have read the body, and would take it for the next request.
+            reusable = !refused && (transfer.bodyLength() == 0 || response.status() < 300) && reader.leavesConnectionUsable();
+            idleSinceNanos = System.nanoTime();
+            return response;
+        } finally {
+            if (!reusable) {
+                close();
+            }
+        }
+    }
+
+    /** A server that stops reading a body may have sent its reason before it closed the connection. */
+    private static BinaryResponse refusal(ResponseReader reader, IOException writeFailure) throws IOException {
+        try {
+            BinaryResponse response = reader.readBinary(true);
+            if (response.status() >= 300) {
+                return response;
+            }
+        } catch (IOException e) {
+            writeFailure.addSuppressed(e);
+        }
+        throw writeFailure;
+    }
+
+    private boolean respondsEarly(InputStream in, HttpLimits limits, long startNanos) throws IOException {
+        tcp.limit(new HttpLimits(Duration.ZERO, CONTINUE_TIMEOUT, 0), System.nanoTime());
+        try {
+            in.mark(1);
+            boolean ended = in.read() < 0;
+            if (ended) {
+                throw new SocketException("the server closed the connection without a response");
+            }
+            in.reset();
+            return true;
+        } catch (SocketTimeoutException e) {
+            return false;
+        } finally {
+            tcp.limit(limits, startNanos);
         }
     }
 

@@ -85,13 +85,17 @@ public final class HttpRequest {
 
     /** @param toProxy whether an HTTP proxy reads the request, and so needs the whole URL */
     byte[] encode(boolean toProxy, boolean keepAlive) {
+        byte[] head = encodeHead(toProxy, keepAlive, body.length);
+        return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
+    }
+
+    byte[] encodeHead(boolean toProxy, boolean keepAlive, long bodyLength) {
         StringBuilder head = new StringBuilder(method).append(' ').append(toProxy ? target.origin() : "").append(target.pathAndQuery())
                 .append(" HTTP/1.1\r\nHost: ").append(target.origin().getRawAuthority()).append("\r\n");
         headers.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
-        if (body.length > 0 || !method.equals("GET")) {
-            head.append("Content-Length: ").append(body.length).append("\r\n");
+        if (bodyLength > 0 || !method.equals("GET")) {
+            head.append("Content-Length: ").append(bodyLength).append("\r\n");
         }
-        byte[] bytes = head.append(keepAlive ? "\r\n" : "Connection: close\r\n\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
-        return ByteBuffer.allocate(bytes.length + body.length).put(bytes).put(body).array();
+        return head.append(keepAlive ? "\r\n" : "Connection: close\r\n\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 }

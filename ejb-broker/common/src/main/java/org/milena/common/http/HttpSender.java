@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Sends an HTTP/1.1 request on the caller's thread, over a connection of its own. No socket or thread outlasts the request, so an undeployment has
@@ -25,9 +26,13 @@ public final class HttpSender {
 
     /** @throws IOException if there is no complete response; the message is a short cause, for use within the caller's own message */
     public static HttpResponse send(HttpRequest request, HttpLimits limits) throws IOException {
+        return send(request, limits, proxies(request));
+    }
+
+    static List<Proxy> proxies(HttpRequest request) {
         ProxySelector selector = ProxySelector.getDefault();
         List<Proxy> proxies = selector == null ? List.of() : selector.select(request.target().origin());
-        return send(request, limits, proxies.isEmpty() ? List.of(Proxy.NO_PROXY) : proxies);
+        return proxies.isEmpty() ? List.of(Proxy.NO_PROXY) : proxies;
     }
 
     /** Uses no proxy, for a server that is part of the same cluster. */
@@ -35,19 +40,22 @@ public final class HttpSender {
         return send(request, limits, List.of(Proxy.NO_PROXY));
     }
 
-    /** Uses the first of the proxies that accepts a connection. */
     static HttpResponse send(HttpRequest request, HttpLimits limits, List<Proxy> proxies) throws IOException {
         long startNanos = System.nanoTime();
-        HttpConnection connection = null;
-        for (int i = 0; connection == null; i++) {
+        return connect(request, limits, proxies, startNanos, closer -> { }).exchange(request, limits, startNanos, false);
+    }
+
+    /** Uses the first of the proxies that accepts a connection. */
+    static HttpConnection connect(HttpRequest request, HttpLimits limits, List<Proxy> proxies, long startNanos, Consumer<Runnable> closers)
+            throws IOException {
+        for (int i = 0; ; i++) {
             try {
-                connection = new HttpConnection(request, proxies.get(i), limits, startNanos);
+                return new HttpConnection(request, proxies.get(i), limits, startNanos, closers);
             } catch (ConnectException e) {
                 if (i == proxies.size() - 1) {
                     throw e;
                 }
             }
         }
-        return connection.exchange(request, limits, startNanos, false);
     }
 }

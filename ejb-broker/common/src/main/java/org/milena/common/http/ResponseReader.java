@@ -1,11 +1,11 @@
 package org.milena.common.http;
 
-import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +24,10 @@ final class ResponseReader {
 
     private final InputStream in;
     private final int maxBodyBytes;
-    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private byte[] body = new byte[0];
+    private int bodyBytes;
+    private int status;
+    private Map<String, String> responseHeaders;
     private int headerBytes;
     private boolean persistent;
 
@@ -34,18 +37,27 @@ final class ResponseReader {
     }
 
     HttpResponse read(boolean withBody) throws IOException {
-        int status;
-        Map<String, String> headers;
-        do {
-            Matcher statusLine = match(STATUS_LINE, nextLine(), "the response is not HTTP");
-            status = Integer.parseInt(statusLine.group(2));
-            headers = readHeaders();
-            persistent = statusLine.group(1).equals("1") && !headers.getOrDefault("connection", "").toLowerCase(Locale.ROOT).contains("close");
-        } while (status < 200);
-        if (withBody && status != 204 && status != 304) {
-            readBody(headers.get("transfer-encoding"), headers.get("content-length"));
+        BinaryResponse response = readBinary(withBody);
+        return new HttpResponse(response.status(), response.headers().get("content-type"), new String(response.body(), StandardCharsets.UTF_8));
+    }
+
+    BinaryResponse readBinary(boolean withBody) throws IOException {
+        while (status < 200) {
+            readHead();
         }
-        return new HttpResponse(status, headers.get("content-type"), body.toString(StandardCharsets.UTF_8));
+        if (withBody && status != 204 && status != 304) {
+            readBody(responseHeaders.get("transfer-encoding"), responseHeaders.get("content-length"));
+        }
+        return new BinaryResponse(status, responseHeaders, bodyBytes == body.length ? body : Arrays.copyOf(body, bodyBytes));
+    }
+
+    /** Reads the status and the headers of the next response, which may be an interim one, and returns the status. */
+    int readHead() throws IOException {
+        Matcher statusLine = match(STATUS_LINE, nextLine(), "the response is not HTTP");
+        status = Integer.parseInt(statusLine.group(2));
+        responseHeaders = readHeaders();
+        persistent = statusLine.group(1).equals("1") && !responseHeaders.getOrDefault("connection", "").toLowerCase(Locale.ROOT).contains("close");
+        return status;
     }
 
     boolean leavesConnectionUsable() throws IOException {
@@ -80,7 +92,8 @@ final class ResponseReader {
             readExactly(Long.parseLong(match(CONTENT_LENGTH, contentLength, "the response has an invalid Content-Length").group(1)));
         } else {
             persistent = false;
-            body.writeBytes(in.readNBytes(maxBodyBytes));
+            body = in.readNBytes(maxBodyBytes);
+            bodyBytes = body.length;
             if (in.read() >= 0) {
                 throw tooLarge();
             }
@@ -104,14 +117,16 @@ final class ResponseReader {
     }
 
     private void readExactly(long length) throws IOException {
-        if (length > maxBodyBytes - body.size()) {
+        if (length > maxBodyBytes - bodyBytes) {
             throw tooLarge();
         }
-        byte[] bytes = in.readNBytes((int) length);
-        if (bytes.length < length) {
+        if (length > body.length - bodyBytes) {
+            body = Arrays.copyOf(body, (int) Math.min(maxBodyBytes, Math.max(bodyBytes + length, 2L * body.length)));
+        }
+        if (in.readNBytes(body, bodyBytes, (int) length) < length) {
             throw incomplete();
         }
-        body.writeBytes(bytes);
+        bodyBytes += (int) length;
     }
 
     private String nextLine() throws IOException {

@@ -1,6 +1,7 @@
 package org.milena.common.http;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -17,7 +18,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** TLS contexts that recognize a server by its certificate itself, instead of by the certificate's issuer and host names. */
+/** TLS contexts that recognize a server by its certificate itself or by a private issuer, instead of by the JVM's truststore alone. */
 public final class ServerTrust extends X509ExtendedTrustManager {
 
     private final Predicate<X509Certificate> pinned;
@@ -41,6 +42,21 @@ public final class ServerTrust extends X509ExtendedTrustManager {
         TrustManagerFactory jvm = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         jvm.init((KeyStore) null);
         return new ServerTrust(certificates::contains, (X509ExtendedTrustManager) jvm.getTrustManagers()[0]).context();
+    }
+
+    /** Trusts only these issuers, and verifies the host name as usual. */
+    public static SSLContext issuedBy(byte[] pem) throws GeneralSecurityException, IOException {
+        KeyStore issuers = KeyStore.getInstance("PKCS12");
+        issuers.load(null, null);
+        for (Certificate issuer : CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem))) {
+            issuers.setCertificateEntry("issuer-" + issuers.size(), issuer);
+        }
+        if (issuers.size() == 0) {
+            throw new CertificateException("No certificate found");
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(issuers);
+        return new ServerTrust(certificate -> false, (X509ExtendedTrustManager) factory.getTrustManagers()[0]).context();
     }
 
     private SSLContext context() {

@@ -12,6 +12,10 @@ public final class CacheCounters {
     private final Map<Use, LongAdder> misses = new EnumMap<>(Use.class);
     private final LongAdder skipped = new LongAdder();
     private final LongAdder adopted = new LongAdder();
+    private final LongAdder remoteServed = new LongAdder();
+    private final LongAdder remoteDownloaded = new LongAdder();
+    private final LongAdder remoteReceived = new LongAdder();
+    private final LongAdder remoteSent = new LongAdder();
 
     CacheCounters() {
         for (Use use : Use.values()) {
@@ -38,6 +42,22 @@ public final class CacheCounters {
         adopted.add(bytes);
     }
 
+    void recordRemoteServed(long bytes) {
+        remoteServed.add(bytes);
+    }
+
+    void recordRemoteDownloaded(long bytes) {
+        remoteDownloaded.add(bytes);
+    }
+
+    void recordRemoteReceived(long bytes) {
+        remoteReceived.add(bytes);
+    }
+
+    void recordRemoteSent(long bytes) {
+        remoteSent.add(bytes);
+    }
+
     /** Returns the bytes that were served from the cache. */
     public long hitBytes(Use use) {
         return hits.get(use).sum();
@@ -61,5 +81,25 @@ public final class CacheCounters {
     /** Returns the bytes that were received from the caches of other replicas and added to this cache, see {@link Adoption}. */
     public long adoptedBytes() {
         return adopted.sum();
+    }
+
+    /** Returns the bytes of remote chunks that this broker's readers have read, however the chunks came into the cache. */
+    public long remoteServedBytes() {
+        return remoteServed.sum();
+    }
+
+    /** Returns the bytes of remote chunks that were loaded from the bucket. */
+    public long remoteDownloadedBytes() {
+        return remoteDownloaded.sum();
+    }
+
+    /** Returns the bytes of remote chunks that were loaded from the caches of other brokers. */
+    public long remoteReceivedBytes() {
+        return remoteReceived.sum();
+    }
+
+    /** Returns the bytes of remote chunks that were sent to other brokers. */
+    public long remoteSentBytes() {
+        return remoteSent.sum();
     }
 }

@@ -32,6 +32,8 @@ import org.milena.broker.log.PartitionLog;
  *
  * <p>A store copies a whole chunk for each read, so a file in the page cache is cheaper. The cache is therefore filled and read only while the page
  * cache is {@linkplain PageCacheWatch cold}, unless an operator has enabled the segment cache permanently.
+ *
+ * <p>The same stores hold the {@linkplain RemoteCache chunks of remote segments}, under the same size limit and in any state of the page cache.
  */
 public final class SegmentCache implements LogCache {
 
@@ -77,7 +79,8 @@ public final class SegmentCache implements LogCache {
     private final Queue<Chunk> dropped = new ConcurrentLinkedQueue<>();
     /** The chunks that were last read from a store. A fetch reads one chunk several times, and a store would copy the whole chunk each time. */
     private final AtomicReferenceArray<RecentRead> recent = new AtomicReferenceArray<>(RECENT_CHUNKS);
-    private final StoredChunks stored = new StoredChunks();
+    private final StoredChunks stored = new StoredChunks(this::takeRoomFromRemote);
+    private final RemoteCache remote;
     /** The chunks that were opened before the last tick, and that the next tick seals. Only the worker uses it. */
     private List<Chunk> sealAtNextTick = new ArrayList<>();
     /** Whether the cache was in use when its state was last logged. Only the worker uses it. */
@@ -102,11 +105,16 @@ public final class SegmentCache implements LogCache {
         this.stores = (topicId, partition) -> local;
         this.worker = worker;
         this.pageCache = new PageCacheWatch(deviceBytes);
+        this.remote = new RemoteCache(this, stored, local.capacity());
     }
 
     /** Switches to cluster mode, in which {@code selector} selects the store of each chunk. */
     public void setStoreSelector(StoreSelector selector) {
         stores = selector;
+    }
+
+    ChunkStore storeFor(Uuid topicId, int partition) {
+        return stores.storeFor(topicId, partition);
     }
 
     // ---- called by the log
@@ -172,7 +180,8 @@ public final class SegmentCache implements LogCache {
     /** Logs the first failure as a warning. */
     void logFailure(Throwable error) {
         LOG.log(hasLoggedFailure.getAndSet(true) ? Level.DEBUG : Level.WARNING, "The segment cache failed to store some records. "
-                + "They are read from the segment files instead, so no data is lost. Further failures are logged at level DEBUG", error);
+                + "They are read from the segment files or the bucket instead, "
+                + "so no data is lost. Further failures are logged at level DEBUG", error);
     }
 
     /**
@@ -230,6 +239,7 @@ public final class SegmentCache implements LogCache {
      * Must be called once a second. Refreshes the configs and the page cache state, and seals and stores the chunks of partitions with few appends.
      */
     public void tick() {
+        remote.tick();
         submit(() -> {
             alwaysActive = configuredAlways.getAsBoolean();
             pageCache.tick();
@@ -271,12 +281,18 @@ public final class SegmentCache implements LogCache {
         for (Chunk chunk = dropped.poll(); chunk != null; chunk = dropped.poll()) {
             stored.evict(chunk);
         }
-        stored.evictDownTo(capacity());
+        makeRoomForTails(0);
     }
 
-    /** The bytes that the stores may hold now. */
-    private long capacity() {
-        return alwaysActive ? limit : Math.min(limit, allowance.bytes());
+    /** Evicts tails that exceed their share of the limit with {@code bytes} more, and then remote chunks that exceed the rest. */
+    private void makeRoomForTails(int bytes) {
+        long share = limit - Math.min(remote.storedBytes(), limit / 2);
+        stored.evictDownTo((alwaysActive ? share : Math.min(share, allowance.bytes())) - bytes);
+        remote.evictDownTo(limit - stored.bytes() - bytes);
+    }
+
+    private boolean takeRoomFromRemote(ChunkStore store) {
+        return remote.yieldRoomIn(store);
     }
 
     private void store(Chunk chunk) {
@@ -284,7 +300,7 @@ public final class SegmentCache implements LogCache {
         try {
             if (!chunk.isUnindexed()) {
                 byte[] value = heap.length - chunk.length() > heap.length / MAX_PADDING_DIVISOR ? Arrays.copyOf(heap, chunk.length()) : heap;
-                stored.evictDownTo(Math.max(0, capacity() - value.length));
+                makeRoomForTails(value.length);
                 if (!stored.putNew(chunk, stores.storeFor(chunk.key().topicId(), chunk.key().partition()), value)) {
                     counters.recordSkipped(chunk.length());
                 }
@@ -308,12 +324,14 @@ public final class SegmentCache implements LogCache {
                     stored.move(chunk, target);
                 }
             }
+            remote.moveToSelectedStores();
         });
     }
 
     /**
      * Must be called after a store's content has changed outside of this cache. Chunks that the store has lost are dropped from the index. Chunks
      * that the store received from other replicas are {@linkplain Adoption adopted}, or removed from the store if they do not match the log.
+     * Pieces of their remote chunks are removed too: a reader that needs such a chunk gets it from the broker that has it.
      */
     public CompletableFuture<Void> reconcile(ChunkStore store, LogLookup logs) {
         return submit(() -> {
@@ -324,13 +342,14 @@ public final class SegmentCache implements LogCache {
                     stored.evict(chunk);
                 }
             }
-            for (Adoption.Adopted each : Adoption.adoptAll(foreign, store, logs)) {
+            remote.reconcile(store, foreign);
+            for (Adoption.Adopted each : Adoption.adoptAll(foreign.stream().filter(key -> !key.isRemotePiece()).toList(), store, logs)) {
                 foreign.remove(each.chunk().key());
                 stored.adopt(each.chunk(), store, each.source().valueBytes());
                 counters.recordAdopted(each.chunk().length());
             }
             foreign.forEach(store::remove);
-            stored.evictDownTo(capacity());
+            makeRoomForTails(0);
         });
     }
 
@@ -339,11 +358,12 @@ public final class SegmentCache implements LogCache {
         submit(() -> {
             limit = 0;
             processQueuedChunks();
+            remote.clearReserve();
         });
     }
 
     /** Runs a task on the worker. The future never completes exceptionally, because only performance depends on the cache. */
-    private CompletableFuture<Void> submit(Runnable task) {
+    CompletableFuture<Void> submit(Runnable task) {
         try {
             return CompletableFuture.runAsync(task, worker).exceptionally(error -> {
                 logFailure(error);
@@ -355,7 +375,7 @@ public final class SegmentCache implements LogCache {
     }
 
     public RemoteChunks remoteChunks() {
-        throw new UnsupportedOperationException();
+        return remote;
     }
 
     // ---- monitoring
@@ -371,7 +391,12 @@ public final class SegmentCache implements LogCache {
 
     /** Returns the bytes in all stores. The newest chunks, which are still on the heap, are not included. */
     public long storedBytes() {
-        return stored.bytes();
+        return stored.bytes() + remote.storedBytes();
+    }
+
+    /** Returns the bytes of remote chunks, in the stores and on the heap. */
+    public long remoteBytes() {
+        return remote.heldBytes();
     }
 
     public boolean isPageCacheCold() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Tracks the {@linkplain Chunk chunks} that the {@link SegmentCache} has put into stores, and evicts the oldest first, regardless of how often a
@@ -18,9 +19,15 @@ final class StoredChunks {
     private static final Comparator<Chunk> OLDEST_FIRST = Comparator.comparingLong(Chunk::evictionOrder);
 
     private final Map<ChunkStore, NavigableSet<Chunk>> byStore = new IdentityHashMap<>();
+    private final Predicate<ChunkStore> takeRoom;
     private long newestOrder;
     private long oldestOrder;
     private volatile long bytes;
+
+    /** @param takeRoom evicts something else than a tail from a full store, or returns false */
+    StoredChunks(Predicate<ChunkStore> takeRoom) {
+        this.takeRoom = takeRoom;
+    }
 
     long bytes() {
         return bytes;
@@ -34,10 +41,9 @@ final class StoredChunks {
 
     private boolean put(Chunk chunk, ChunkStore store, byte[] value) {
         while (!store.put(chunk.key(), value)) {
-            if (!byStore.containsKey(store)) {
+            if (!takeRoom.test(store) && !evictOldestIn(store)) {
                 return false;
             }
-            evict(byStore.get(store).first());
         }
         track(chunk, store, value.length);
         return true;
@@ -64,8 +70,17 @@ final class StoredChunks {
         }
     }
 
+    /** Returns false if the store holds no chunk. */
+    boolean evictOldestIn(ChunkStore store) {
+        NavigableSet<Chunk> chunks = byStore.get(store);
+        if (chunks != null) {
+            evict(chunks.first());
+        }
+        return chunks != null;
+    }
+
     void evictDownTo(long limit) {
-        while (bytes > limit) {
+        while (bytes > Math.max(0, limit)) {
             evict(byStore.values().stream().map(NavigableSet::first).min(OLDEST_FIRST).orElseThrow());
         }
     }

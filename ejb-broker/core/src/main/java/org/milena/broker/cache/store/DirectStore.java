@@ -25,12 +25,21 @@ public final class DirectStore implements ChunkStore {
 
     @Override
     public boolean put(ChunkKey key, byte[] value) {
+        return put(key, value, 0, value.length);
+    }
+
+    @Override
+    public boolean put(ChunkKey key, byte[] source, int from) {
+        return put(key, source, from, key.length());
+    }
+
+    private boolean put(ChunkKey key, byte[] source, int from, int length) {
         remove(key);
-        if (bytes + value.length > capacity) {
+        if (bytes + length > capacity) {
             return false;
         }
-        buffers.put(key, Unpooled.directBuffer(value.length, value.length).writeBytes(value));
-        bytes += value.length;
+        buffers.put(key, Unpooled.directBuffer(length, length).writeBytes(source, from, length));
+        bytes += length;
         return true;
     }
 
@@ -43,6 +52,16 @@ public final class DirectStore implements ChunkStore {
             return buffer;
         });
         return copy[0];
+    }
+
+    @Override
+    public boolean copy(ChunkKey key, int from, byte[] target, int targetFrom, int length) {
+        return buffers.computeIfPresent(key, (ignored, buffer) -> buffer.getBytes(from, target, targetFrom, length)) != null;
+    }
+
+    @Override
+    public long capacity() {
+        return capacity;
     }
 
     @Override

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.milena.broker.access.AccessControl;
+import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.cache.store.CacheLink;
+import org.milena.broker.cache.store.CachedChunkApi;
+import org.milena.broker.cache.store.PeerCaches;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
@@ -77,6 +80,7 @@ final class Clustered implements Topology {
     private final byte[] secret;
     private final InterBrokerSender peers;
     private final BrokerSecurity security;
+    private final SegmentCache cache;
     private final CacheLink cacheLink;
     private final Caching.Replication cacheReplication;
     private final ReplicationQuota followerQuota;
@@ -107,6 +111,9 @@ final class Clustered implements Topology {
                 interBroker.plaintextOnly())).orElse(BrokerSecurity.NONE);
         links.ifPresent(own -> context.metrics().observeLinks(own::encryption));
         cacheLink = new CacheLink(nodeId, peers, image, cachePackets);
+        cache = logs.caching().cache();
+        cache.setPeers(new PeerCaches(nodeId, peers, image, timer, context.clock(),
+                context.config().get().intValue("milena.segment.cache.peer.timeout.ms")));
 
         LeaderLease lease = new LeaderLease(context.clock());
         HeartbeatStatus status = new HeartbeatStatus(context.clock());
@@ -250,6 +257,7 @@ final class Clustered implements Topology {
         apis.register(members.api());
         apis.register(EnvelopeApi.api());
         apis.register(cacheLink.api());
+        apis.register(CachedChunkApi.of(cache));
         apis.register(ShareStateApi.of(transactions.shareStates()));
         apis.register(new SchemaAppends(replicas).api());
         ControllerApis.register(apis, controllership::handle);

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Stream;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.cache.CacheCounters;
 import org.milena.broker.cache.SegmentCache;
@@ -14,7 +13,6 @@ import org.milena.broker.config.LogConfigs;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.FileLogManager;
 import org.milena.broker.log.LastShutdown;
-import org.milena.broker.log.LogCache.Use;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManagerOptions;
 import org.milena.broker.log.TieredHistory;
@@ -88,7 +86,7 @@ record LogStage(Network network, Caching caching, FileLogManager manager, LastSh
     CacheUse cacheUse() {
         SegmentCache cache = caching.cache();
         CacheCounters counters = cache.counters();
-        return new CacheUse(cache.storedBytes(), cache.limit(), Stream.of(Use.values()).mapToLong(counters::hitBytes).sum(),
-                Stream.of(Use.values()).mapToLong(counters::missedBytes).sum(), counters.adoptedBytes());
+        return new CacheUse(cache.storedBytes(), cache.limit(), counters.totalHitBytes(), counters.totalMissedBytes(),
+                counters.adoptedBytes() + counters.remoteReceivedBytes());
     }
 }

@@ -16,6 +16,7 @@ import org.milena.protocol.schema.ActivitySchemas;
 import org.milena.protocol.schema.BacklogSchemas;
 import org.milena.protocol.schema.BrokerProofSchemas;
 import org.milena.protocol.schema.CacheSchemas;
+import org.milena.protocol.schema.CachedChunkSchemas;
 import org.milena.protocol.schema.ControllerSchemas;
 import org.milena.protocol.schema.CoordinatorSchemas;
 import org.milena.protocol.schema.DenialSchemas;
@@ -100,6 +101,8 @@ public enum PrivateApiKey {
 
     /** Appends to the schema registry's topic, if its log still ends at the expected offset. */
     APPEND_SCHEMA_RECORDS(30_030, "AppendSchemaRecords", BROKER, new Version(SchemaTopicSchemas.REQUEST, SchemaTopicSchemas.RESPONSE)),
+    /** Returns a part of a remote segment's chunk from a broker's segment cache. */
+    FETCH_CACHED_CHUNK(30_040, "FetchCachedChunk", BROKER, new Version(CachedChunkSchemas.REQUEST, CachedChunkSchemas.RESPONSE)),
     /** Has a follower flush its replica up to an offset. */
     FLUSH_REPLICA(30_100, "FlushReplica", BROKER, new Version(PartitionSchemas.FLUSH_REQUEST, PartitionSchemas.RESPONSE)),
     /** Returns the process that uses a resource manager's name at a broker. */
@@ -132,7 +135,7 @@ public enum PrivateApiKey {
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
-            RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG,
+            RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD);
     private static final PrivateApiKey[] BY_ID = indexById();

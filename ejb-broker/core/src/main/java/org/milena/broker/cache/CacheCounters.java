@@ -2,6 +2,7 @@ package org.milena.broker.cache;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.milena.broker.log.LogCache.Use;
 
@@ -12,7 +13,10 @@ public final class CacheCounters {
     private final Map<Use, LongAdder> misses = new EnumMap<>(Use.class);
     private final LongAdder skipped = new LongAdder();
     private final LongAdder adopted = new LongAdder();
-    private final LongAdder remoteServed = new LongAdder();
+    private final LongAdder remoteHits = new LongAdder();
+    private final LongAdder remoteMisses = new LongAdder();
+    /** The downloaded bytes that no read has been charged with yet. */
+    private final AtomicLong unchargedDownloads = new AtomicLong();
     private final LongAdder remoteDownloaded = new LongAdder();
     private final LongAdder remoteReceived = new LongAdder();
     private final LongAdder remoteSent = new LongAdder();
@@ -42,12 +46,16 @@ public final class CacheCounters {
         adopted.add(bytes);
     }
 
+    /** Every read of a remote chunk goes through the cache. Each downloaded byte turns one byte of the following reads into a miss. */
     void recordRemoteServed(long bytes) {
-        remoteServed.add(bytes);
+        long missed = Math.min(bytes, unchargedDownloads.getAndUpdate(uncharged -> Math.max(0, uncharged - bytes)));
+        remoteMisses.add(missed);
+        remoteHits.add(bytes - missed);
     }
 
     void recordRemoteDownloaded(long bytes) {
         remoteDownloaded.add(bytes);
+        unchargedDownloads.addAndGet(bytes);
     }
 
     void recordRemoteReceived(long bytes) {
@@ -85,7 +93,17 @@ public final class CacheCounters {
 
     /** Returns the bytes of remote chunks that this broker's readers have read, however the chunks came into the cache. */
     public long remoteServedBytes() {
-        return remoteServed.sum();
+        return remoteHits.sum() + remoteMisses.sum();
+    }
+
+    /** Returns the bytes of all reads, of tails and of remote chunks, that needed neither a file nor the bucket. */
+    public long totalHitBytes() {
+        return hitBytes() + remoteHits.sum();
+    }
+
+    /** Returns the bytes of all reads that needed a segment file or the bucket. */
+    public long totalMissedBytes() {
+        return misses.values().stream().mapToLong(LongAdder::sum).sum() + remoteMisses.sum();
     }
 
     /** Returns the bytes of remote chunks that were loaded from the bucket. */

@@ -84,10 +84,13 @@ final class RemoteCache implements RemoteChunks {
         return part;
     }
 
-    /** Like {@link #read}, but for another broker, so that it does not count as a use of the chunk. */
-    byte[] peek(Key key, int from, int length) {
+    byte[] readForPeer(Key key, int from, int length) {
         Objects.checkFromIndexSize(from, length, key.length());
-        return copy(key, from, length, () -> find(key));
+        byte[] part = copy(key, from, length, () -> find(key));
+        if (part != null) {
+            cache.counters().recordRemoteSent(length);
+        }
+        return part;
     }
 
     private byte[] copy(Key key, int from, int length, Supplier<RemoteBytes> lookup) {
@@ -125,13 +128,9 @@ final class RemoteCache implements RemoteChunks {
         }
     }
 
-    boolean isCached(Key key) {
-        return find(key) != null;
-    }
-
     @Override
     public synchronized boolean has(Key key) {
-        return loads.containsKey(key) || isCached(key);
+        return loads.containsKey(key) || find(key) != null;
     }
 
     @Override
@@ -175,10 +174,21 @@ final class RemoteCache implements RemoteChunks {
             }
         }
         window.enter(key.length(), () -> CompletableFuture.completedFuture(key).thenCompose(peers::fetch)
-                .thenCompose(bytes -> bytes != null ? CompletableFuture.completedFuture(bytes) : fromBucket(download))
-                .thenAccept(bytes -> arrive(key, bytes))
-                .whenComplete((done, error) -> finish(key, load, error)));
+                .thenCompose(bytes -> bytes != null ? fromPeer(bytes) : fromBucket(download))
+                .thenApply(bytes -> arrive(key, bytes))
+                .whenComplete((needsWorker, error) -> {
+                    if (error == null) {
+                        succeed(key, load, needsWorker);
+                    } else {
+                        fail(key, load, error);
+                    }
+                }));
         return load.copy();
+    }
+
+    private CompletableFuture<byte[]> fromPeer(byte[] bytes) {
+        cache.counters().recordRemoteReceived(bytes.length);
+        return CompletableFuture.completedFuture(bytes);
     }
 
     private CompletableFuture<byte[]> fromBucket(Supplier<CompletableFuture<byte[]>> download) {
@@ -188,7 +198,8 @@ final class RemoteCache implements RemoteChunks {
         });
     }
 
-    private void arrive(Key key, byte[] bytes) {
+    /** Makes the chunk readable. Returns whether it waits for the worker. */
+    private boolean arrive(Key key, byte[] bytes) {
         if (bytes.length != key.length()) {
             throw new IllegalStateException("The download of " + key + " returned " + bytes.length + " bytes");
         }
@@ -201,18 +212,22 @@ final class RemoteCache implements RemoteChunks {
                 addToReserve(key, pieces, false);
             }
         }
-        if (pieces == null) {
-            cache.submit(this::storeNextArrival);
-        } else {
-            window.leave(key.length());
+        return pieces == null;
+    }
+
+    private void succeed(Key key, CompletableFuture<Void> load, boolean needsWorker) {
+        try {
+            if (needsWorker) {
+                cache.submit(this::storeNextArrival);
+            } else {
+                window.leave(key.length());
+            }
+        } finally {
+            load.complete(null);
         }
     }
 
-    private void finish(Key key, CompletableFuture<Void> load, Throwable error) {
-        if (error == null) {
-            load.complete(null);
-            return;
-        }
+    private void fail(Key key, CompletableFuture<Void> load, Throwable error) {
         synchronized (this) {
             loads.remove(key, load);
         }
@@ -294,7 +309,7 @@ final class RemoteCache implements RemoteChunks {
             while (index < pieces.pieceCount()) {
                 if (pieces.put(index, bytes)) {
                     index++;
-                } else if (!(!holdsMostOf(store) && tails.evictOldestIn(store) || evictOneIn(store))) {
+                } else if (!makeRoomIn(store)) {
                     break;
                 }
             }
@@ -316,6 +331,10 @@ final class RemoteCache implements RemoteChunks {
         } else {
             bytesByStore.remove(pieces.store());
         }
+    }
+
+    private boolean makeRoomIn(ChunkStore store) {
+        return !holdsMostOf(store) && tails.evictOldestIn(store) || evictOneIn(store);
     }
 
     private boolean holdsMostOf(ChunkStore store) {

@@ -113,6 +113,11 @@ public final class SegmentCache implements LogCache {
         stores = selector;
     }
 
+    /** Has remote chunks loaded from {@code peers} if they have them. */
+    public void setPeers(PeerChunks peers) {
+        remote.setPeers(peers);
+    }
+
     ChunkStore storeFor(Uuid topicId, int partition) {
         return stores.storeFor(topicId, partition);
     }
@@ -180,8 +185,8 @@ public final class SegmentCache implements LogCache {
     /** Logs the first failure as a warning. */
     void logFailure(Throwable error) {
         LOG.log(hasLoggedFailure.getAndSet(true) ? Level.DEBUG : Level.WARNING, "The segment cache failed to store some records. "
-                + "They are read from the segment files or the bucket instead, "
-                + "so no data is lost. Further failures are logged at level DEBUG", error);
+                + "They are read from the segment files or the bucket instead, so no data is lost. Further failures are logged at level DEBUG",
+                error);
     }
 
     /**
@@ -376,6 +381,11 @@ public final class SegmentCache implements LogCache {
 
     public RemoteChunks remoteChunks() {
         return remote;
+    }
+
+    /** Like {@link RemoteChunks#read}, but for another broker. The read does not delay the chunk's eviction, because that broker keeps a copy. */
+    public byte[] readForPeer(RemoteChunks.Key key, int from, int length) {
+        return remote.readForPeer(key, from, length);
     }
 
     // ---- monitoring

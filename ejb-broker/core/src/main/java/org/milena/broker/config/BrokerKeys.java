@@ -125,8 +125,11 @@ public final class BrokerKeys {
                         + "that directory are refused and the readiness check reports the cause. Fetches, deletions and retention continue, and the "
                         + "broker recovers automatically when space is freed.");
         number("milena.segment.cache.bytes", "-1").atLeast(-1).in(BYTES).clusterWide()
-                .add("The off-heap memory that caches the newest records of all logs. -1 means a quarter of the JVM's maximum heap size, at most 1 "
-                        + "GiB. 0 disables the cache.");
+                .add("The off-heap memory that caches records from remote storage and the newest records of all logs. -1 means a quarter of the "
+                        + "JVM's maximum heap size, at most 1 GiB. 0 disables the cache.");
+        integer("milena.segment.cache.peer.timeout.ms", "250").atLeast(0).in(MILLISECONDS)
+                .add("How long a broker waits for a response from another broker's segment cache before it reads from the bucket instead. "
+                        + "0 has it always read from the bucket, which may be cheaper than traffic between availability zones.");
         flag("milena.segment.cache.always", false).clusterWide()
                 .add("Whether the segment cache is filled and read even while the page cache appears to be warm. Enable it "
                         + "for slow disks where the broker cannot detect a cold page cache, such as on other systems than Linux. "

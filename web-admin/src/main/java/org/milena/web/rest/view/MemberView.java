@@ -22,7 +22,7 @@ public record MemberView(int id, MemberState state, int leaders, int replicas, i
      * @param bytes        the current size of the cache
      * @param limitBytes   the capacity; 0 if the cache is disabled
      * @param hitBytes     the bytes served from the cache
-     * @param missedBytes  the bytes that were not in the cache and were read from a file
+     * @param missedBytes  the bytes that were not in the cache and were read from a file or from remote storage
      * @param adoptedBytes the bytes received from the caches of other brokers
      */
     public record SegmentCacheView(long bytes, long limitBytes, long hitBytes, long missedBytes, long adoptedBytes) {

@@ -7,8 +7,10 @@ import org.milena.broker.cache.CacheCounters;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.log.LogCache.Use;
 
-/** Prometheus metrics of the {@link SegmentCache}: its size, and its hits and misses by type of read. */
+/** Prometheus metrics of the {@link SegmentCache}: its size, its hits and misses by type of read, and the traffic of remote segments. */
 record CacheMetrics(SegmentCache cache) implements MultiCollector {
+
+    private static final String LOADED_HELP = "Bytes of remote segments loaded into the segment cache, from the bucket or from another broker";
 
     @Override
     public MetricSnapshots collect() {
@@ -20,7 +22,14 @@ record CacheMetrics(SegmentCache cache) implements MultiCollector {
                         cache.isPageCacheCold() ? 1 : 0)
                 .counter("milena_segment_cache_left_out_bytes", "Bytes appended but not cached, because the cache was behind or a batch "
                         + "was too large", counters.skippedBytes())
-                .counter("milena_segment_cache_adopted_bytes", "Bytes copied from the segment caches of other replicas", counters.adoptedBytes());
+                .counter("milena_segment_cache_adopted_bytes", "Bytes copied from the segment caches of other replicas", counters.adoptedBytes())
+                .gauge("milena_segment_cache_remote_bytes", "Bytes of remote segments that the segment cache holds", cache.remoteBytes())
+                .counter("milena_segment_cache_remote_served_bytes", "Bytes of remote segments read from the segment cache, including those that "
+                        + "were loaded for the read", counters.remoteServedBytes())
+                .counter("milena_segment_cache_remote_loaded_bytes", LOADED_HELP, counters.remoteDownloadedBytes(), "source", "bucket")
+                .counter("milena_segment_cache_remote_loaded_bytes", LOADED_HELP, counters.remoteReceivedBytes(), "source", "broker")
+                .counter("milena_segment_cache_remote_sent_bytes", "Bytes of remote segments sent to the segment caches of other brokers",
+                        counters.remoteSentBytes());
         for (Use use : Use.values()) {
             String label = use.name().toLowerCase(Locale.ROOT);
             out.counter("milena_segment_cache_hit_bytes", "Bytes served from the segment cache", counters.hitBytes(use), "use", label);

@@ -78,7 +78,7 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
 
     private static Lane laneOf(PrivateApiKey api) {
         return switch (api) {
-            case CACHE_PACKET -> Lane.CACHE;
+            case CACHE_PACKET, FETCH_CACHED_CHUNK -> Lane.CACHE;
             case UPDATE_SHARE_STATE -> Lane.SHARE_STATE;
             default -> api.isDirect() ? Lane.DIRECT : Lane.ANY;
         };

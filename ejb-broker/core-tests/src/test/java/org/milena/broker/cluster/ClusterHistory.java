@@ -31,7 +31,7 @@ final class ClusterHistory {
         return partitions.get(partition);
     }
 
-    /** Whether this history tracks the replica's partition. Only partitions that keep all their records are tracked. */
+    /** Whether this history tracks the replica's partition. Compacted partitions are not tracked. */
     boolean covers(ReadableReplica replica) {
         return partitions.containsKey(replica.topicPartition());
     }
@@ -87,7 +87,7 @@ final class ClusterHistory {
         long from = compared.getOrDefault(log, 0L);
         history.onLogEndOffset(from, log.logEndOffset());
         if (highWatermark > from) {
-            LogEntry.read(log, from, highWatermark).forEach(history::onCommitted);
+            LogEntry.read(log, Math.max(from, log.localStartOffset()), highWatermark).forEach(history::onCommitted);
             compared.put(log, highWatermark);
         }
     }

@@ -27,6 +27,7 @@ final class PartitionHistory {
     private int latestEpoch = -1;
     private long highWatermark;
     private long lastStableOffset;
+    private long deletableBelow;
 
     PartitionHistory(TopicPartition partition, TransactionHistory transactions) {
         this.partition = partition;
@@ -52,6 +53,20 @@ final class PartitionHistory {
             int expected = last == null || last.producerEpoch() < entry.producerEpoch() ? 0 : last.sequence() + 1;
             IDEMPOTENCE.check(entry.sequence() == expected, () -> partition + " has " + entry + " after " + last);
         }
+    }
+
+    /** Reports that DeleteRecords or retention allow the log start offset to rise this far. */
+    void allowDeletionBelow(long offset) {
+        deletableBelow = Math.max(deletableBelow, offset);
+    }
+
+    long deletableBelow() {
+        return deletableBelow;
+    }
+
+    /** Reports that a consumer got OFFSET_OUT_OF_RANGE for an offset that it had reached. */
+    void onOutOfRange(long offset) {
+        DURABILITY.check(offset < deletableBelow, () -> "offset " + offset + " of " + partition + " is out of range");
     }
 
     int elections() {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -24,6 +25,9 @@ import org.milena.broker.transaction.TransactionTopic;
  * and all replicas must become identical.
  */
 final class ReplicationSimulation {
+
+    /** What a run has in addition to the usual clients and faults. */
+    private enum Extra { SHARE_GROUP, LOG_DIR_MOVES, TIERED_TOPIC }
 
     static final String TOPIC = "t";
     static final List<TopicPartition> PARTITIONS = List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1));
@@ -49,34 +53,49 @@ final class ReplicationSimulation {
     private final SimQueue queue;
     /** Null in a run whose brokers have one log directory. */
     private final SimLogDirMoves moves;
+    /** Null in a run without tiered storage. */
+    private final SimTiering tiering;
 
     /** @param storeMayRollBack whether the metadata store may lose its latest changes */
     ReplicationSimulation(long seed, boolean storeMayRollBack) {
-        this(seed, storeMayRollBack, SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)]);
+        this(seed, storeMayRollBack, cacheMode(seed));
     }
 
     ReplicationSimulation(long seed, boolean storeMayRollBack, SimCaches.Mode cacheMode) {
-        this(seed, storeMayRollBack, cacheMode, false, false);
+        this(seed, storeMayRollBack, cacheMode, Set.of());
     }
 
     static ReplicationSimulation withShareGroup(long seed) {
-        return new ReplicationSimulation(seed, false, SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)], true, false);
+        return new ReplicationSimulation(seed, false, cacheMode(seed), Set.of(Extra.SHARE_GROUP));
     }
 
     static ReplicationSimulation withLogDirMoves(long seed) {
-        return new ReplicationSimulation(seed, false, SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)], false, true);
+        return new ReplicationSimulation(seed, false, cacheMode(seed), Set.of(Extra.LOG_DIR_MOVES));
     }
 
-    private ReplicationSimulation(long seed, boolean storeMayRollBack, SimCaches.Mode cacheMode, boolean hasShareGroup, boolean hasMoves) {
+    static ReplicationSimulation withTieredTopic(long seed) {
+        return new ReplicationSimulation(seed, false, cacheMode(seed),
+                seed % 2 == 0 ? Set.of(Extra.TIERED_TOPIC) : Set.of(Extra.TIERED_TOPIC, Extra.LOG_DIR_MOVES));
+    }
+
+    private static SimCaches.Mode cacheMode(long seed) {
+        return SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)];
+    }
+
+    private ReplicationSimulation(long seed, boolean storeMayRollBack, SimCaches.Mode cacheMode, Set<Extra> extras) {
+        boolean hasShareGroup = extras.contains(Extra.SHARE_GROUP);
         random = new Random(seed * 0x9E3779B97F4A7C15L); // Scrambled, because the first numbers of adjacent seeds are similar.
         minIsr = 1 + random.nextInt(2);
-        cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, configs(hasMoves), new SimCaches(cacheMode, seed));
-        moves = hasMoves ? new SimLogDirMoves(cluster, this::runClients) : null;
+        cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, configs(extras), new SimCaches(cacheMode, seed));
+        moves = extras.contains(Extra.LOG_DIR_MOVES) ? new SimLogDirMoves(cluster, this::runClients) : null;
         history = new ClusterHistory(cluster, ALL_PARTITIONS);
         staleLeaders = new StaleLeaderCheck(cluster);
         workload = new SimWorkload(cluster, history, staleLeaders);
         faults = new SimFaults(cluster, minIsr, storeMayRollBack, this::runClients);
-        create(TOPIC, PARTITIONS.size(), Map.of("leader.replication.throttled.replicas", "*", "follower.replication.throttled.replicas", "*"));
+        tiering = extras.contains(Extra.TIERED_TOPIC) ? new SimTiering(cluster, history) : null;
+        Map<String, String> topicConfig = new HashMap<>(tiering == null ? Map.of() : tiering.topicConfig());
+        topicConfig.putAll(Map.of("leader.replication.throttled.replicas", "*", "follower.replication.throttled.replicas", "*"));
+        create(TOPIC, PARTITIONS.size(), topicConfig);
         create(OffsetsTopic.NAME, 1, Map.of());
         create(TransactionTopic.NAME, 1, Map.of());
         if (hasShareGroup) {
@@ -92,7 +111,7 @@ final class ReplicationSimulation {
         }
     }
 
-    private Map<String, String> configs(boolean hasMoves) {
+    private Map<String, String> configs(Set<Extra> extras) {
         String rate = String.valueOf(random.nextBoolean() ? 5_000 : Long.MAX_VALUE); // Bytes per second, for replicas that have fallen behind.
         Map<String, String> configs = new HashMap<>(Map.of("min.insync.replicas", String.valueOf(minIsr),
                 "leader.replication.throttled.rate", rate, "follower.replication.throttled.rate", rate, "offsets.topic.num.partitions", "1",
@@ -102,7 +121,10 @@ final class ReplicationSimulation {
                 "group.streams.session.timeout.ms").forEach(key -> configs.put(key, String.valueOf(SimGroupMember.SESSION_TIMEOUT_MS)));
         configs.put("group.streams.initial.rebalance.delay.ms", "0");
         configs.putAll(SimQueue.BROKER_CONFIG);
-        if (hasMoves) {
+        if (extras.contains(Extra.TIERED_TOPIC)) {
+            configs.putAll(SimTiering.BROKER_CONFIG);
+        }
+        if (extras.contains(Extra.LOG_DIR_MOVES)) {
             configs.putAll(SimLogDirMoves.brokerConfig(random));
         }
         return configs;
@@ -149,6 +171,10 @@ final class ReplicationSimulation {
         return moves.counts();
     }
 
+    Map<String, Long> tieringCounts() {
+        return tiering.counts();
+    }
+
     void run() {
         for (int step = 0; step < STEPS; step++) {
             faults.step();
@@ -165,6 +191,9 @@ final class ReplicationSimulation {
             if (moves != null) {
                 moves.step();
             }
+            if (tiering != null) {
+                tiering.step();
+            }
             // Short steps let the next fault occur between a request and its response.
             runClients(random.nextInt(random.nextInt(12) == 0 ? 5_000 : random.nextBoolean() ? 100 : 10));
         }
@@ -172,7 +201,22 @@ final class ReplicationSimulation {
             queue.endFaults();
         }
         faults.repairAll();
+        if (tiering == null) {
+            finish();
+        } else {
+            finishTiered();
+        }
+    }
+
+    /** Replication, producers and tail consumers recover while the bucket is unreachable, and all the rest after it has returned. */
+    private void finishTiered() {
+        tiering.beginOutage();
+        awaitInSync();
+        workload.awaitTailProgress(this::await);
+        tiering.repair();
         finish();
+        tiering.awaitTidy(this::await);
+        workload.awaitRereading(this::await);
     }
 
     /** Lets the clients send requests, then advances the clock and checks the invariants. */
@@ -180,6 +224,9 @@ final class ReplicationSimulation {
         workload.step();
         if (queue != null) {
             queue.step();
+        }
+        if (tiering != null) {
+            workload.reread();
         }
         advance(ms);
     }
@@ -193,6 +240,9 @@ final class ReplicationSimulation {
         history.check();
         staleLeaders.observe();
         changelog.observe();
+        if (tiering != null) {
+            tiering.check();
+        }
     }
 
     /** Requests a reassignment. A null {@code target} cancels the ongoing one. */
@@ -207,10 +257,7 @@ final class ReplicationSimulation {
 
     /** Waits until the cluster, which must be free of faults by now, has converged and all clients have finished. */
     void finish() {
-        await("all replicas to be in sync", () -> {
-            changelog.recreateIfLostAtCreation();
-            return cluster.isInSync();
-        });
+        awaitInSync();
         await("all replicas of the changelog to catch up", changelog::settles);
         changelog.check();
         if (queue != null) {
@@ -229,10 +276,18 @@ final class ReplicationSimulation {
         history.checkAll();
     }
 
+    private void awaitInSync() {
+        await("all replicas to be in sync", () -> {
+            changelog.recreateIfLostAtCreation();
+            return cluster.isInSync();
+        });
+    }
+
     private void await(String description, BooleanSupplier condition) {
         for (long waitedMs = 0; !condition.getAsBoolean(); waitedMs += 150) {
             Invariant.PROGRESS.check(waitedMs < PROGRESS_TIMEOUT_MS, () -> "waited in vain for " + description + ": " + cluster.store.load().topics()
-                    + ", stalled: " + cluster.nodes.stream().map(node -> node.replicas.stalledReplicas()).toList());
+                    + ", stalled: " + cluster.nodes.stream().map(node -> node.replicas.stalledReplicas()).toList()
+                    + (tiering == null ? "" : ", tiered storage: " + tiering.problems()));
             advance(150);
         }
     }

@@ -9,11 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -64,6 +68,11 @@ record SimAdmin(SimCluster cluster) {
                 new ReassignableTopic().setName(topic).setPartitions(List.of(new ReassignablePartition().setReplicas(replicas)))));
         return Errors.forCode(askController(request, AlterPartitionReassignmentsResponseData.class).responses().get(0).partitions().get(0)
                 .errorCode());
+    }
+
+    static DeleteRecordsRequestData deleteRecords(TopicPartition partition, long offset) {
+        return new DeleteRecordsRequestData().setTimeoutMs(1_000).setTopics(List.of(new DeleteRecordsTopic().setName(partition.topic())
+                .setPartitions(List.of(new DeleteRecordsPartition().setPartitionIndex(partition.partition()).setOffset(offset)))));
     }
 
     Errors electUncleanly(String topic) {

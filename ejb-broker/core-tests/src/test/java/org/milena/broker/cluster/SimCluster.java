@@ -42,9 +42,11 @@ final class SimCluster {
     record PrivateRequest(int from, int to, PrivateApiKey api, Struct content) {
     }
 
-    final SimWorld world = new SimWorld();
+    final SimWorld world;
     /** The connection through which the test itself accesses the metadata store. The store faults of individual brokers do not affect it. */
-    final InMemoryMetadataStore store = new InMemoryMetadataStore();
+    final InMemoryMetadataStore store;
+    /** Used only if {@link #configOverrides} enable tiered storage. */
+    final SimBucket bucket;
     final Random random;
     final Map<String, String> configOverrides;
     final List<SimNode> nodes;
@@ -68,11 +70,36 @@ final class SimCluster {
     }
 
     SimCluster(Random random, int size, Map<String, String> configOverrides, SimCaches caches) {
+        this(random, configOverrides, caches, new SimWorld(), new InMemoryMetadataStore(), null, size);
+        nodes.forEach(SimNode::start);
+    }
+
+    /** Starts no broker. A null {@code bucket} stands for a new one. */
+    private SimCluster(Random random, Map<String, String> configOverrides, SimCaches caches, SimWorld world, InMemoryMetadataStore store,
+                       SimBucket bucket, int size) {
+        this.world = world;
+        this.store = store;
+        this.bucket = bucket != null ? bucket : new SimBucket(world, random);
         this.caches = caches;
         this.random = random;
         this.configOverrides = configOverrides;
         nodes = IntStream.rangeClosed(1, size).mapToObj(id -> new SimNode(id, this, store.forAnother())).toList();
-        nodes.forEach(SimNode::start);
+    }
+
+    /** A cluster of one broker that has no membership, and so runs as a standalone broker. */
+    static SimCluster standalone(Random random, Map<String, String> configOverrides) {
+        SimCluster cluster = new SimCluster(random, configOverrides, new SimCaches(SimCaches.Mode.ON, 0), new SimWorld(),
+                new InMemoryMetadataStore(), null, 1);
+        cluster.node(1).isStandalone = true;
+        cluster.node(1).start();
+        return cluster;
+    }
+
+    /** Returns a backup of the metadata store and all disks, as a cluster whose brokers are down. It shares this one's time and bucket. */
+    SimCluster backUp() {
+        SimCluster backup = new SimCluster(random, configOverrides, new SimCaches(SimCaches.Mode.ON, 0), world, store.copy(), bucket, nodes.size());
+        nodes.forEach(node -> backup.node(node.id).copyFrom(node));
+        return backup;
     }
 
     /** Prints a message with the simulated time if {@code -Dtrace=true} is set. Otherwise the supplier is not called, so it must not change state. */

@@ -10,6 +10,7 @@ import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** A consumer that fetches one partition from offset 0, and checks every entry that it receives against the {@link ClusterHistory}. */
@@ -23,6 +24,7 @@ final class SimConsumer {
     private final TopicPartition partition;
     private final IsolationLevel isolation;
     private long position;
+    private int maxBytes = 1 << 20;
 
     SimConsumer(SimClient client, ClusterHistory history, TopicPartition partition, IsolationLevel isolation) {
         this.client = client;
@@ -35,20 +37,31 @@ final class SimConsumer {
         return position == history.of(partition).committed().size();
     }
 
-    /** Sends a Fetch request, even if an earlier one is still in flight. */
-    void poll() {
-        FetchRequestData request = new FetchRequestData().setIsolationLevel(isolation.id()).setTopics(List.of(new FetchTopic()
-                .setTopic(partition.topic()).setPartitions(List.of(new FetchPartition().setPartition(partition.partition()).setFetchOffset(position)
-                        .setPartitionMaxBytes(1 << 20)))));
-        client.send(client.leader(partition), FETCH_VERSION, () -> request, FetchResponseData.class,
-                response -> handlePartitionData(response.responses().get(0).partitions().get(0)), () -> { });
+    void seek(long offset, int partitionMaxBytes) {
+        position = offset;
+        maxBytes = partitionMaxBytes;
     }
 
-    private void handlePartitionData(PartitionData data) {
-        if (data.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
+    /** Sends a Fetch request, even if an earlier one is still in flight. */
+    void poll() {
+        long offset = position;
+        FetchRequestData request = new FetchRequestData().setIsolationLevel(isolation.id()).setTopics(List.of(new FetchTopic()
+                .setTopic(partition.topic()).setPartitions(List.of(new FetchPartition().setPartition(partition.partition()).setFetchOffset(offset)
+                        .setPartitionMaxBytes(maxBytes)))));
+        client.send(client.leader(partition), FETCH_VERSION, () -> request, FetchResponseData.class,
+                response -> handlePartitionData(offset, response.responses().get(0).partitions().get(0)), () -> { });
+    }
+
+    private void handlePartitionData(long offset, PartitionData data) {
+        if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+            position = Math.max(position, offset + 1);
+            history.checkLater(() -> history.of(partition).onOutOfRange(offset));
+        } else if (data.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
             List<LogEntry> entries = LogEntry.of(records);
             position = Math.max(position, entries.get(entries.size() - 1).offset() + 1);
             history.checkLater(() -> check(entries, data));
+            history.checkLater(() -> Invariant.DURABILITY.check(entries.get(0).offset() <= offset,
+                    () -> "a fetch from offset " + offset + " of " + partition + " skips to " + entries.get(0)));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -92,12 +93,28 @@ final class SimNode {
     private long startedNanos;
     ReplicaManager replicas;
     TopicAdministration topics;
+    /** The next process uses this bucket, and these configs in preference to the cluster's. */
+    SimBucket bucket;
+    Map<String, String> configOverrides = Map.of();
+    boolean isStandalone;
 
     SimNode(int id, SimCluster cluster, InMemoryMetadataStore store) {
         this.id = id;
         this.cluster = cluster;
         this.store = store;
         this.slowStore = new SlowStore(store, cluster);
+        this.bucket = cluster.bucket;
+    }
+
+    /** Gives this machine, which must be down, a copy of another one's disk. */
+    void copyFrom(SimNode original) {
+        disk = original.backUp();
+        boots = original.boots;
+        isStandalone = original.isStandalone;
+    }
+
+    void trace(Supplier<Object> message) {
+        cluster.trace(() -> "broker " + id + ": " + message.get());
     }
 
     SimThreads threads() {
@@ -140,9 +157,11 @@ final class SimNode {
         Map<String, String> config = new HashMap<>(DEFAULT_CONFIG);
         config.putAll(Map.of("node.id", String.valueOf(id), "listeners", "PLAINTEXT://node-" + id + ":9092"));
         config.putAll(cluster.configOverrides);
+        config.putAll(configOverrides);
         MetadataStore metadata = slowStore.proxyFor(platform.scheduler("metadata"), MetadataStore.class);
         MemberStore members = slowStore.proxyFor(platform.scheduler("membership"), MemberStore.class);
-        broker = new Broker(new BrokerEnvironment(BrokerConfig.of(config), platform, () -> metadata, () -> Optional.of(members), null));
+        broker = new Broker(new BrokerEnvironment(BrokerConfig.of(config), platform, () -> metadata,
+                () -> isStandalone ? Optional.empty() : Optional.of(members), null));
         broker.metadata().addListener((before, after) -> cluster.trace(() -> "broker " + id + " sees controller " + after.controllerId() + ", topics "
                 + after.topicsByName().values().stream().map(topic -> topic.name() + topic.partitions()).toList()));
         EmbeddedBroker.startAllStages(broker);

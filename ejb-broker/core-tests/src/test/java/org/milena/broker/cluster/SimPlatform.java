@@ -20,6 +20,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.Server;
+import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.platform.Caching;
 import org.milena.broker.platform.Network;
 import org.milena.broker.platform.Platform;
@@ -96,6 +97,11 @@ final class SimPlatform implements Platform, Threads, Network {
     @Override
     public Caching openCache(Supplier<BrokerConfig> config, Resources resources) {
         return cluster.caches.newCache(node.id);
+    }
+
+    @Override
+    public ObjectStore openObjectStore(BrokerConfig config, Resources resources) {
+        return new SimObjectStore(node.bucket, node, process);
     }
 
     /**

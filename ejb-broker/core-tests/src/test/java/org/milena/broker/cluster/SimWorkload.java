@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
@@ -80,6 +81,49 @@ final class SimWorkload {
         }
     }
 
+    /** Lets a consumer fetch small pieces. If it has read all, it first returns to an earlier offset, which may be one that was deleted. */
+    void reread() {
+        int index = random.nextInt(consumers.size());
+        SimConsumer consumer = consumers.get(index);
+        if (consumer.hasReadAll() || random.nextInt(20) == 0) {
+            PartitionHistory records = history.of(PARTITIONS.get(index / IsolationLevel.values().length));
+            long start = Math.max(0, records.deletableBelow() - 1);
+            consumer.seek(random.nextBoolean() ? start : random.nextLong(start, records.committed().size() + 1), 1 + random.nextInt(1_000));
+        }
+        consumer.poll();
+    }
+
+    /** Checks that a transaction commits, and that consumers at the end of the logs receive it. */
+    void awaitTailProgress(BiConsumer<String, BooleanSupplier> await) {
+        seekAll(records -> records.committed().size());
+        awaitTransaction(await);
+        awaitConsumers(await);
+    }
+
+    /** Checks that all records that may not be deleted can be read. */
+    void awaitRereading(BiConsumer<String, BooleanSupplier> await) {
+        seekAll(PartitionHistory::deletableBelow);
+        awaitConsumers(await);
+    }
+
+    private void seekAll(ToLongFunction<PartitionHistory> offset) {
+        for (int index = 0; index < consumers.size(); index++) {
+            consumers.get(index).seek(offset.applyAsLong(history.of(PARTITIONS.get(index / IsolationLevel.values().length))), 1 << 20);
+        }
+    }
+
+    private void awaitTransaction(BiConsumer<String, BooleanSupplier> await) {
+        long transactions = history.transactions.commits();
+        await.accept("a transaction", attemptUnless(() -> history.transactions.commits() > transactions && transactional.isBetweenTransactions(),
+                transactional::poll));
+        await.accept("all markers", () -> !history.transactions.anyOpen());
+    }
+
+    private void awaitConsumers(BiConsumer<String, BooleanSupplier> await) {
+        await.accept("the consumers",
+                attemptUnless(() -> consumers.stream().allMatch(SimConsumer::hasReadAll), () -> consumers.forEach(SimConsumer::poll)));
+    }
+
     private <T> T pickRandom(List<T> candidates) {
         return candidates.get(random.nextInt(candidates.size()));
     }
@@ -138,10 +182,7 @@ final class SimWorkload {
             await.accept("the idempotent producer of " + partition,
                     attemptUnless(producer::isDone, () -> produceIdempotently(partition, false)));
         }
-        long transactions = history.transactions.commits();
-        await.accept("a transaction", attemptUnless(() -> history.transactions.commits() > transactions && transactional.isBetweenTransactions(),
-                transactional::poll));
-        await.accept("all markers", () -> !history.transactions.anyOpen());
+        awaitTransaction(await);
         await.accept("the transactions' offset", attemptUnless(() -> hasGroupOffset, this::fetchGroupOffset));
         for (SimGroupMember member : members) {
             int commits = member.commitCount();
@@ -150,8 +191,7 @@ final class SimWorkload {
                 member.commit(random);
             }));
         }
-        await.accept("the consumers",
-                attemptUnless(() -> consumers.stream().allMatch(SimConsumer::hasReadAll), () -> consumers.forEach(SimConsumer::poll)));
+        awaitConsumers(await);
         for (TopicPartition partition : PARTITIONS) {
             SimProducer producer = producers.get(partition.partition());
             List<String> logged = history.of(partition).committed().stream().map(LogEntry::value).filter(producer::isOwnValue).toList();

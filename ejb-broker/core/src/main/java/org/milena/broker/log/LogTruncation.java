@@ -158,7 +158,8 @@ final class LogTruncation {
 
     /** Replaces all segments with one empty segment that starts at {@code offset}. */
     private void replaceAllSegments(long offset) throws IOException {
-        List<LogSegment> removed = new ArrayList<>(segments.values());
+        // After a crash, a tiered log takes whatever precedes its first segment to be in remote storage. So that segment goes last.
+        List<LogSegment> removed = new ArrayList<>(log.tier().localFrom() > 0 ? segments.descendingMap().values() : segments.values());
         segments.clear();
         LogSegment first = new LogSegment(log.directory().files(), log.path(), offset, true, log.nowMs());
         log.removals().discard(removed, log.nowMs());

@@ -133,7 +133,7 @@ public final class RemoteTier {
     private boolean hasLagged(LogSegment segment, long end) throws IOException {
         RemoteLogConfig config = log.config().remote();
         long nowMs = log.nowMs();
-        return config.copyLagMs() == 0 || config.copyLagBytes() == 0 || config.copyLagMs() < 0 && config.copyLagBytes() < 0
+        return config.copyLagMs() == 0 || config.copyLagBytes() == 0
                 || config.copyLagMs() > 0 && nowMs - Retention.localTimestamp(segment, nowMs) >= config.copyLagMs()
                 || config.copyLagBytes() > 0 && bytesFrom(end) >= config.copyLagBytes();
     }

@@ -24,7 +24,7 @@ public final class CachedBytes {
     public static long assertEqualToFiles(PartitionLog log) {
         long bytes = 0;
         long end = log.logEndOffset();
-        for (long next = log.logStartOffset(); next < end;) {
+        for (long next = log.localStartOffset(); next < end;) {
             LogRead read = log.read(next, Integer.MAX_VALUE, end, true);
             try {
                 ByteBuffer copied = ByteBuffer.allocate(read.sizeInBytes());

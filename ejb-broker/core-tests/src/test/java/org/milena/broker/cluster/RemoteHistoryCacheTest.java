@@ -29,10 +29,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.Broker;
 import org.milena.broker.cache.CacheCounters;
+import org.milena.broker.cluster.Brokers;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.TopicContents;
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 
 /** Tests that the history of a tiered topic is downloaded once, however many consumers and brokers read it. */
@@ -69,14 +70,25 @@ class RemoteHistoryCacheTest {
         }
     }
 
+    /** A cache of size 0 saves the start of Infinispan, and its reserve on the heap holds this history. */
     @Test
-    @SecondTier
     void aNewLeaderReadsTheHistoryFromTheCacheOfAnotherBroker() throws Exception {
+        changeLeaders("0", Map.of());
+    }
+
+    @Test
+    @LongRun
+    void aNewLeaderReadsTheHistoryFromTheInfinispanCacheOfAnotherBroker() throws Exception {
+        changeLeaders("-1", Map.of(List.of(1, 2), 2));
+    }
+
+    private void changeLeaders(String cacheBytes, Map<List<Integer>, Integer> cacheMembers) throws Exception {
         Map<String, String> config = config();
+        config.put("milena.segment.cache.bytes", cacheBytes);
         config.put("milena.segment.cache.peer.timeout.ms", "120000");
         try (Brokers brokers = new Brokers(dir, id -> config); Admin admin = Admin.create(brokers.properties())) {
             produce(brokers.properties(), List.of(1, 2));
-            Wait.until("the replicas share an Infinispan cache", () -> brokers.broker(1).broker().cacheMembers().equals(Map.of(List.of(1, 2), 2)));
+            Wait.until("the caches have started", () -> brokers.broker(1).broker().cacheMembers().equals(cacheMembers));
             awaitOnlyRemote(brokers.broker(1).broker());
             consume(brokers.properties());
 

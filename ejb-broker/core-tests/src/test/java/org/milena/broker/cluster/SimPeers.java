@@ -13,13 +13,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.milena.broker.cluster.InterBrokerSender;
+import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.log.LogRead;
 import org.milena.protocol.PrivateApiKey;
 
 /**
  * Sends one broker's requests to other brokers over the simulated network. A request without a response fails with a {@link DisconnectException}
  * after {@link #TIMEOUT_MS}; a broker that is down refuses the connection. Optional private requests fail as unsupported, except for
- * {@code UPDATE_SHARE_STATE}.
+ * {@code UPDATE_SHARE_STATE}, {@code RETENTION_OFFSETS} and {@code FETCH_CACHED_CHUNK}.
  *
  * @param from the id of the sending broker
  * @param process the sender's process, which completes the futures; it completes none while it is hung or after it has ended
@@ -36,7 +38,8 @@ record SimPeers(int from, SimThreads process, PeerListener listener, SimCluster 
 
     @Override
     public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
-        if (api.isOptional() && api != PrivateApiKey.UPDATE_SHARE_STATE && api != PrivateApiKey.RETENTION_OFFSETS) {
+        if (api.isOptional() && api != PrivateApiKey.UPDATE_SHARE_STATE && api != PrivateApiKey.RETENTION_OFFSETS
+                && api != PrivateApiKey.FETCH_CACHED_CHUNK) {
             return CompletableFuture.failedFuture(new UnsupportedVersionException("The simulated network carries no optional requests"));
         }
         boolean isCarried = cluster.privateRequestFilter.test(new SimCluster.PrivateRequest(from, broker, api, request));

@@ -16,6 +16,7 @@ import org.infinispan.configuration.global.GlobalConfigurationBuilder;
 import org.infinispan.manager.DefaultCacheManager;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cache.ChunkKey;
+import org.milena.broker.cache.RemoteChunksFixture;
 
 /** Tests storing chunks in the off-heap container of a real Infinispan cache. */
 class GroupStoreTest {
@@ -44,6 +45,10 @@ class GroupStoreTest {
             assertThat(store.keys()).containsExactlyInAnyOrderElementsOf(keys.subList(198, 200));
             assertThat(store.get(keys.get(199))).isEqualTo(bytesOf(keys.get(199)));
             assertThat(cache.getDataContainer().evictionSize()).as("memory held").isBetween(2L * CHUNK_BYTES, 3L * CHUNK_BYTES);
+
+            RemoteChunksFixture remote = new RemoteChunksFixture(16 << 20, false, store);
+            remote.assertReadable(remote.load(RemoteChunksFixture.key(1, CHUNK_BYTES + 1)));
+            assertThat(store.keys()).as("two chunks of a tail, and the pieces of a remote chunk").hasSize(2 + 3);
         }
     }
 

@@ -34,7 +34,8 @@ final class BrokerRules {
     private static final DescribedPredicate<JavaClass> CORE = in("~broker.. ~protocol.. ~csv ~common..").and(not(BEANS));
     /** The simulation runs these packages, so time, threads and the network must be injected. */
     private static final DescribedPredicate<JavaClass> SIMULATED =
-            in("~broker.log.. ~broker.replication.. ~broker.group.. ~broker.transaction.. ~broker.coordinator.. ~broker.cache ~broker.share");
+            in("~broker.log.. ~broker.replication.. ~broker.group.. ~broker.transaction.. ~broker.coordinator.. ~broker.cache ~broker.share "
+                    + "~broker.remote");
     /** These belong to the wire format, although kafka-clients keeps them with its clients. */
     private static final DescribedPredicate<JavaClass> ALSO_PROTOCOL =
             named("org.apache.kafka.clients.consumer.internals.ConsumerProtocol org.apache.kafka.clients.admin.AlterConfigOp$OpType");

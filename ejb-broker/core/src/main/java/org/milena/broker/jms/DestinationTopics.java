@@ -165,8 +165,8 @@ public final class DestinationTopics {
     private CompletableFuture<TopicImage> autoCreate(JmsCaller caller, String name, String kind) {
         if (!environment.config().get().flag(JmsKeys.AUTO_CREATE)) {
             throw new UnknownTopicOrPartitionException("The " + kind + " does not exist, and " + JmsKeys.AUTO_CREATE + " is false. An operator can "
-                    + "run: kafka-topics.sh --bootstrap-server <broker> --create --topic " + name + " --config " + DestinationKind.CONFIG + "="
-                    + kind);
+                    + "create it in the console, or create the topic " + name + " and set " + DestinationKind.CONFIG + "=" + kind
+                    + " with kafka-configs");
         }
         if (!caller.authorization().wouldAllow(Operation.CREATE, Resource.CLUSTER)) {
             caller.authorization().require(Operation.CREATE, Resource.topic(name));

@@ -38,7 +38,7 @@ record SimAdmin(SimCluster cluster) {
     }
 
     private <T> T askController(ApiMessage request, Class<T> type) {
-        return ask(cluster.store.view().controller(), request, type);
+        return ask(cluster.controllerId(), request, type);
     }
 
     void set(ConfigResource.Type type, String resource, String key, String value) {

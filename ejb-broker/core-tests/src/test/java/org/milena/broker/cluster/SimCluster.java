@@ -114,6 +114,11 @@ final class SimCluster {
         return id < 1 || id > nodes.size() ? null : nodes.get(id - 1);
     }
 
+    /** The controller according to the metadata store, or the standalone broker. */
+    int controllerId() {
+        return node(1).isStandalone ? 1 : store.view().controller();
+    }
+
     /** Returns a random broker, which may be down or hung. */
     SimNode randomNode() {
         return nodes.get(random.nextInt(nodes.size()));

@@ -21,6 +21,8 @@ class SimExecutor extends AbstractExecutorService implements Scheduler {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private State state = State.IDLE;
     private boolean shutdown;
+    /** Makes {@link #execute} run the queued tasks itself, for a caller that is about to wait for them. */
+    boolean runsInline;
 
     SimExecutor(SimWorld world, SimThreads process) {
         this.world = world;
@@ -32,6 +34,9 @@ class SimExecutor extends AbstractExecutorService implements Scheduler {
         if (!shutdown) {
             tasks.add(task);
             process.execute(this::runNext);
+            while (runsInline && state == State.IDLE && !tasks.isEmpty()) {
+                runNext();
+            }
         }
     }
 

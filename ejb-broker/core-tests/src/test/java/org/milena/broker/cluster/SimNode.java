@@ -164,7 +164,9 @@ final class SimNode {
                 () -> isStandalone ? Optional.empty() : Optional.of(members), null));
         broker.metadata().addListener((before, after) -> cluster.trace(() -> "broker " + id + " sees controller " + after.controllerId() + ", topics "
                 + after.topicsByName().values().stream().map(topic -> topic.name() + topic.partitions()).toList()));
+        platform.scheduler("metadata").runsInline = isStandalone; // The start of a standalone broker waits for this thread.
         EmbeddedBroker.startAllStages(broker);
+        platform.scheduler("metadata").runsInline = false;
         broker.logs().compactWith(() -> CLEANER, ms -> { });
         replicas = broker.replicas();
         topics = broker.topics();

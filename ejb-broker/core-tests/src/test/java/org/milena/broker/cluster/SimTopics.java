@@ -33,7 +33,7 @@ import org.milena.broker.replication.Partition;
 record SimTopics(SimCluster cluster) {
 
     SimNode controller() {
-        return cluster.node(cluster.store.view().controller());
+        return cluster.node(cluster.controllerId());
     }
 
     /** Creates all topics with one request. */

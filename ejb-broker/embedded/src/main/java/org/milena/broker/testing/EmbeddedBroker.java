@@ -164,6 +164,11 @@ public final class EmbeddedBroker implements AutoCloseable {
         platform.delayMarkers(delayMs);
     }
 
+    /** Holds back or fails this broker's calls to the bucket of tiered storage. */
+    public FaultyBucket bucket() {
+        return platform.bucket();
+    }
+
     @Override
     public void close() {
         broker.close();

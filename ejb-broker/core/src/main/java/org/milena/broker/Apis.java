@@ -86,7 +86,8 @@ final class Apis {
         registry.register(FetchApi.of(fetch));
         context.metrics().gauge("milena_fetch_copied_bytes", "Heap held by fetch responses that are not yet sent", fetch::copiedBytes);
         shares.register(registry, context, partitions.replicas(), fetch.copyBudget());
-        registry.register(new ListOffsetsHandler(partitions.replicas()).api());
+        registry.register(new ListOffsetsHandler(partitions.replicas(),
+                () -> context.config().get().longValue(RemoteStorageKeys.LIST_OFFSETS_TIMEOUT_MS)).api());
         registry.register(BacklogHandler.api(partitions.replicas(), context.clock()));
         registry.register(new OffsetForLeaderEpochHandler(partitions.replicas()).api());
         registry.register(new DescribeProducersHandler(partitions.replicas()).api());

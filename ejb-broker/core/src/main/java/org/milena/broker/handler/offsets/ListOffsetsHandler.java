@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.OffsetNotAvailableException;
@@ -37,7 +39,8 @@ import org.milena.broker.replication.ReplicaManager;
 
 /**
  * ListOffsets: earliest, latest (last stable offset for read_committed), by timestamp, and the special timestamps -3 (largest
- * timestamp, KIP-734), -4 (earliest local, KIP-405), -5 and -6 (tiered storage, of which there is none here: offset -1).
+ * timestamp, KIP-734), -4 (earliest local, KIP-405), -5 (latest tiered, KIP-1005) and -6 (earliest pending upload, KIP-1023). A lookup
+ * that needs the bucket of tiered storage waits for it within a timeout (KIP-1075).
  */
 public final class ListOffsetsHandler implements RequestHandler<ListOffsetsRequestData> {
 
@@ -51,15 +54,19 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
     private static final long EARLIEST_LOCAL = -4;
     private static final long LATEST_TIERED = -5;
     private static final long EARLIEST_PENDING_UPLOAD = -6;
+    private static final TimestampedOffset NOT_FOUND = new TimestampedOffset(-1, -1, -1);
 
     /** Special timestamps and the version that brought them; any other negative one means nothing. */
     private static final Map<Long, Short> FIRST_WITH = Map.of(LATEST, (short) 0, EARLIEST, (short) 0, MAX_TIMESTAMP, (short) 7,
             EARLIEST_LOCAL, (short) 8, LATEST_TIERED, (short) 9, EARLIEST_PENDING_UPLOAD, (short) 11);
 
     private final ReplicaManager replicas;
+    private final LongSupplier remoteTimeoutMs;
 
-    public ListOffsetsHandler(ReplicaManager replicas) {
+    /** @param remoteTimeoutMs {@code remote.list.offsets.request.timeout.ms} */
+    public ListOffsetsHandler(ReplicaManager replicas, LongSupplier remoteTimeoutMs) {
         this.replicas = replicas;
+        this.remoteTimeoutMs = remoteTimeoutMs;
     }
 
     public Api<ListOffsetsRequestData, ListOffsetsResponseData> api() {
@@ -88,8 +95,10 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
     public void handle(RequestContext context, ListOffsetsRequestData request) {
         ListOffsetsResponseData response = new ListOffsetsResponseData();
         AtomicInteger pending = new AtomicInteger(1);
+        DownloadWait downloads = new DownloadWait(context, request.timeoutMs() > 0 ? request.timeoutMs() : remoteTimeoutMs.getAsLong());
         Runnable done = () -> {
             if (pending.decrementAndGet() == 0) {
+                downloads.close();
                 if (context.apiVersion() < FIRST_WITH_EPOCH) {
                     withoutEpochs(response);
                 }
@@ -106,7 +115,15 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 TopicPartition tp = new TopicPartition(topic.name(), wanted.partitionIndex());
                 if (!duplicates.contains(tp)) {
                     answers.partitions().add(answer);
-                    answer(context.apiVersion(), topic.name(), wanted, request.isolationLevel() == 1, answer, pending, done);
+                    pending.incrementAndGet();
+                    lookUp(context.apiVersion(), topic.name(), wanted, request.isolationLevel() == 1, downloads).whenComplete((found, error) -> {
+                        if (error == null) {
+                            answer.setTimestamp(found.timestamp()).setOffset(found.offset()).setLeaderEpoch(found.leaderEpoch());
+                        } else {
+                            answer.setErrorCode(code(context.apiVersion(), tp, wanted.timestamp(), error));
+                        }
+                        done.run();
+                    });
                 } else if (refused.add(tp)) {
                     answers.partitions().add(answer.setErrorCode(Errors.INVALID_REQUEST.code()));
                 }
@@ -132,34 +149,34 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
         return twice;
     }
 
-    private void answer(short version, String topic, ListOffsetsPartition wanted, boolean readCommitted, ListOffsetsPartitionResponse answer,
-                        AtomicInteger pending, Runnable done) {
-        if (wanted.timestamp() < 0 && version < FIRST_WITH.getOrDefault(wanted.timestamp(), Short.MAX_VALUE)) {
-            answer.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
-            return;
+    private CompletableFuture<TimestampedOffset> lookUp(short version, String topic, ListOffsetsPartition wanted, boolean readCommitted,
+                                                        DownloadWait downloads) {
+        long timestamp = wanted.timestamp();
+        if (timestamp < 0 && version < FIRST_WITH.getOrDefault(timestamp, Short.MAX_VALUE)) {
+            return CompletableFuture.failedFuture(Errors.UNSUPPORTED_VERSION.exception());
         }
         try {
             Partition partition = replicas.partition(topic, wanted.partitionIndex());
             partition.checkLeaderEpoch(wanted.currentLeaderEpoch());
-            long timestamp = wanted.timestamp();
             if (timestamp == LATEST) {
                 ensureKnown(partition);
-                set(answer, -1, readCommitted ? partition.lastStableOffset() : partition.highWatermark(), OptionalInt.of(partition.leaderEpoch()));
-            } else if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-                long start = partition.log().logStartOffset();
-                set(answer, -1, start, epochAt(partition, start));
-            } else if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
-                set(answer, -1, -1, OptionalInt.empty());
-            } else {
-                pending.incrementAndGet();
-                partition.execute(() -> {
-                    search(version, partition, timestamp, readCommitted, answer);
-                    done.run();
-                });
+                return CompletableFuture.completedFuture(new TimestampedOffset(-1, end(partition, readCommitted), partition.leaderEpoch()));
             }
+            if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
+                PartitionLog log = partition.log();
+                return CompletableFuture.completedFuture(at(partition, timestamp == EARLIEST ? log.logStartOffset() : log.localStartOffset()));
+            }
+            if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
+                return downloads.run(() -> tieredOffset(partition, timestamp, readCommitted), Runnable::run);
+            }
+            return downloads.run(() -> search(partition, timestamp, readCommitted), partition::execute);
         } catch (ApiException e) {
-            answer.setErrorCode(code(version, e));
+            return CompletableFuture.failedFuture(e);
         }
+    }
+
+    private static long end(Partition partition, boolean readCommitted) {
+        return readCommitted ? partition.lastStableOffset() : partition.highWatermark();
     }
 
     /** A new leader may not know yet what was committed before it: an end that it told now could be less than what clients have seen (KIP-207). */
@@ -169,35 +186,43 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
         }
     }
 
-    private static short code(short version, ApiException e) {
-        boolean isUnknown = e instanceof OffsetNotAvailableException && version < KNOWS_NOT_AVAILABLE;
-        return (isUnknown ? Errors.LEADER_NOT_AVAILABLE : Errors.forException(e)).code();
-    }
-
-    /** The epoch of the record there; of an empty log, that of the next record. */
-    private static OptionalInt epochAt(Partition partition, long offset) {
-        OptionalInt known = partition.log().epochForOffset(offset);
-        return known.isPresent() || offset < partition.log().logEndOffset() ? known : OptionalInt.of(partition.leaderEpoch());
-    }
-
-    private static void search(short version, Partition partition, long timestamp, boolean readCommitted, ListOffsetsPartitionResponse answer) {
-        try {
-            PartitionLog log = partition.log();
-            long bound = readCommitted ? partition.lastStableOffset() : partition.highWatermark();
-            Optional<TimestampedOffset> found = timestamp == MAX_TIMESTAMP ? log.offsetOfMaxTimestamp(bound) : log.offsetForTimestamp(timestamp, bound);
-            if (found.isEmpty()) {
-                ensureKnown(partition);
-            }
-            found.ifPresent(f -> set(answer, f.timestamp(), f.offset(), f.leaderEpoch() < 0 ? OptionalInt.empty() : OptionalInt.of(f.leaderEpoch())));
-        } catch (ApiException e) {
-            answer.setErrorCode(code(version, e));
-        } catch (RuntimeException | Error e) { // e.g. a codec whose native library can't be loaded
-            LOG.log(Level.ERROR, "ListOffsets for " + partition.topicPartition() + " at timestamp " + timestamp + " failed", e);
-            answer.setErrorCode(Errors.UNKNOWN_SERVER_ERROR.code());
+    private static short code(short version, TopicPartition partition, long timestamp, Throwable error) {
+        if (!(error instanceof ApiException)) { // e.g. a codec whose native library can't be loaded
+            LOG.log(Level.ERROR, "ListOffsets for " + partition + " at timestamp " + timestamp + " failed", error);
+            return Errors.UNKNOWN_SERVER_ERROR.code();
         }
+        boolean isUnknown = error instanceof OffsetNotAvailableException && version < KNOWS_NOT_AVAILABLE;
+        return (isUnknown ? Errors.LEADER_NOT_AVAILABLE : Errors.forException(error)).code();
     }
 
-    private static void set(ListOffsetsPartitionResponse answer, long timestamp, long offset, OptionalInt epoch) {
-        answer.setTimestamp(timestamp).setOffset(offset).setLeaderEpoch(epoch.orElse(-1));
+    /** An offset with the epoch of the record there; at the log's end, with that of the next record. */
+    private static TimestampedOffset at(Partition partition, long offset) {
+        OptionalInt known = partition.log().epochForOffset(offset);
+        return new TimestampedOffset(-1, offset, known.orElse(offset < partition.log().logEndOffset() ? -1 : partition.leaderEpoch()));
+    }
+
+    /** As in Kafka, the last tiered offset stays when the log start offset passes it, and an offset that cannot be fetched yet is not reported. */
+    private static TimestampedOffset tieredOffset(Partition partition, long timestamp, boolean readCommitted) {
+        PartitionLog log = partition.log();
+        if (!log.config().remote().isEnabled()) {
+            return NOT_FOUND;
+        }
+        long remoteEnd = log.remoteEndOffset();
+        long offset = timestamp == LATEST_TIERED ? remoteEnd - 1 : Math.max(remoteEnd, log.logStartOffset());
+        if (offset >= end(partition, readCommitted)) {
+            ensureKnown(partition);
+            return NOT_FOUND;
+        }
+        return offset < 0 || remoteEnd < 0 && log.localStartOffset() > offset ? NOT_FOUND : at(partition, offset);
+    }
+
+    private static TimestampedOffset search(Partition partition, long timestamp, boolean readCommitted) {
+        PartitionLog log = partition.log();
+        long bound = end(partition, readCommitted);
+        Optional<TimestampedOffset> found = timestamp == MAX_TIMESTAMP ? log.offsetOfMaxTimestamp(bound) : log.offsetForTimestamp(timestamp, bound);
+        if (found.isEmpty()) {
+            ensureKnown(partition);
+        }
+        return found.orElse(NOT_FOUND);
     }
 }

@@ -85,10 +85,11 @@ public final class ReadableLag implements GroupSource {
         return backlog != null && backlog.isConsumed(gap.position().offset());
     }
 
-    /** False if the probe has failed, or has found only records of an open transaction. */
+    /** False if the probe has failed, could not read remote storage, or has found only records of an open transaction. */
     private boolean isSettled(Gap gap) {
         Backlog backlog = result(gap);
-        return backlog != null && (isConsumed(gap) || gap.position().offset() < backlog.stableOffset());
+        return backlog != null && backlog.ageMs() != BacklogMessages.UNKNOWN_AGE
+                && (isConsumed(gap) || gap.position().offset() < backlog.stableOffset());
     }
 
     /** Null unless a probe has succeeded. */

@@ -22,7 +22,9 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 import org.milena.broker.handler.offsets.BacklogMessages.Position;
+import org.milena.broker.log.DownloadWait;
 import org.milena.broker.log.MaxTimestamps;
+import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
@@ -32,11 +34,14 @@ import org.milena.protocol.StructMessage;
 /**
  * DescribeBacklogs: a Milena extension of Kafka's protocol that returns the offset range of each partition, and the age of the first record at or
  * after a given offset. Together they give a consumer's lag in records and in time. Version 1 adds an upper bound for the partition's
- * timestamps, with which a search for the newest records skips most partitions.
+ * timestamps, with which a search for the newest records skips most partitions. An age that needs remote storage is unknown unless its download
+ * is quick; the offsets never depend on it.
  */
 public final class BacklogHandler implements RequestHandler<StructMessage> {
 
     private static final System.Logger LOG = System.getLogger(BacklogHandler.class.getName());
+    /** Well below the second for which the overview waits for another broker. */
+    private static final long DOWNLOAD_WAIT_MS = 200;
 
     private final ReplicaManager replicas;
     private final BrokerClock clock;
@@ -63,8 +68,10 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         boolean withMaxTimestamps = context.apiVersion() >= 1;
         Backlog[] backlogs = new Backlog[positions.size()];
         AtomicInteger pending = new AtomicInteger(1); // the disk reads in progress, plus one until the loop below has ended
+        DownloadWait downloads = new DownloadWait(context::schedule, DOWNLOAD_WAIT_MS);
         Runnable completeOne = () -> {
             if (pending.decrementAndGet() == 0) {
+                downloads.close();
                 context.reply(new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.response(withMaxTimestamps, backlogs)));
             }
         };
@@ -87,9 +94,11 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
                 boolean needsAge = position.offset() != BacklogMessages.NO_OFFSET && position.offset() < bounds.highWatermark();
                 if (needsAge || withMaxTimestamps) {
                     pending.incrementAndGet();
-                    partition.executeRead(() -> {
+                    downloads.run(() -> {
                         Backlog backlog = needsAge ? withAge(partition, position.offset(), bounds, clock) : bounds;
-                        backlogs[index] = withMaxTimestamps ? backlog.withMaxTimestamp(readMaxTimestamp(partition)) : backlog;
+                        return withMaxTimestamps ? backlog.withMaxTimestamp(readMaxTimestamp(partition)) : backlog;
+                    }, partition::executeRead).whenComplete((backlog, remoteError) -> {
+                        backlogs[index] = remoteError == null ? backlog : bounds.withUnknownAge();
                         completeOne.run();
                     });
                 }
@@ -100,7 +109,7 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         completeOne.run();
     }
 
-    /** Returns the backlog of a partition that this broker leads, without a request. Does not block. */
+    /** Returns the backlog of a partition that this broker leads, without a request. Does not block, and fails if it needs a download. */
     public static CompletableFuture<Backlog> read(Partition partition, long offset, BrokerClock clock) {
         return CompletableFuture.supplyAsync(() -> withAge(partition, offset, readBounds(partition), clock), partition::executeRead);
     }
@@ -113,6 +122,8 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
     /**
      * Adds the age of the first committed record from {@code offset} on. If there is none below the last stable offset, the first record between it
      * and the high watermark is used. Reads the disk.
+     *
+     * @throws RemoteReadException the record is in remote storage and not cached
      */
     private static Backlog withAge(Partition partition, long offset, Backlog bounds, BrokerClock clock) {
         try {
@@ -124,6 +135,8 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
             OptionalLong unstable = partition.log().timestampFrom(Math.max(offset, bounds.stableOffset()), bounds.highWatermark());
             return new Backlog(Errors.NONE, bounds.logStartOffset(), bounds.highWatermark(), Math.min(offset, bounds.stableOffset()),
                     unstable.isEmpty() ? 0 : age(unstable.getAsLong(), clock));
+        } catch (RemoteReadException e) {
+            throw e;
         } catch (ApiException e) {
             return Backlog.failed(Errors.forException(e));
         } catch (RuntimeException | Error e) { // e.g. a codec whose native library can't be loaded

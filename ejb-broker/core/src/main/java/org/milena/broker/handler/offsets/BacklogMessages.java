@@ -57,6 +57,10 @@ public final class BacklogMessages {
             return error == Errors.NONE ? new Backlog(error, logStartOffset, highWatermark, stableOffset, ageMs, timestamp) : this;
         }
 
+        Backlog withUnknownAge() {
+            return new Backlog(error, logStartOffset, highWatermark, stableOffset, UNKNOWN_AGE, maxTimestamp);
+        }
+
         static Backlog failed(Errors error) {
             return new Backlog(error, -1, -1, -1, UNKNOWN_AGE);
         }

@@ -32,6 +32,7 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.log.DownloadWait;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.replication.Partition;
@@ -95,7 +96,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
     public void handle(RequestContext context, ListOffsetsRequestData request) {
         ListOffsetsResponseData response = new ListOffsetsResponseData();
         AtomicInteger pending = new AtomicInteger(1);
-        DownloadWait downloads = new DownloadWait(context, request.timeoutMs() > 0 ? request.timeoutMs() : remoteTimeoutMs.getAsLong());
+        DownloadWait downloads = new DownloadWait(context::schedule, request.timeoutMs() > 0 ? request.timeoutMs() : remoteTimeoutMs.getAsLong());
         Runnable done = () -> {
             if (pending.decrementAndGet() == 0) {
                 downloads.close();

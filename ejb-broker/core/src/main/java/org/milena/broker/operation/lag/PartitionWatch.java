@@ -4,6 +4,7 @@ import java.time.Duration;
 import org.milena.broker.api.operation.LagHistory;
 import org.milena.broker.group.GroupActivity;
 import org.milena.broker.group.GroupActivity.Commit;
+import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 
 /**
@@ -56,7 +57,7 @@ public final class PartitionWatch {
         if (ends == null) {
             return -1;
         }
-        if (probed != null) {
+        if (probed != null && probed.ageMs() != BacklogMessages.UNKNOWN_AGE) { // else it may need a download, and is repeated
             probe = probed;
             probedEnds = ends;
         }

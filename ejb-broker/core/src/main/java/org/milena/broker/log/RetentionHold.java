@@ -49,7 +49,7 @@ public final class RetentionHold {
      * What one group holds.
      *
      * @param records         the offsets from the group's up to the high watermark
-     * @param oldestTimestamp of the first record that the group has to consume; -1 if there is none, or if it has no timestamp
+     * @param oldestTimestamp of the first record that the group has to consume; -1 if there is none, or if its timestamp is unknown
      */
     public record Held(String group, OffsetState state, long records, long bytes, long oldestTimestamp) {
     }
@@ -133,7 +133,8 @@ public final class RetentionHold {
 
     /**
      * Finds where the records of each group begin. A group whose offset is unknown keeps its last offset of the same leader epoch. Blocks on the
-     * disk, but reads nothing for a group that waits at the same record as before.
+     * disk, but reads nothing for a group that waits at the same record as before. While remote storage cannot be read, a group whose records begin
+     * there keeps its last measurement.
      */
     public void measure(int leaderEpoch, Map<String, GroupOffset> offsets) throws IOException {
         List<Mark> next = new ArrayList<>();
@@ -141,12 +142,16 @@ public final class RetentionHold {
             Mark before = mark(group, leaderEpoch);
             GroupOffset now = offsetOf(group, offsets);
             long from = Math.max(log.logStartOffset(), now.state() == OffsetState.UNKNOWN && before != null ? before.from() : now.offset());
-            if (before == null || before.from() != from) {
-                next.add(locate(group, now.state(), from, from));
-            } else if (before.oldestTimestamp() < 0) {
-                next.add(locate(group, now.state(), from, before.offset()));
-            } else {
-                next.add(new Mark(group, now.state(), from, before.offset(), before.position(), before.oldestTimestamp()));
+            try {
+                if (before == null || before.from() != from) {
+                    next.add(locate(group, now.state(), from, from));
+                } else if (before.oldestTimestamp() < 0) {
+                    next.add(locate(group, now.state(), from, before.offset()));
+                } else {
+                    next.add(new Mark(group, now.state(), from, before.offset(), before.position(), before.oldestTimestamp()));
+                }
+            } catch (RemoteReadException e) {
+                Optional.ofNullable(before).ifPresent(next::add);
             }
         }
         synchronized (lock) {
@@ -163,7 +168,12 @@ public final class RetentionHold {
      */
     private Mark locate(String group, OffsetState state, long from, long searchFrom) throws IOException {
         long stable = log.stableOffset();
-        OptionalLong oldest = log.timestampFrom(searchFrom, stable);
+        OptionalLong oldest;
+        try {
+            oldest = log.timestampFrom(searchFrom, stable);
+        } catch (RemoteReadException e) { // The bytes need only an index. A group that is catching up would never wait for the download.
+            oldest = OptionalLong.of(-1);
+        }
         long offset = oldest.isPresent() ? searchFrom : Math.max(searchFrom, stable);
         return new Mark(group, state, from, offset, position(offset), oldest.orElse(-1));
     }

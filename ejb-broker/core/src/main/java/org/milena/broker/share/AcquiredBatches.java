@@ -8,6 +8,7 @@ import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
 import org.milena.broker.log.LogRead;
+import org.milena.broker.log.RemoteRead;
 
 /** The batches that contain the records of an {@link Acquisition}: a part of a segment, which can be sent without a copy. Not thread-safe. */
 public final class AcquiredBatches implements LogRead {
@@ -33,6 +34,11 @@ public final class AcquiredBatches implements LogRead {
     /** Whether most of the bytes are records that were not acquired, and that {@link #copyAcquired} would leave out. */
     public boolean isMostlyUnused() {
         return length - usedBytes > Math.max(TOLERATED_BYTES, usedBytes);
+    }
+
+    /** Whether they are part of a copy from remote storage, which stays on the heap as long as this object. */
+    public boolean isRemote() {
+        return read instanceof RemoteRead;
     }
 
     /** Copies the batches to the heap. Blocks on the disk. */

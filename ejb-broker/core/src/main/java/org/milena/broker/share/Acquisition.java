@@ -37,6 +37,10 @@ public final class Acquisition {
         return count;
     }
 
+    int maxRecords() {
+        return maxRecords;
+    }
+
     String member() {
         return member;
     }

@@ -15,6 +15,8 @@ import org.milena.broker.config.LogConfigs;
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.log.LogRead;
+import org.milena.broker.log.RemotePendingException;
+import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.Partition;
@@ -71,7 +73,7 @@ final class DeadLetterWriter {
         if (topic == null || topic.equals(partition.topicPartition().topic())) {
             return CompletableFuture.supplyAsync(() -> new Written(run.last, 0), partition::executeRead);
         }
-        return CompletableFuture.supplyAsync(() -> read(run, target(topic)), partition::executeRead).thenCompose(letters -> {
+        return RemotePendingException.retry(() -> read(run, target(topic)), partition::executeRead, partition::online).thenCompose(letters -> {
             Written written = new Written(letters.lastOffset(), letters.count());
             return letters.count() == 0 ? CompletableFuture.completedFuture(written)
                     : environment.deadLetters().produce(topic, partition.topicPartition().partition(), letters.records()).thenApply(done -> written);
@@ -131,10 +133,11 @@ final class DeadLetterWriter {
         maxLetters = 1;
         if (pace.backOff(nowMs) >= 5 && nowMs >= nextWarningMs) {
             nextWarningMs = nowMs + WARNING_INTERVAL_MS;
+            Throwable cause = Errors.maybeUnwrapException(error);
             LOG.log(Level.WARNING, "Cannot write the dead letter for offset {0} of {1} in share group {2}: {3}. {4} record(s) keep their locks until "
-                    + "this succeeds. Check the topic that errors.deadletterqueue.topic.name names, or remove that group config to discard them.",
-                    Long.toString(run.first), partition.topicPartition(), groupId, Errors.maybeUnwrapException(error).getMessage(),
-                    records.count(RecordState.ARCHIVING));
+                    + "this succeeds. {5}", Long.toString(run.first), partition.topicPartition(), groupId, cause.getMessage(),
+                    records.count(RecordState.ARCHIVING), cause instanceof RemoteReadException ? "Check the bucket of tiered storage."
+                            : "Check the topic that errors.deadletterqueue.topic.name names, or remove that group config to discard them.");
         }
     }
 }

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.milena.broker.group.share.state.StateRange;
+import org.milena.broker.log.DownloadWait;
 import org.milena.broker.log.LogRead;
+import org.milena.broker.log.RemotePendingException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.share.QueuedRecord.State;
 import org.milena.broker.share.WaitingRecords.Stage;
@@ -29,6 +32,8 @@ public final class QueueBrowser {
     /** One page reads little more than this of the log, and is shorter if it has to. */
     private static final int MAX_READ_BYTES = 16 << 20;
     private static final int READ_BYTES = 64 * 1024;
+    /** Short, because the later responses on the client's connection wait too. The client retries. */
+    private static final long DOWNLOAD_WAIT_MS = 2_000;
 
     /**
      * Consecutive unfinished records, in the order of their offsets.
@@ -49,7 +54,11 @@ public final class QueueBrowser {
 
     /** Under {@code read_committed}, the records end at the first open transaction. A group that passes those leaves out only their records. */
     public CompletableFuture<Page> list(long fromOffset, int maxRecords) {
-        return share.confirm().thenApplyAsync(confirmed -> new Listing(maxRecords).read(Math.max(0, fromOffset)), partition::executeRead);
+        return share.confirm().thenCompose(confirmed -> read(() -> new Listing(maxRecords).read(Math.max(0, fromOffset))));
+    }
+
+    private <T> CompletableFuture<T> read(Supplier<T> walk) {
+        return DownloadWait.runOne(share.timer(), DOWNLOAD_WAIT_MS, walk, partition::executeRead);
     }
 
     /**
@@ -62,8 +71,7 @@ public final class QueueBrowser {
 
     /** Whether a record for which {@link #deliverNow} has completed still waits for its key. The future does not fail. */
     public CompletableFuture<KeyWait> keyWait(long offset) {
-        return CompletableFuture.completedFuture(offset).thenApplyAsync(this::readKeyWait, partition::executeRead)
-                .exceptionally(unreadable -> KeyWait.UNKNOWN);
+        return read(() -> readKeyWait(offset)).exceptionally(unreadable -> KeyWait.UNKNOWN);
     }
 
     /** The leader knows the keys only of the records that a fetch has reached. Those of the others are read from the log. Blocks on the disk. */
@@ -130,15 +138,21 @@ public final class QueueBrowser {
         /** Like {@link #visit}, for a record of an undecided transaction that no fetch has passed yet. It holds up its key. */
         abstract boolean visitUndecided(UnfinishedRecords records, BatchRecords record);
 
-        /** Returns the offset from which to continue, or -1 if it has reached the end. */
+        /** Returns the offset from which to continue, or -1 if it has reached the end. A download ends a walk that has made progress. */
         final long walk(long fromOffset) {
             moveTo(fromOffset);
+            long firstOffset = offset;
             for (long bytes = 0; offset < end && !stopped && bytes < MAX_READ_BYTES;) {
                 try {
                     bytes += Math.max(READ_BYTES / 16, readBatches());
                 } catch (OffsetOutOfRangeException e) {
                     bytes += READ_BYTES;
                     moveTo(offset); // The log start offset has just advanced.
+                } catch (RemotePendingException e) {
+                    if (offset == firstOffset) {
+                        throw e;
+                    }
+                    break;
                 } catch (IOException e) {
                     throw new KafkaStorageException("Cannot read " + partition.topicPartition() + " at offset " + offset + ": " + e.getMessage(), e);
                 }

@@ -24,6 +24,7 @@ import org.milena.broker.group.share.state.ShareState;
 import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.group.share.state.StateUpdate;
 import org.milena.broker.group.share.state.TransactionalAck;
+import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReadableReplica.Waiter;
 import org.milena.broker.time.Timer;
@@ -126,6 +127,10 @@ public final class SharePartition {
         return environment.clock().monotonicMillis();
     }
 
+    Timer timer() {
+        return environment.timer();
+    }
+
     // ---- fetches
 
     /**
@@ -163,6 +168,7 @@ public final class SharePartition {
      * Acquires records and returns the batches that contain them. Blocks on the disk, so only a thread of the log directory may call it.
      *
      * @return null if nothing was acquired
+     * @throws RemoteReadException they are in remote storage and not cached; nothing was acquired
      */
     public AcquiredBatches read(Acquisition acquisition, int maxBytes, boolean minOneBatch) {
         partition.ensureLeading();
@@ -489,8 +495,9 @@ public final class SharePartition {
     /** A change of the coordinator causes a few failures, so only a series of them is worth a warning. */
     private void callFailed(String action, Throwable error) {
         if (writes.backOff(now()) == 10) {
-            LOG.log(Level.WARNING, "Cannot {0} the state of {1}: {2}. No records are delivered until the group coordinator is available.",
-                    action, this, Errors.maybeUnwrapException(error).toString());
+            Throwable cause = Errors.maybeUnwrapException(error);
+            LOG.log(Level.WARNING, "Cannot {0} the state of {1}: {2}. No records are delivered until {3} is available.",
+                    action, this, cause.toString(), cause instanceof RemoteReadException ? "remote storage" : "the group coordinator");
         }
     }
 

@@ -8,6 +8,7 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.milena.broker.log.LogRead;
+import org.milena.broker.log.RemoteRead;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.share.PassedTransactions.Transaction;
 
@@ -24,8 +25,12 @@ final class ShareReader {
     /** A read ends when it has inspected records for this long, or this many bytes of them, so that the other tasks of its thread get their turn. */
     private static final long MAX_INSPECTION_MS = 20;
     private static final int MAX_INSPECTED_BYTES = 4 << 20;
+    /** Added to the estimated size of a remote read, which ends at a boundary of the index and may begin just before one. */
+    private static final int REMOTE_MARGIN_BYTES = 64 * 1024;
 
     private final SharePartition share;
+    /** Of the latest read from remote storage. */
+    private long remoteBytesPerOffset;
 
     ShareReader(SharePartition share) {
         this.share = share;
@@ -43,7 +48,11 @@ final class ShareReader {
         LogRead read = null;
         AcquiredBatches batches = null;
         try {
-            read = partition.log().read(offset, maxBytes, bound, minOneBatch);
+            read = offset < partition.log().localStartOffset() ? readRemote(acquisition, offset, maxBytes, bound)
+                    : partition.log().read(offset, maxBytes, bound, minOneBatch);
+            if (!minOneBatch && read.sizeInBytes() > maxBytes) {
+                return null;
+            }
             if (read.sizeInBytes() == 0 && !read.more()) {
                 share.foundNoBatch(offset, bound);
             }
@@ -64,9 +73,20 @@ final class ShareReader {
         }
     }
 
+    /** A remote read copies all that it returns, so it is sized for the records that the fetch wants. Returns at least one batch. */
+    private LogRead readRemote(Acquisition acquisition, long offset, int maxBytes, long bound) {
+        long estimate = remoteBytesPerOffset * acquisition.maxRecords() + REMOTE_MARGIN_BYTES;
+        LogRead read = share.partition().log().read(offset, (int) Math.min(maxBytes, estimate), bound, true);
+        if (read instanceof RemoteRead remote && remote.sizeInBytes() > 0) {
+            remoteBytesPerOffset = remote.sizeInBytes() / (remote.nextOffset() - remote.startOffset()) + 1;
+        }
+        return read;
+    }
+
     /**
      * Returns the current view, after applying the outcomes of the passed transactions that it shows as decided. Their records are thus delivered
-     * before any record that follows their markers. Blocks on the disk.
+     * before any record that follows their markers. Blocks on the disk. If an outcome has to be downloaded first, it throws and leaves that
+     * transaction passed.
      */
     synchronized ReadView settledView() {
         ReadView view = share.view();
@@ -95,7 +115,8 @@ final class ShareReader {
 
     /** False if retention or compaction has removed the transaction from the index. Its records are then gone too. */
     private boolean isAborted(Transaction transaction) {
-        return share.partition().log().abortedTransactions(transaction.firstOffset(), transaction.firstOffset() + 1).stream()
+        long from = Math.max(transaction.firstOffset(), share.partition().log().logStartOffset());
+        return share.partition().log().abortedTransactions(from, from + 1).stream()
                 .anyMatch(each -> each.producerId() == transaction.producerId() && each.firstOffset() == transaction.firstOffset());
     }
 

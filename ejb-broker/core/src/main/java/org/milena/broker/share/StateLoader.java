@@ -9,6 +9,7 @@ import org.milena.broker.group.share.state.ShareKey;
 import org.milena.broker.group.share.state.ShareState;
 import org.milena.broker.log.PartitionLog.EpochEnd;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
+import org.milena.broker.log.RemotePendingException;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.Partition;
@@ -71,8 +72,8 @@ record StateLoader(ShareEnvironment environment, ShareKey key, Partition partiti
             return CompletableFuture.completedFuture(highWatermark);
         }
         long timestamp = Math.max(0, environment.clock().millis() - reset.durationMs());
-        return CompletableFuture.supplyAsync(
+        return RemotePendingException.retry(
                 () -> partition.log().offsetForTimestamp(timestamp, highWatermark).map(TimestampedOffset::offset).orElse(highWatermark),
-                partition::executeRead);
+                partition::executeRead, partition::online);
     }
 }

@@ -16,6 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.fetch.CopiedRead;
 import org.milena.broker.handler.fetch.CopyBudget;
+import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.share.AcquiredBatches;
 import org.milena.broker.share.Acquisition;
@@ -29,7 +30,8 @@ import org.milena.protocol.selector.Selector;
  * are none, it waits and passes again. It never waits while it holds records, whatever {@code MinBytes} says, because their locks are running.
  *
  * <p>Threading: runs on the connection's event loop. Partitions of the loop's own log directory are read in place and sent from the file. Those of
- * another directory are copied by its threads, and the response does not wait long for a disk that hangs.
+ * another directory are copied by its threads, and the response does not wait long for a disk that hangs. Records from remote storage are always
+ * copies; see also {@link RemoteObstacles}.
  */
 final class ShareFetchOperation {
 
@@ -72,6 +74,8 @@ final class ShareFetchOperation {
     /** Whether a probe's current pass has read a partition before the markers that it waits for. */
     private boolean lacksMarkers;
     private Timer.Task markerWait;
+    /** Null until a read has needed remote storage in vain. */
+    private RemoteObstacles remote;
     private boolean usedBudget;
     private int records;
     private int bytes;
@@ -186,13 +190,16 @@ final class ShareFetchOperation {
             probedOffsets[i] = probedOffsets[i] == 0 ? partition.highWatermark() : probedOffsets[i];
             lacksMarkers |= partition.lastStableOffset() < probedOffsets[i];
         }
+        if (remote != null) {
+            remote.remove(i);
+        }
         if (!share.hasRecordsOrWait(session.memberId(), selector, wake)) {
             return true;
         }
         Acquisition acquisition = new Acquisition(session.memberId(), selector, request.maxRecords() - records,
                 request.shareAcquireMode() == ShareFetchHandler.RECORD_LIMIT);
         if (partition.inContext() && !partition.log().directory().filesScarce()) {
-            add(readInPlace(entry.id(), share, acquisition));
+            readInPlace(entry.id(), share, acquisition);
             return true;
         }
         int limit = Math.min(maxBytes, MAX_COPIED_BYTES) - bytes;
@@ -210,14 +217,20 @@ final class ShareFetchOperation {
         return parts.copies().take(context, size, wake);
     }
 
-    private Delivery readInPlace(PartitionId id, SharePartition share, Acquisition acquisition) {
+    private void readInPlace(PartitionId id, SharePartition share, Acquisition acquisition) {
         AcquiredBatches batches = share.read(acquisition, maxBytes - bytes, bytes == 0);
         if (batches == null) {
-            return null;
+            add(null);
+            return;
         }
         Delivery delivery = new Delivery(id, share, acquisition, batches);
-        CopyBudget.Share budget = batches.isMostlyUnused() ? takeBudget(batches.sizeInBytes()) : null;
-        return budget == null ? delivery : copy(delivery, batches, budget);
+        CopyBudget.Share budget = batches.isMostlyUnused() || batches.isRemote() ? takeBudget(batches.sizeInBytes()) : null;
+        if (budget == null && batches.isRemote()) { // The budget wakes this fetch when it has room.
+            delivery.cancel();
+            incomplete = true;
+        } else {
+            add(budget == null ? delivery : copy(delivery, batches, budget));
+        }
     }
 
     /** Returns null, and takes the records back, if the budget has no room for them. */
@@ -293,6 +306,16 @@ final class ShareFetchOperation {
     }
 
     private void failed(int i, Throwable error) {
+        if (error instanceof RemoteReadException obstacle) {
+            remote = remote == null ? new RemoteObstacles(context, wake, this::expire) : remote;
+            remote.add(i, obstacle);
+            incomplete = true;
+        } else {
+            report(i, error);
+        }
+    }
+
+    private void report(int i, Throwable error) {
         if (!(error instanceof ApiException)) {
             LOG.log(Level.ERROR, "A share fetch of group " + session.groupId() + " from " + wanted.get(i).id() + " failed", error);
         }
@@ -324,6 +347,9 @@ final class ShareFetchOperation {
         if (timeout != null) {
             context.waited(parts.clock().nanoTime() - waitingSinceNanos);
         }
+        if (remote != null) { // An empty response to a probe would mean that there are no records.
+            remote.forEachFailure(probe && records == 0, this::report);
+        }
         if (session.isClosed() || !context.quota().admitFetch(bytes)) {
             cancelDeliveries();
         }
@@ -353,6 +379,9 @@ final class ShareFetchOperation {
         }
         if (markerWait != null) {
             markerWait.cancel();
+        }
+        if (remote != null) {
+            remote.close();
         }
         if (usedBudget) {
             parts.copies().forget(wake);

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -50,6 +51,8 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
         CACHE,
         /** An UpdateShareState request may make its receiver wait for an AddPartitionsToTxn request, so the two never share a connection. */
         SHARE_STATE,
+        /** Lookups that may wait for the bucket of tiered storage, which must not delay the requests of transactions. */
+        HISTORY,
         /** All other requests. They may safely queue behind each other. */
         ANY
     }
@@ -58,7 +61,7 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
     static Call<ApiMessage> of(ApiKeys api, short version, ApiMessage request, long deadlineNanos) {
         int correlationId = CORRELATION_IDS.getAndIncrement();
         return new Call<>(api.name, api.id, correlationId, frame(correlationId, api.id, version, api.requestHeaderVersion(version), request), null,
-                api == ApiKeys.FETCH ? Lane.FETCH : Lane.ANY, deadlineNanos,
+                laneOf(api, request), deadlineNanos,
                 api.responseHeaderVersion(version), bytes -> {
                     ApiMessage response = api.messageType.newResponse();
                     response.read(new ByteBufferAccessor(bytes), version);
@@ -76,10 +79,17 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
                 PrivateApiKey.RESPONSE_HEADER_VERSION, api.responseSchema(version)::read, new CompletableFuture<>(), null);
     }
 
+    private static Lane laneOf(ApiKeys api, ApiMessage request) {
+        boolean searchesByTime = request instanceof ListOffsetsRequestData lookup
+                && lookup.topics().stream().flatMap(topic -> topic.partitions().stream()).anyMatch(partition -> partition.timestamp() >= 0);
+        return api == ApiKeys.FETCH ? Lane.FETCH : searchesByTime ? Lane.HISTORY : Lane.ANY;
+    }
+
     private static Lane laneOf(PrivateApiKey api) {
         return switch (api) {
             case CACHE_PACKET, FETCH_CACHED_CHUNK -> Lane.CACHE;
             case UPDATE_SHARE_STATE -> Lane.SHARE_STATE;
+            case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD -> Lane.HISTORY;
             default -> api.isDirect() ? Lane.DIRECT : Lane.ANY;
         };
     }

@@ -116,7 +116,7 @@ final class BatchedRequests {
                             });
                 }));
         return toStages(results, partition -> "No offset can be found by timestamp in partition " + topic + "-" + partition, result -> {
-            Failures.check(result.errorCode(), null);
+            new TieredReads(router).check(topic, result.errorCode());
             return result.offset();
         });
     }
@@ -125,7 +125,8 @@ final class BatchedRequests {
             List<Integer> partitions, long timestamp, IsolationLevel isolation) {
         ListOffsetsTopic wanted = new ListOffsetsTopic().setName(topic)
                 .setPartitions(partitions.stream().map(each -> new ListOffsetsPartition().setPartitionIndex(each).setTimestamp(timestamp)).toList());
-        ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(-1).setIsolationLevel(isolation.id()).setTopics(List.of(wanted));
+        ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(-1).setIsolationLevel(isolation.id()).setTopics(List.of(wanted))
+                .setTimeoutMs(TieredReads.TIMEOUT_MS);
         return leader.send(caller, request, ListOffsetsResponseData.class).thenApply(response -> {
             Map<Integer, ListOffsetsPartitionResponse> byPartition = new HashMap<>();
             response.topics().forEach(results -> results.partitions().forEach(result -> byPartition.put(result.partitionIndex(), result)));

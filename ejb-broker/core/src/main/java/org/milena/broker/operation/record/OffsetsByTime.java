@@ -48,8 +48,8 @@ public final class OffsetsByTime {
                     .partitions().add(new ListOffsetsPartition().setPartitionIndex(partition.partition()).setTimestamp(timestamp));
         }
         return FutureUtils.mapAll(List.copyOf(byLeader.entrySet()), leader -> leader.getKey().send(caller,
-                new ListOffsetsRequestData().setReplicaId(-1).setTopics(List.copyOf(leader.getValue().values())), ListOffsetsResponseData.class))
-                .thenApply(OffsetsByTime::collectOffsets);
+                new ListOffsetsRequestData().setReplicaId(-1).setTimeoutMs(TieredReads.TIMEOUT_MS).setTopics(List.copyOf(leader.getValue().values())),
+                ListOffsetsResponseData.class)).thenApply(OffsetsByTime::collectOffsets);
     }
 
     private static Map<TopicPartition, Long> collectOffsets(List<ListOffsetsResponseData> responses) {

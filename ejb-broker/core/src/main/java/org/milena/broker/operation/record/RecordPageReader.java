@@ -33,14 +33,22 @@ final class RecordPageReader {
         this.batchFilter = new CommittedBatchFilter(query.committed() ? fetched.abortedTransactions() : List.of());
     }
 
+    /** Whether there are records to read, but the fetch has returned none. */
+    static boolean lacksRecords(RecordQuery query, PartitionData fetched) {
+        return (fetched.records() == null || fetched.records().sizeInBytes() == 0) && query.from() < end(query, fetched);
+    }
+
+    private static long end(RecordQuery query, PartitionData fetched) {
+        return query.committed() ? fetched.lastStableOffset() : fetched.highWatermark();
+    }
+
     RecordPage read() {
-        long end = query.committed() ? fetched.lastStableOffset() : fetched.highWatermark();
+        long end = end(query, fetched);
         MemoryRecords batches = (MemoryRecords) fetched.records();
-        boolean empty = batches == null || batches.sizeInBytes() == 0;
-        if (empty && nextOffset < end) { // there are records to read, but the fetch returned none
+        if (lacksRecords(query, fetched)) {
             throw Errors.REQUEST_TIMED_OUT.exception("The read timed out, because the disk is slow or the broker is busy. Try again");
         }
-        if (!empty) {
+        if (batches != null) {
             for (MutableRecordBatch batch : batches.batches()) {
                 if (batchFilter.accept(batch) && !add(batch)) {
                     return new RecordPage(records, nextOffset, end);

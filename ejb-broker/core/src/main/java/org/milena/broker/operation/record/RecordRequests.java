@@ -48,15 +48,18 @@ public final class RecordRequests implements RecordOperations {
     private static final long LATEST_TIMESTAMP = -1;
     private static final long EARLIEST_TIMESTAMP = -2;
     private static final short ACKS_ALL = -1;
+    private static final int REPEATED_FETCH_WAIT_MS = 500;
 
     private final RequestRouter router;
     private final BrokerClock clock;
     private final BatchedRequests batched;
+    private final TieredReads tiered;
 
     public RecordRequests(RequestRouter router, BrokerClock clock) {
         this.router = router;
         this.clock = clock;
         this.batched = new BatchedRequests(router);
+        this.tiered = new TieredReads(router);
     }
 
     @Override
@@ -95,11 +98,11 @@ public final class RecordRequests implements RecordOperations {
 
     private CompletableFuture<Long> listOffset(Caller caller, String topic, int partition, long timestamp, byte isolation) {
         ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(-1).setIsolationLevel(isolation)
-                .setTopics(List.of(new ListOffsetsTopic().setName(topic).setPartitions(List.of(
+                .setTimeoutMs(TieredReads.TIMEOUT_MS).setTopics(List.of(new ListOffsetsTopic().setName(topic).setPartitions(List.of(
                         new ListOffsetsPartition().setPartitionIndex(partition).setTimestamp(timestamp)))));
         return router.send(caller, request, ListOffsetsResponseData.class).thenApply(response -> {
             ListOffsetsPartitionResponse result = response.topics().get(0).partitions().get(0);
-            Failures.check(result.errorCode(), null);
+            tiered.check(topic, result.errorCode());
             return result.offset();
         });
     }
@@ -116,17 +119,28 @@ public final class RecordRequests implements RecordOperations {
     }
 
     private CompletionStage<RecordPage> fetch(Caller caller, RecordQuery query, int maxFieldBytes) {
-        return Failures.wrap("Partition " + query.topic() + "-" + query.partition() + " can't be read from offset " + query.from(), () -> {
-            FetchRequestData request = new FetchRequestData().setReplicaId(-1).setMaxWaitMs(0).setMinBytes(0).setMaxBytes(RecordQuery.MAX_BYTES)
-                    .setIsolationLevel(query.committed() ? READ_COMMITTED : READ_UNCOMMITTED).setSessionEpoch(-1)
-                    .setTopics(List.of(new FetchTopic().setTopic(query.topic()).setPartitions(List.of(new FetchPartition()
-                            .setPartition(query.partition()).setFetchOffset(query.from()).setPartitionMaxBytes(RecordQuery.MAX_BYTES)))));
-            return router.send(caller, request, FetchResponseData.class).thenApply(response -> {
-                Failures.check(response.errorCode(), null);
-                PartitionData result = response.responses().get(0).partitions().get(0);
-                Failures.check(result.errorCode(), null);
-                return new RecordPageReader(query, result, maxFieldBytes).read();
-            });
+        return Failures.wrap("Partition " + query.topic() + "-" + query.partition() + " can't be read from offset " + query.from(), () ->
+                fetch(caller, query, 0, clock.monotonicMillis() + TieredReads.TIMEOUT_MS)
+                        .thenApply(result -> new RecordPageReader(query, result, maxFieldBytes).read()));
+    }
+
+    /** A fetch returns no records while their download is slow. It is then repeated, with a wait, until the deadline. */
+    private CompletableFuture<PartitionData> fetch(Caller caller, RecordQuery query, int maxWaitMs, long deadlineMs) {
+        FetchRequestData request = new FetchRequestData().setReplicaId(-1).setMaxWaitMs(maxWaitMs).setMinBytes(maxWaitMs == 0 ? 0 : 1)
+                .setMaxBytes(RecordQuery.MAX_BYTES).setIsolationLevel(query.committed() ? READ_COMMITTED : READ_UNCOMMITTED).setSessionEpoch(-1)
+                .setTopics(List.of(new FetchTopic().setTopic(query.topic()).setPartitions(List.of(new FetchPartition()
+                        .setPartition(query.partition()).setFetchOffset(query.from()).setPartitionMaxBytes(RecordQuery.MAX_BYTES)))));
+        return router.send(caller, request, FetchResponseData.class).thenCompose(response -> {
+            Failures.check(response.errorCode(), null);
+            PartitionData result = response.responses().get(0).partitions().get(0);
+            tiered.check(query.topic(), result.errorCode());
+            if (!RecordPageReader.lacksRecords(query, result) || !tiered.isTiered(query.topic())) {
+                return CompletableFuture.completedFuture(result);
+            }
+            if (clock.monotonicMillis() >= deadlineMs) {
+                tiered.check(query.topic(), Errors.REQUEST_TIMED_OUT.code());
+            }
+            return fetch(caller, query, REPEATED_FETCH_WAIT_MS, deadlineMs);
         });
     }
 

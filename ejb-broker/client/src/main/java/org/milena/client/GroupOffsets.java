@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicIdPartition;
@@ -127,10 +128,11 @@ final class GroupOffsets {
         return list(cluster.node(leader, deadline), timestamp, IsolationLevel.READ_COMMITTED, topic, partition, deadline);
     }
 
-    /** Asks a partition's leader once for the offset of a time, or for one of the partition's ends. */
+    /** Asks a partition's leader once for the offset of a time, or for one of the partition's ends. Remote storage gets half of the time. */
     static long list(BrokerConnection broker, long timestamp, IsolationLevel isolation, String topic, int partition, Deadline deadline)
             throws ClientException {
         ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
+                .setTimeoutMs((int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(deadline.remainingNanos()) / 2 + 1))
                 .setIsolationLevel(isolation.id()).setTopics(List.of(new ListOffsetsTopic().setName(topic)
                         .setPartitions(List.of(new ListOffsetsPartition().setPartitionIndex(partition).setTimestamp(timestamp)))));
         var answer = ((ListOffsetsResponseData) broker.send(ApiKeys.LIST_OFFSETS, broker.version(ApiKeys.LIST_OFFSETS, 7, 10), request)

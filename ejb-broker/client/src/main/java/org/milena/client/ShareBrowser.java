@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.PrivateApiKey;
@@ -106,7 +107,7 @@ public final class ShareBrowser {
         Map<PartitionId, Long> offsets = Map.of(new PartitionId(topic.id(), partition), from);
         FetchedBatches batches;
         try {
-            batches = leaders.ask(partition, (leader, deadline) -> FetchRequests.batches(topic.name(), from, FetchRequests
+            batches = leaders.ask(partition, (leader, deadline) -> batches(from, FetchRequests
                     .await(FetchRequests.send(leader, config, offsets, IsolationLevel.READ_UNCOMMITTED), deadline)
                     .responses().get(0).partitions().get(0)));
         } catch (ClientException e) {
@@ -127,5 +128,15 @@ public final class ShareBrowser {
             throw ClientException.refused(e.getMessage(), Errors.INVALID_RECORD);
         }
         listed.headMap(Math.max(from + 1, batches.nextOffset())).clear();
+    }
+
+    /** An empty response below the high watermark is no gap: the leader is still downloading the records, or has no memory to copy them. */
+    private FetchedBatches batches(long from, PartitionData data) throws ClientException {
+        FetchedBatches batches = FetchRequests.batches(topic.name(), from, data);
+        if (batches.nextOffset() == from && from < data.highWatermark()) {
+            throw ClientException.of("The leader has not read offset " + from + " of " + topic.name() + "-" + partition + " in time",
+                    Errors.REQUEST_TIMED_OUT);
+        }
+        return batches;
     }
 }

@@ -284,7 +284,9 @@ public final class ShareConsumer {
 
         @Override
         public void fetched(PartitionId partition, List<AcquiredRecord> records) {
-            retries.remove(partition);
+            if (retries.remove(partition) != null && probing) { // The probe has failed here, and an ordinary fetch may end during a download.
+                probe();
+            }
             acquired.addAll(records);
         }
 

@@ -40,6 +40,7 @@ import org.milena.tests.acceptance.steps.RegistryStep;
 import org.milena.tests.acceptance.steps.SqlStep;
 import org.milena.tests.acceptance.steps.Step;
 import org.milena.tests.acceptance.steps.StreamsStep;
+import org.milena.tests.acceptance.steps.TieredStorageStep;
 import org.milena.tests.acceptance.steps.XaBeanStep;
 
 /**
@@ -72,7 +73,7 @@ class AcceptanceTest {
         cluster = new Cluster();
         steps.addAll(List.of(new SqlStep(cluster), new ConnectStep(cluster), new RegistryStep(cluster), new QueueStep(cluster),
                 new QueueOptionsStep(cluster), new StreamsStep(cluster), new XaBeanStep(cluster), new ListenerStep(cluster),
-                new JmsStep(cluster), new ClusterViewStep(cluster)));
+                new JmsStep(cluster), new TieredStorageStep(cluster), new ClusterViewStep(cluster)));
         if (cluster.install()) {
             for (Server server : cluster.applicationServers()) {
                 for (Step step : steps) {

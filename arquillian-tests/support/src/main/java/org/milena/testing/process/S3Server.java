@@ -46,7 +46,7 @@ public final class S3Server implements AutoCloseable {
         this.process = ExternalProcess.start(command, Map.of("LOG_LEVEL", "warn", "JETTY_LOG_LEVEL", "warn"));
         this.port = port;
         try {
-            Wait.until("the bucket of the S3 server", ExternalProcess.PATIENCE, this::createBucket, () -> process.describe("has no bucket"));
+            Wait.until("the bucket of the S3 server", ExternalProcess.PATIENCE, this::isWritable, () -> process.describe("is not writable"));
         } catch (RuntimeException | Error e) {
             process.close();
             throw e;
@@ -97,24 +97,34 @@ public final class S3Server implements AutoCloseable {
         return new S3Server(command, first);
     }
 
+    /** SeaweedFS creates buckets some seconds before it accepts objects. */
+    private boolean isWritable() throws GeneralSecurityException {
+        return send("PUT", BUCKET) && send("PUT", BUCKET + "/probe") && send("DELETE", BUCKET + "/probe");
+    }
+
     /** Signs with version 2, which needs no library. */
-    private boolean createBucket() throws GeneralSecurityException {
+    private boolean send(String method, String path) throws GeneralSecurityException {
         if (!process.isAlive()) {
             throw new AssertionError(process.describe("has ended"));
         }
         String date = DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US).format(ZonedDateTime.now(ZoneOffset.UTC));
         Mac mac = Mac.getInstance("HmacSHA1");
         mac.init(new SecretKeySpec(SECRET_ACCESS_KEY.getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
-        byte[] signature = mac.doFinal(("PUT\n\n\n" + date + "\n/" + BUCKET).getBytes(StandardCharsets.UTF_8));
+        byte[] signature = mac.doFinal((method + "\n\ntext/plain\n" + date + "\n/" + path).getBytes(StandardCharsets.UTF_8));
         try {
-            HttpURLConnection connection = (HttpURLConnection) URI.create(endpoint() + "/" + BUCKET).toURL().openConnection();
-            connection.setRequestMethod("PUT");
+            HttpURLConnection connection = (HttpURLConnection) URI.create(endpoint() + "/" + path).toURL().openConnection();
+            connection.setRequestMethod(method);
+            connection.setDoOutput(method.equals("PUT")); // for a Content-Length
             connection.setReadTimeout((int) Wait.TIMEOUT.toMillis());
+            connection.setRequestProperty("Content-Type", "text/plain");
             connection.setRequestProperty("Date", date);
             connection.setRequestProperty("Authorization", "AWS " + ACCESS_KEY_ID + ":" + Base64.getEncoder().encodeToString(signature));
+            if (connection.getDoOutput()) {
+                connection.getOutputStream().close();
+            }
             int status = connection.getResponseCode();
             connection.disconnect();
-            return status == HttpURLConnection.HTTP_OK || status == HttpURLConnection.HTTP_CONFLICT;
+            return status / 100 == 2 || status == HttpURLConnection.HTTP_CONFLICT;
         } catch (IOException notYetListening) {
             return false;
         }

@@ -33,6 +33,11 @@ abstract class ObjectStoreContract {
     /** The broker configs of an empty store. */
     abstract Map<String, String> newStore() throws IOException;
 
+    /** How many calls compete for one key. */
+    int contenders() {
+        return 8;
+    }
+
     @BeforeEach
     void open() throws IOException {
         configs = newStore();
@@ -57,9 +62,9 @@ abstract class ObjectStoreContract {
         List<ObjectStore> brokers = List.of(store, Stores.open(resources, configs));
         for (int round = 0; round < 5; round++) {
             String key = "owner/" + round;
-            List<CompletableFuture<Boolean>> calls = IntStream.range(0, 8)
+            List<CompletableFuture<Boolean>> calls = IntStream.range(0, contenders())
                     .mapToObj(i -> brokers.get(i % 2).create(key, ObjectContent.of(new byte[] {(byte) i}))).toList();
-            int[] winners = IntStream.range(0, 8).filter(i -> calls.get(i).join()).toArray();
+            int[] winners = IntStream.range(0, calls.size()).filter(i -> calls.get(i).join()).toArray();
             assertThat(winners).hasSize(1);
             assertThat(store.read(key).join()).containsExactly(winners[0]);
         }

@@ -13,4 +13,10 @@ class SeaweedFsStoreTest extends S3ServerContract {
     S3Server start(Path directory) throws IOException {
         return S3Server.seaweedFs(directory);
     }
+
+    /** The server locks a key, and each further writer backs off for seconds longer. */
+    @Override
+    int contenders() {
+        return 3;
+    }
 }

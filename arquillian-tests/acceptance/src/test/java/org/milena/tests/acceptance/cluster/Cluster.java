@@ -13,13 +13,14 @@ import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.CheapJvm;
 import org.milena.testing.Ports;
 import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.process.S3Server;
 import org.milena.testing.server.ServerStarts;
 
 /**
  * Three servers of one installation with one PostgreSQL, configured by the production checklist and by {@code bin/milena secure}. Their directory
  * is a temporary one, because the servers' account may be unable to enter the checkout. Closing copies the logs to {@code target/servers}.
  *
- * <p>With {@code -Dacceptance.keep=DIRECTORY}, everything is left running in that directory, and the next run with it uses the same servers.
+ * <p>With {@code -Dacceptance.keep=DIRECTORY}, all but the S3 server is left running there, and the next run with it uses the same servers.
  */
 public final class Cluster implements AutoCloseable {
 
@@ -34,6 +35,7 @@ public final class Cluster implements AutoCloseable {
     private final Installation installation;
     private final List<Server> servers = new ArrayList<>();
     private PostgreSql postgreSql;
+    private S3Server bucket;
     private Database database;
     private Administrator administrator;
 
@@ -51,12 +53,13 @@ public final class Cluster implements AutoCloseable {
         boolean fresh = !Files.exists(portsFile);
         if (fresh) {
             postgreSql = PostgreSql.startOrSkip();
-            Files.writeString(portsFile, postgreSql.port() + "\n" + Ports.reserveBlock(SIZE * Server.PORTS) + "\n");
+            Files.writeString(portsFile, postgreSql.port() + "\n" + Ports.reserveBlock(SIZE * Server.PORTS) + "\n" + Ports.reserve() + "\n");
         }
         List<Integer> ports = Files.readAllLines(portsFile).stream().map(Integer::valueOf).toList();
         for (int id = 1; id <= SIZE; id++) {
             servers.add(new Server(installation, directory.resolve("base " + id), id, ports.get(1) + (id - 1) * Server.PORTS));
         }
+        bucket = S3Server.s3Proxy(directory.resolve("s3"), ports.get(2), Duration.ZERO);
         database = new Database(ports.get(0), "postgres", security().resolve("ca.pem"));
         if (fresh) {
             installation.unpack();
@@ -78,6 +81,8 @@ public final class Cluster implements AutoCloseable {
                 "milena.datasource.url=" + database.url(), "milena.datasource.user=" + Database.SUPERUSER,
                 "default.replication.factor=3", "min.insync.replicas=2", "auto.create.topics.enable=false", "milena.metrics.login=true",
                 "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3", "log.retention.check.interval.ms=1000");
+        server.configure("remote.log.manager.task.interval.ms=1000");
+        server.configure(bucket.brokerConfigs("acceptance").entrySet().stream().map(Object::toString).toArray(String[]::new));
         server.setVariable("MILENA_WEB_ADDRESS", Server.HOST);
         int offset = server.httpsPort() - 8443;
         server.setVariable("MILENA_PORT_OFFSET", offset);
@@ -176,6 +181,9 @@ public final class Cluster implements AutoCloseable {
     public void close() throws IOException, InterruptedException {
         if (administrator != null) {
             administrator.close();
+        }
+        if (bucket != null) {
+            bucket.close();
         }
         if (KEEP != null) {
             return;

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -65,15 +66,20 @@ public record User(String name, String password, Map<String, Object> clientConfi
         return expect(server, "GET", path, null, 200).json();
     }
 
-    /** Logs in to the console, and waits until a page shows all these texts. */
-    public void awaitPage(Server server, String path, String... texts) throws IOException, InterruptedException {
+    /** Logs in to the console, waits until a page shows all these texts, and returns it. */
+    public String awaitPage(Server server, String path, String... texts) throws IOException, InterruptedException {
         String form = "login=login&enter=x&jakarta.faces.ViewState=stateless&name=" + name + "&password="
                 + URLEncoder.encode(password, StandardCharsets.UTF_8);
         HttpResponse<String> login = https.send(Https.request(server, "/milena/login").header("Origin", "https://" + server.webAddress())
                 .header("Content-Type", "application/x-www-form-urlencoded").POST(BodyPublishers.ofString(form)));
         HttpRequest.Builder page = Https.request(server, path).header("Cookie", sessionCookie(login).split(";")[0]);
         assertThat(sessionCookie(https.send(page))).as("the cookie that a browser keeps").contains("; Secure");
-        Wait.untilAsserted(path, () -> assertThat(https.send(page).body()).contains(texts));
+        AtomicReference<String> shown = new AtomicReference<>();
+        Wait.untilAsserted(path, () -> {
+            shown.set(https.send(page).body());
+            assertThat(shown.get()).contains(texts);
+        });
+        return shown.get();
     }
 
     private static String sessionCookie(HttpResponse<String> response) {

@@ -10,14 +10,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.CheapJvm;
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 import org.milena.testing.process.ExternalProcess;
 
 /** The S3 store as a guest in a JVM: its heap, its threads, its class loader, and the credentials of its environment. */
-@SecondTier
+@LongRun
 class DeploymentTest {
 
-    private static final long LENGTH = Boolean.getBoolean("milena.long") ? (2L << 30) + 1 : 48 << 20;
+    private static final long LENGTH = (2L << 30) + 1;
     private static final String ROLE = """
             <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
             <AccessKeyId>KEYOFTHEROLE</AccessKeyId><SecretAccessKey>secret</SecretAccessKey><SessionToken>token-of-the-role</SessionToken>
@@ -38,6 +38,15 @@ class DeploymentTest {
             assertThat(s3.requests.get(0).headers().getFirst("x-amz-decoded-content-length")).isEqualTo(String.valueOf(LENGTH));
             assertThat(s3.requests).allSatisfy(request -> assertThat(request.headers().getFirst("Authorization")).contains("KEYOFTHEROLE"));
             assertThat(sts.requests).hasSize(1);
+        }
+    }
+
+    @Test
+    void missingCredentialsAreNamed() throws IOException {
+        try (ScriptedS3 s3 = new ScriptedS3(null, ScriptedS3.ok("")); ExternalProcess child = start(s3, Map.of())) {
+            assertThat(child.awaitExit(Duration.ofMinutes(10))).isNotZero();
+            assertThat(child.err().toString()).contains("No credentials were found. Set milena.remote.s3.access.key.id");
+            assertThat(s3.requests).isEmpty();
         }
     }
 

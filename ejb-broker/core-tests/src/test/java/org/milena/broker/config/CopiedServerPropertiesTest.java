@@ -128,9 +128,52 @@ class CopiedServerPropertiesTest {
                 .hasMessage("Invalid value 1000 for configuration queued.max.request.bytes: Value must be at least 1048576");
     }
 
+    private static Map<String, String> withTieredStorage() throws IOException {
+        Map<String, String> file = read(COMMON);
+        file.putAll(read("""
+                remote.log.storage.system.enable=true
+                remote.log.storage.manager.class.name=com.example.Plugin
+                remote.log.storage.manager.class.path=/opt/plugin/*
+                rsm.config.storage.s3.bucket.name=history
+                remote.log.metadata.manager.listener.name=PLAINTEXT
+                rlmm.config.remote.log.metadata.topic.replication.factor=3
+                remote.log.manager.expiration.thread.pool.size=4
+                remote.log.manager.copy.quota.window.num=5
+                remote.log.index.file.cache.total.size.bytes=1000000
+                follower.fetch.last.tiered.offset.enable=true
+                remote.log.reader.threads=4
+                """));
+        return file;
+    }
+
+    @Test
+    void aPluginForTieredStorageIsRefusedUntilMilenaHasItsOwnBucket() throws IOException {
+        Map<String, String> file = withTieredStorage();
+        assertThatThrownBy(() -> BrokerConfig.of(file)).isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("needs no plugin", "cannot read the objects", "milena.remote.url");
+        file.put("milena.remote.url", "file:/history");
+        assertThat(BrokerConfig.of(file).intValue("remote.log.reader.threads")).isEqualTo(4);
+        assertThat(KeysWithoutEffect.ignoredKeysMessage(file).orElseThrow()).doesNotContain("remote.log.reader.threads", "system.enable")
+                .contains("manager.class.name", "rsm.config.", "rlmm.config.", "follower.fetch.last.tiered.offset.enable");
+    }
+
+    @Test
+    void thePluginOfDisabledTieredStorageIsIgnored() throws IOException {
+        Map<String, String> file = withTieredStorage();
+        file.put("remote.log.storage.system.enable", "false");
+        assertThat(BrokerConfig.of(file).flag("remote.log.storage.system.enable")).isFalse();
+    }
+
+    @Test
+    void aLocalRetentionAboveTheTotalIsRefusedWithTieredStorage() throws IOException {
+        Map<String, String> file = withTieredStorage();
+        file.putAll(Map.of("milena.remote.url", "file:/history", "log.retention.hours", "1", "log.local.retention.ms", "3600001"));
+        assertThatThrownBy(() -> BrokerConfig.of(file)).hasMessageContainingAll("log.local.retention.ms", "must not be more than", "3600000");
+    }
+
     /** Ignoring such a key would let the operator rely on a feature that Milena does not have. A misspelled key is refused too. */
     @ParameterizedTest
-    @CsvSource({"delegation.token.secret.key, secret", "log.cleaner.enable, false", "remote.log.storage.system.enable, true",
+    @CsvSource({"delegation.token.secret.key, secret", "log.cleaner.enable, false", "rsm.config.encryption.enabled, true",
         "create.topic.policy.class.name, Policy", "zokeeper.connect, localhost"})
     void anUnsupportedKeyThatAffectsSecurityOrRetentionIsRefused(String key, String value) throws IOException {
         Map<String, String> file = read(KAFKA_4);

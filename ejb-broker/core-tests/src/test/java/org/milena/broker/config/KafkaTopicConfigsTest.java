@@ -45,7 +45,7 @@ class KafkaTopicConfigsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"preallocate, true, does not preallocate", "remote.storage.enable, true, no tiered storage",
+    @CsvSource({"preallocate, true, does not preallocate",
         "max.decompressed.message.bytes, 0, at least 1",
         "local.retention.ms, -3, at least -2", "unclean.leader.election.enable, sí, true or false"})
     void otherValuesAreRefusedWithTheCause(String name, String value, String cause) {

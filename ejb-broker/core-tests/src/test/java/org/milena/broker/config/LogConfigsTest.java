@@ -9,10 +9,13 @@ import java.util.Set;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.log.LogConfig;
+import org.milena.broker.log.RemoteLogConfig;
+import org.milena.broker.log.RemoteLogConfig.Mode;
 import org.milena.broker.log.RetentionGroups;
 
 class LogConfigsTest {
 
+    private static final String TIERED = "remote.storage.enable";
     private static final BrokerConfig DEFAULTS = BrokerConfig.of(Map.of());
 
     @Test
@@ -40,6 +43,7 @@ class LogConfigsTest {
         all.remove("unclean.leader.election.enable");
         all.remove("errors.deadletterqueue.group.enable");
         all.removeAll(InactiveTopicKeys.NAMES);
+        all.removeIf(key -> key.startsWith("remote.") || key.startsWith("local.retention.")); // see the tests of tiered storage below
         all.removeAll(SchemaValidationKeys.NAMES);
         all.remove(SchemaRegistryKeys.OWNER);
         all.removeIf(key -> key.startsWith(JmsKeys.PREFIX));
@@ -47,6 +51,38 @@ class LogConfigsTest {
         assertThat(LogConfigs.of(DEFAULTS, overrides, true)).isEqualTo(new LogConfig(2_000_000, 1, 2, 3000, 4, 5, 6, 7, 8, 9,
                 false, true, 10, 11, 12, 0.25, 13, 2, "zstd", 1, 2, -7, TimestampType.LOG_APPEND_TIME, 14, 15, true, 16,
                 new RetentionGroups(List.of(), 17)));
+    }
+
+    private static RemoteLogConfig remote(BrokerConfig broker, String... overrides) {
+        return LogConfigs.of(broker, LiveBroker.map(overrides), false).remote();
+    }
+
+    @Test
+    void thePlaceholdersOfTieredStorageAreResolved() {
+        assertThat(remote(DEFAULTS, TIERED, "true")).isEqualTo(new RemoteLogConfig(Mode.COPY, 604_800_000L, -1, 0, -1));
+        assertThat(remote(DEFAULTS, TIERED, "true", "retention.ms", "1", "retention.bytes", "2", "remote.copy.lag.ms", "-1"))
+                .isEqualTo(new RemoteLogConfig(Mode.COPY, 1, 2, 1, 2));
+        assertThat(remote(DEFAULTS, TIERED, "true", "local.retention.ms", "4", "local.retention.bytes", "3", "remote.copy.lag.ms", "2",
+                "remote.copy.lag.bytes", "1")).isEqualTo(new RemoteLogConfig(Mode.COPY, 4, 3, 2, 1));
+        BrokerConfig broker = BrokerConfig.of(Map.of("log.local.retention.ms", "8", "log.local.retention.bytes", "7",
+                "log.remote.copy.lag.ms", "-1", "log.remote.copy.lag.bytes", "5"));
+        assertThat(remote(broker, TIERED, "true")).isEqualTo(new RemoteLogConfig(Mode.COPY, 8, 7, 8, 5));
+    }
+
+    /** Release 0.3 stored these configs without an effect, and nothing is uploaded under them. */
+    @Test
+    void theLocalRetentionAppliesOnlyWhileSegmentsAreUploaded() {
+        BrokerConfig broker = BrokerConfig.of(Map.of("log.retention.ms", "9", "log.local.retention.ms", "1", "log.local.retention.bytes", "1"));
+        assertThat(remote(broker, "remote.log.copy.disable", "true")).isEqualTo(RemoteLogConfig.OFF);
+        assertThat(remote(broker, "remote.log.delete.on.disable", "true")).isEqualTo(new RemoteLogConfig(Mode.DELETE, 9, -1, 0, -1));
+        assertThat(remote(broker, TIERED, "true", "remote.log.copy.disable", "true")).isEqualTo(new RemoteLogConfig(Mode.READ_ONLY, 9, -1, 0, -1));
+    }
+
+    @Test
+    void aTieredTopicDoesNotInheritCompactionFromTheStaticConfig() {
+        BrokerConfig broker = BrokerConfig.of(Map.of("log.cleanup.policy", "compact,delete"));
+        assertThat(LogConfigs.of(broker, Map.of(TIERED, "true"), false).cleanupCompact()).isFalse();
+        assertThat(LogConfigs.of(broker, Map.of("remote.log.delete.on.disable", "true"), false).cleanupCompact()).isTrue();
     }
 
     @Test

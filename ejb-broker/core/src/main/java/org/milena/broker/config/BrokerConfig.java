@@ -61,6 +61,7 @@ public final class BrokerConfig {
         }
         statics.remove("broker.id", "-1"); // Kafka's way to say that it is not set
         KeysWithoutEffect.removeControllerListeners(statics, lookup);
+        RemoteStorageRules.refusePlugin(statics, lookup);
         for (String listener : statics.getOrDefault("listeners", BrokerKeys.KEYS.get("listeners").defaultValue()).split(",")) {
             ListenerKeyName.all(listener.split("://", 2)[0].trim(), BrokerKeys.KEYS)
                     .forEach(name -> lookup.apply(name).ifPresent(value -> statics.put(name, value.trim())));
@@ -75,7 +76,7 @@ public final class BrokerConfig {
             statics.putIfAbsent("node.id", statics.get("broker.id"));
         }
         derived.put("broker.id", statics.getOrDefault("node.id", BrokerKeys.KEYS.get("node.id").defaultValue()));
-        return new BrokerConfig(statics, derived, Map.of(), Map.of());
+        return RemoteStorageRules.checkStatic(new BrokerConfig(statics, derived, Map.of(), Map.of()));
     }
 
     /** For tests: a map that names {@code milena.data.dir} or {@code log.dirs}. */

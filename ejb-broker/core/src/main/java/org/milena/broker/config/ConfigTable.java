@@ -16,7 +16,8 @@ public final class ConfigTable {
 
     /** Keys that need a restart here, and none on Apache Kafka 4.3. */
     private static final Set<String> DYNAMIC_IN_KAFKA = Set.of("group.consumer.assignment.interval.ms", "listeners", "num.io.threads",
-            "num.network.threads", "num.recovery.threads.per.data.dir", "producer.id.expiration.ms");
+            "num.network.threads", "num.recovery.threads.per.data.dir", "producer.id.expiration.ms", RemoteStorageKeys.COPY_THREADS,
+            RemoteStorageKeys.READER_THREADS);
 
     private static final String BY_CLUSTER_SIZE = "`1` standalone; in a cluster the number of brokers, up to `3`";
 

@@ -114,7 +114,9 @@ public final class ConfigValidation {
         }
         try {
             settings.forEach((key, value) -> BrokerKeys.KEYS.get(key).parse(value));
-            cleanerThreads(current, name.isEmpty() ? current.with(settings, current.perBroker()) : current.with(current.clusterWide(), settings));
+            BrokerConfig proposed = name.isEmpty() ? current.with(settings, current.perBroker()) : current.with(current.clusterWide(), settings);
+            cleanerThreads(current, proposed);
+            RemoteStorageRules.checkDefaults(current, proposed);
         } catch (ConfigException e) {
             throw new InvalidRequestException(e.getMessage());
         }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +22,12 @@ public final class KeysWithoutEffect {
 
     private static final List<String> PREFIXES = List.of("zookeeper.", "controller.", "controlled.shutdown.", "metadata.log.", "metadata.max.",
             "replica.", "replication.quota.window.", "alter.log.dirs.replication.quota.window.", "inter.broker.", "leader.imbalance.",
-            "unclean.leader.election.", "share.coordinator.", "group.share.", "group.streams.", "metrics.", "kafka.metrics.");
+            "unclean.leader.election.", "share.coordinator.", "group.share.", "group.streams.", "metrics.", "kafka.metrics.",
+            "remote.log.metadata.", "rlmm.config.", "remote.log.index.file.cache.", "remote.log.manager.task.retry.",
+            "remote.log.manager.copy.quota.window.", "remote.log.manager.fetch.quota.window.");
+
+    /** Kafka's plugin for tiered storage and its configs, except those that ask for encryption. See {@link RemoteStorageRules#refusePlugin}. */
+    private static final Pattern PLUGIN = Pattern.compile("remote\\.log\\.storage\\.manager\\..*|rsm\\.config\\.(?!.*(encrypt|\\bsse\\b)).*");
 
     private static final Set<String> NAMES = Set.of("process.roles", "broker.id.generation.enable", "reserved.broker.max.id",
             "broker.heartbeat.interval.ms", "broker.session.timeout.ms", "initial.broker.registration.timeout.ms", "control.plane.listener.name",
@@ -32,17 +38,19 @@ public final class KeysWithoutEffect {
             "log.cleaner.io.buffer.load.factor", "log.dir.failure.timeout.ms", "log.initial.task.delay.ms", "offsets.load.buffer.size",
             "offsets.commit.required.acks", "transaction.state.log.load.buffer.size", "producer.id.expiration.check.interval.ms",
             "fetch.purgatory.purge.interval.requests", "producer.purgatory.purge.interval.requests",
-            "delete.records.purgatory.purge.interval.requests", "metric.reporters", "auto.include.jmx.reporter");
+            "delete.records.purgatory.purge.interval.requests", "metric.reporters", "auto.include.jmx.reporter",
+            "remote.log.manager.thread.pool.size", "remote.log.manager.follower.thread.pool.size", "remote.log.manager.expiration.thread.pool.size",
+            "remote.log.reader.max.pending.tasks", "follower.fetch.last.tiered.offset.enable");
 
     /** Keys that are ignored only with this value, which describes what Milena always does. */
-    private static final Map<String, String> SUPPORTED_VALUES = Map.of("log.cleaner.enable", "true", "remote.log.storage.system.enable", "false",
+    private static final Map<String, String> SUPPORTED_VALUES = Map.of("log.cleaner.enable", "true",
             "transaction.two.phase.commit.enable", "false");
 
     private KeysWithoutEffect() {
     }
 
     static boolean contains(String name, String value) {
-        return NAMES.contains(name) || SaslKeys.hasNoEffect(name) || PREFIXES.stream().anyMatch(name::startsWith)
+        return NAMES.contains(name) || SaslKeys.hasNoEffect(name) || PREFIXES.stream().anyMatch(name::startsWith) || PLUGIN.matcher(name).matches()
                 || SUPPORTED_VALUES.containsKey(name) && SUPPORTED_VALUES.get(name).equalsIgnoreCase(value.trim());
     }
 

@@ -89,8 +89,9 @@ public final class LogConfigs {
         if (mode == Mode.OFF) {
             return RemoteLogConfig.OFF;
         }
-        long localMs = resolved("local.retention.ms", -2, number("retention.ms"));
-        long localBytes = resolved("local.retention.bytes", -2, number("retention.bytes"));
+        // As in Kafka, the local retention applies only while segments are uploaded.
+        long localMs = mode == Mode.COPY ? resolved("local.retention.ms", -2, number("retention.ms")) : number("retention.ms");
+        long localBytes = mode == Mode.COPY ? resolved("local.retention.bytes", -2, number("retention.bytes")) : number("retention.bytes");
         return new RemoteLogConfig(mode, localMs, localBytes, resolved("remote.copy.lag.ms", -1, localMs),
                 resolved("remote.copy.lag.bytes", -1, localBytes));
     }

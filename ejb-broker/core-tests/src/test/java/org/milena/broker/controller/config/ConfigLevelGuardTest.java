@@ -56,6 +56,16 @@ class ConfigLevelGuardTest {
     }
 
     @Test
+    void tieredStorageIsRefusedWhileABrokerWouldDeleteWithoutUploading() {
+        Map<String, String> tiered = Map.of("remote.storage.enable", "True");
+        assertThatThrownBy(() -> checkTopic(tiered, brokers(4, 4))).hasMessageContaining("run an earlier release");
+        assertThatCode(() -> {
+            checkTopic(tiered, brokers(LevelGate.RELEASE_0_4, LevelGate.RELEASE_0_4));
+            checkTopic(Map.of("remote.storage.enable", "false", "local.retention.ms", "1", "remote.log.copy.disable", "true"), brokers(4, 4));
+        }).doesNotThrowAnyException();
+    }
+
+    @Test
     void theChoiceOfSubjectsIsRefusedWhileABrokerWouldIgnoreIt() {
         Map<String, String> context = Map.of("confluent.schema.validation.context.name", ".eu");
         assertThatThrownBy(() -> checkTopic(context, brokers(4, 4))).hasMessageContaining("run an earlier release");

@@ -115,6 +115,7 @@ public final class ConfigAlteration {
         Map<String, String> next = next(alteration, TopicKeys.KEYS, current);
         JmsRetention.keepGroups(name, current, next, context.image());
         ConfigValidation.topic(next, context.config().get());
+        RemoteStorageGuard.checkConfigs(name, current, next, context.config().get());
         ConfigLevelGuard.check(TopicKeys.KEYS, ConfigChange.difference(current, next), registered);
         RetentionGroupsGuard.checkAlteration(name, current, next, sender, context.config().get());
         SchemaTopicGuard.checkAlteration(topic, next, sender, context.image(), registered);
@@ -153,7 +154,7 @@ public final class ConfigAlteration {
             ConfigValidation.ownBroker(next, alteration.operations().stream().map(Operation::key).toList(), own);
         }
         ConfigLevelGuard.check(BrokerKeys.KEYS, ConfigChange.difference(current, next), registered);
-        RetentionGroupsGuard.checkBrokerDefault(name, current, next, context.image(), context.config().get());
+        InheritedCompaction.checkBrokerDefault(name, current, next, context.image(), context.config().get());
         checkCordon(name, ConfigChange.difference(current, next).get(CordonedLogDirs.KEY));
         if (validateOnly) {
             return;

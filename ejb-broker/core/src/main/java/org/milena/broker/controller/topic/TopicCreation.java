@@ -29,6 +29,7 @@ import org.milena.broker.config.ConfigValidation;
 import org.milena.broker.config.TopicKeys;
 import org.milena.broker.controller.config.ConfigLevelGuard;
 import org.milena.broker.controller.config.JmsRetention;
+import org.milena.broker.controller.config.RemoteStorageGuard;
 import org.milena.broker.controller.config.RetentionGroupsGuard;
 import org.milena.broker.controller.config.SchemaTopicGuard;
 import org.milena.broker.controller.context.AdminContext;
@@ -117,6 +118,7 @@ public final class TopicCreation {
         topic.configs().forEach(config -> configs.put(config.name(), config.value()));
         JmsRetention.keepGroups(topic.name(), Map.of(), configs, context.image());
         ConfigValidation.topic(configs, context.config().get());
+        RemoteStorageGuard.checkConfigs(topic.name(), Map.of(), configs, context.config().get());
         ConfigLevelGuard.check(TopicKeys.KEYS, configs, partitions.registeredBrokers());
         RetentionGroupsGuard.checkConfigs(topic.name(), configs, context.config().get());
         List<PartitionRow> rows = topic.assignments().isEmpty() ? automatic(topic, placement) : manual(topic, placement);

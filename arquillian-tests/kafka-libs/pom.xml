@@ -12,7 +12,7 @@
   <name>Milena :: tests :: jars of other Kafka releases, for JVMs and class loaders of their own</name>
   <description>
     target/tools: Apache Kafka's tools, streams and broker of one release; target/clients-VERSION: an old client;
-    target/streams-suite, with -Plong: Kafka's Streams integration tests.
+    target/streams-suite, with -Plong: Kafka's Streams integration tests; target/tiered-storage, with -Plong: its LocalTieredStorage.
     They never share a class path with the tests, whose kafka-clients is the product's.
   </description>
 
@@ -93,6 +93,17 @@
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <execution>
+                <id>tiered-storage</id>
+                <phase>generate-test-resources</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/tiered-storage</outputDirectory>
+                  <artifactItems>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${version.kafka.tools}</version><classifier>test-fixtures</classifier></artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
               <execution>
                 <id>streams-suite</id>
                 <phase>generate-test-resources</phase>

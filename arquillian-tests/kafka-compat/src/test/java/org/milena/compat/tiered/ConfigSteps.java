@@ -25,7 +25,7 @@ final class ConfigSteps {
             "retention.ms=0 local.retention.ms=1", "retention.ms=-1 local.retention.ms=-1", "retention.ms=-1 local.retention.ms=5",
             "local.retention.ms=604800001", "local.retention.ms=-1",
             "retention.bytes=1000 local.retention.bytes=1000", "retention.bytes=1000 local.retention.bytes=1001",
-            "retention.bytes=0 local.retention.bytes=-1", "retention.bytes=-5 local.retention.bytes=7", "local.retention.bytes=-1",
+            "retention.bytes=0 local.retention.bytes=-1", "retention.bytes=-1 local.retention.bytes=7", "local.retention.bytes=-1",
             "local.retention.ms=10 remote.copy.lag.ms=10", "local.retention.ms=10 remote.copy.lag.ms=11", "remote.copy.lag.ms=604800001",
             "retention.ms=-1 remote.copy.lag.ms=604800001", "local.retention.ms=0 remote.copy.lag.ms=-1",
             "local.retention.bytes=10 remote.copy.lag.bytes=10", "local.retention.bytes=0 remote.copy.lag.bytes=1",

@@ -20,6 +20,8 @@ class TieredStorageOnMilenaTest {
     private record Difference(String label, String answer, String reason) {
     }
 
+    private static final String LOCAL_MAXIMUM = "Kafka looks for the largest timestamp only in local segments, so its answer is wrong";
+
     private static final List<Difference> DIFFERENCES = List.of(
             new Difference("enable an internal topic without compaction",
                     "INVALID_CONFIG remote.storage.enable cannot be true for the internal topic __transaction_state",
@@ -27,7 +29,10 @@ class TieredStorageOnMilenaTest {
             new Difference("a default of compaction that a tiered topic inherits",
                     "INVALID_CONFIG log.cleanup.policy cannot include compact: 1 topic(s) with remote.storage.enable=true would inherit it. "
                             + "Set cleanup.policy=delete for these topics first",
-                    "Kafka accepts the default, and the topic then has a combination that Kafka refuses everywhere else"));
+                    "Kafka accepts the default, and the topic then has a combination that Kafka refuses everywhere else"),
+            readOnly("remote.log.manager.copier.thread.pool.size"), readOnly("remote.log.reader.threads"),
+            new Difference("unordered, settled, ListOffsets -3", "offset 24, time 9004, epoch 0", LOCAL_MAXIMUM),
+            new Difference("quiet, all remote, ListOffsets -3", "offset 19, time 3004, epoch 0", LOCAL_MAXIMUM));
 
     @TempDir
     private Path directory;
@@ -36,6 +41,11 @@ class TieredStorageOnMilenaTest {
 
     @AutoClose
     private EmbeddedBroker broker;
+
+    private static Difference readOnly(String key) {
+        return new Difference("describe broker " + key, "10 INT DEFAULT_CONFIG read-only [" + key + "=10 DEFAULT_CONFIG]",
+                "Milena resizes none of its thread pools without a restart");
+    }
 
     private int restart(boolean hasTieredStorage) throws Exception {
         if (broker != null) {

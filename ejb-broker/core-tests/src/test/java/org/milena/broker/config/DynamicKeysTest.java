@@ -85,8 +85,12 @@ class DynamicKeysTest {
         Set<String> logDirs = Set.of("replica.alter.log.dirs.io.max.bytes.per.second", "cordoned.log.dirs");
         // AclBrokerTest, TlsBrokerTest, QuotaManagerTest, ThrottlingTest
         Set<String> security = Set.of("milena.acl.mode", "ssl.keystore.location", "max.connection.creation.rate", "max.connections.per.ip.overrides");
+        // RemoteStorageKeysActTest, and the tests of package remote
+        Set<String> tiered = Set.of(RemoteStorageKeys.COPY_RATE, RemoteStorageKeys.FETCH_RATE, RemoteStorageKeys.FETCH_MAX_WAIT_MS,
+                RemoteStorageKeys.LIST_OFFSETS_TIMEOUT_MS, RemoteStorageKeys.DELETE_DELAY_MS, RemoteStorageKeys.CLAIM);
         assertThat(BrokerKeys.KEYS.all().values()).filteredOn(ConfigKey::actsWithoutRestart).isNotEmpty().extracting(ConfigKey::name)
                 .filteredOn(key -> !defaults.contains(key) && !inClusters.contains(key) && !security.contains(key) && !logDirs.contains(key))
+                .filteredOn(key -> !tiered.contains(key))
                 .containsExactlyInAnyOrderElementsOf(OperatorsKeysTest.KEYS);
     }
 

@@ -50,7 +50,7 @@ class LogConfigsTest {
         assertThat(overrides.keySet()).as("this test names every topic key").isEqualTo(all);
         assertThat(LogConfigs.of(DEFAULTS, overrides, true)).isEqualTo(new LogConfig(2_000_000, 1, 2, 3000, 4, 5, 6, 7, 8, 9,
                 false, true, 10, 11, 12, 0.25, 13, 2, "zstd", 1, 2, -7, TimestampType.LOG_APPEND_TIME, 14, 15, true, 16,
-                new RetentionGroups(List.of(), 17)));
+                new RetentionGroups(List.of(), 17), RemoteLogConfig.OFF));
     }
 
     private static RemoteLogConfig remote(BrokerConfig broker, String... overrides) {

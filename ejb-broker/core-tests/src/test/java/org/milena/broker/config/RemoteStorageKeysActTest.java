@@ -197,9 +197,9 @@ class RemoteStorageKeysActTest {
         Wait.until("two renewals and an upload", () -> {
             broker.advance(3 * HOUR_MS);
             broker.alter(Type.TOPIC, topic, "flush.ms", String.valueOf(broker.now())); // A new image wakes the manager.
-            return BucketOwner.of(broker.embedded().broker().image()).number() >= 2 && uploaded(topic) == 1;
+            return BucketOwner.of(broker.embedded().broker().metadata().image()).number() >= 2 && uploaded(topic) == 1;
         });
-        long renewals = BucketOwner.of(broker.embedded().broker().image()).number();
+        long renewals = BucketOwner.of(broker.embedded().broker().metadata().image()).number();
         assertThat(renewals).isLessThanOrEqualTo(1 + (broker.now() - startMs + HOUR_MS) / (24 * HOUR_MS));
     }
 

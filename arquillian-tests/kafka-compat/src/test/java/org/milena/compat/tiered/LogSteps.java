@@ -225,9 +225,9 @@ final class LogSteps {
         topic.read("enabled again", 29, 30);
     }
 
-    /** Every batch has the same keys, so compaction leaves one batch of the closed segments. */
+    /** Every batch has the same keys, so compaction leaves one. It would keep an idempotent producer's last header until the producer expires. */
     void compactedAndTiered() throws Exception {
-        ObservedTopic topic = topic("converted").create(TIERED).append(4).awaitRemoteBelow(15);
+        ObservedTopic topic = topic("converted").create(TIERED).append(4, "enable.idempotence", "false").awaitRemoteBelow(15);
         topic.alter("remote.storage.enable=false remote.log.delete.on.disable=true cleanup.policy=compact min.cleanable.dirty.ratio=0.01");
         topic.awaitOffset("start", OffsetSpec.earliest(), 15);
         topic.append(3).size("compacted", 2);

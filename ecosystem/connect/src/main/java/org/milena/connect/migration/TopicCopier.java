@@ -2,6 +2,7 @@ package org.milena.connect.migration;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,10 @@ final class TopicCopier {
     /** These name the source's brokers or registry. */
     private static final Set<String> NEVER = Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas",
             REGISTRY_OWNER);
+
+    /** If configs are set one by one, tiered storage must come after the retention that it is checked against. */
+    private static final Comparator<String> TIERING_LAST = Comparator.<String, Boolean>comparing("remote.storage.enable"::equals)
+            .thenComparing(Comparator.naturalOrder());
 
     private final Cluster source;
     private final Cluster target;
@@ -167,7 +172,7 @@ final class TopicCopier {
     }
 
     static Map<String, AlterConfigOp> changes(String topic, Config source, Config target, boolean cutOver) {
-        Map<String, AlterConfigOp> changes = new TreeMap<>();
+        Map<String, AlterConfigOp> changes = new TreeMap<>(TIERING_LAST);
         for (ConfigEntry entry : source.entries()) {
             String key = entry.name();
             if (entry.value() == null || NEVER.contains(key)) {

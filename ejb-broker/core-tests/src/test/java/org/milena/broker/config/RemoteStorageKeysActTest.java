@@ -42,8 +42,10 @@ class RemoteStorageKeysActTest {
     private LiveBroker broker;
 
     private void start(String... configs) {
-        broker = LiveBroker.start(dir.resolve("broker"), Tiering.brokerConfigs(dir.resolve("bucket"), configs).entrySet().stream()
-                .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())).toArray(String[]::new));
+        Map<String, String> all = Tiering.brokerConfigs(dir.resolve("bucket"), configs);
+        all.put("connections.max.idle.ms", String.valueOf(1_000 * HOUR_MS)); // longer than any test puts the clock forward
+        broker = LiveBroker.start(dir.resolve("broker"),
+                all.entrySet().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())).toArray(String[]::new));
     }
 
     /** A tiered topic with this number of closed segments. Unless the configs say otherwise, it keeps them locally too. */

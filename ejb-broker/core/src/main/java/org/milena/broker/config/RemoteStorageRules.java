@@ -13,7 +13,6 @@ import org.apache.kafka.common.config.TopicConfig;
 public final class RemoteStorageRules {
 
     private static final String PLUGIN_CLASS = "remote.log.storage.manager.class.name";
-    private static final String URL = "milena.remote.url";
     private static final long UNLIMITED = -1;
     private static final long AS_TOTAL = -2;
 
@@ -103,11 +102,11 @@ public final class RemoteStorageRules {
      * @param lookup returns the configured value of any key, including the keys that Milena does not declare
      */
     static void refusePlugin(Map<String, String> staticConfigs, Function<String, Optional<String>> lookup) {
-        if (Boolean.parseBoolean(staticConfigs.get(RemoteStorageKeys.SYSTEM_ENABLE)) && lookup.apply(URL).orElse("").isBlank()
-                && lookup.apply(PLUGIN_CLASS).isPresent()) {
+        if (Boolean.parseBoolean(staticConfigs.get(RemoteStorageKeys.SYSTEM_ENABLE)) && lookup.apply(PLUGIN_CLASS).isPresent()
+                && staticConfigs.getOrDefault(ObjectStoreKeys.URL, "").isBlank()) {
             throw new ConfigException(PLUGIN_CLASS + " and rsm.config.* configure a plugin of Apache Kafka. Milena needs no plugin for tiered "
-                    + "storage, and cannot read the objects that the plugin has written. Set " + URL + " to a bucket or prefix of its own. To "
-                    + "keep the remote records, migrate the topics from the running Kafka");
+                    + "storage, and cannot read the objects that the plugin has written. Set " + ObjectStoreKeys.URL + " to a bucket or prefix of "
+                    + "its own. To keep the remote records, migrate the topics from the running Kafka");
         }
     }
 }

@@ -206,6 +206,9 @@ final class LogSteps {
         topic.alter("retention.bytes=2800000");
         topic.awaitOffset("start", OffsetSpec.earliest(), 15);
         topic.read("read-only and expired", 14, 15);
+        // Kafka sometimes deletes a segment too many if a size limit applies while the uploads catch up.
+        topic.alter("retention.bytes");
+        awaitBackgroundWork("witness-of-no-limit");
         topic.alter("remote.log.copy.disable=false local.retention.bytes=1");
         topic.awaitRemoteBelow(60).offsets("resumed");
         topic.read("resumed", 15, 31);

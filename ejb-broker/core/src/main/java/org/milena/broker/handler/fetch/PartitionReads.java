@@ -52,6 +52,8 @@ final class PartitionReads {
         int remaining = maxBytes;
         boolean minOneBatch = true;
         List<Integer> toCopy = null;
+        // Set if it is the turn of remote records to come first. The later partitions are then copied too, or they would take all the room.
+        boolean isRemoteFirst = false;
         for (int turn = 0; turn < results.length; turn++) {
             int i = (firstIndex + turn) % results.length;
             FetchPartition fetchPartition = requested.get(i);
@@ -70,7 +72,8 @@ final class PartitionReads {
             } else if (fetchPartition.late()) { // a read for an earlier fetch has timed out and is still running
                 results[i] = PartitionReader.nothing(partition); // a result without records
             } else if (!reader.touchesDisk(partition, fetchPartition)
-                    || partition.inContext() && !partition.log().directory().filesScarce() && !reader.isRemote(partition, fetchPartition)) {
+                    || !isRemoteFirst && partition.inContext() && !partition.log().directory().filesScarce()
+                    && !reader.isRemote(partition, fetchPartition)) {
                 // No disk access is needed, or this thread may block on the partition's disk and a file descriptor can be spared.
                 results[i] = reader.read(partition, fetchPartition, Math.max(0, Math.min(fetchPartition.maxBytes(), remaining)), minOneBatch);
                 remaining -= results[i].bytes();
@@ -78,6 +81,7 @@ final class PartitionReads {
             } else {
                 toCopy = toCopy == null ? new ArrayList<>() : toCopy;
                 toCopy.add(i);
+                isRemoteFirst |= minOneBatch && reader.isRemote(partition, fetchPartition);
             }
         }
         return toCopy;

@@ -1,8 +1,10 @@
 package org.milena.broker.log;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -48,9 +50,23 @@ public record EpochHistory(List<Entry> entries) {
                 .filter(entry -> entry.startOffset() < end).toList());
     }
 
-    /** The first offset below {@code end} to which the two histories assign different epochs. An offset that one of them lacks is no difference. */
+    /**
+     * The first offset below {@code end} at which two logs of one cluster have different records. Logs that share an epoch are equal before it, even
+     * if it begins later in one of them: a replica that has copied a compacted log has not seen the first records of each epoch.
+     */
     public OptionalLong divergence(EpochHistory other, long end) {
-        return Stream.concat(entries.stream(), other.entries.stream()).mapToLong(Entry::startOffset).filter(offset -> offset < end)
+        Map<Integer, Long> starts = other.entries.stream().collect(Collectors.toMap(Entry::epoch, Entry::startOffset));
+        return firstDifference(other, entries.stream().filter(entry -> starts.containsKey(entry.epoch()))
+                .mapToLong(entry -> Math.max(entry.startOffset(), starts.get(entry.epoch()))).max().orElse(0), end);
+    }
+
+    /** The first offset below {@code end} to which the two histories assign different epochs. An offset that one of them lacks is no difference. */
+    public OptionalLong firstDifference(EpochHistory other, long end) {
+        return firstDifference(other, 0, end);
+    }
+
+    private OptionalLong firstDifference(EpochHistory other, long from, long end) {
+        return Stream.concat(entries.stream(), other.entries.stream()).mapToLong(Entry::startOffset).filter(offset -> offset >= from && offset < end)
                 .filter(offset -> entryAt(offset).flatMap(mine -> other.entryAt(offset).filter(theirs -> theirs.epoch() != mine.epoch())).isPresent())
                 .min();
     }

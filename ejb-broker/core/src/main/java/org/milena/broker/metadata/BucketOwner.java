@@ -31,12 +31,8 @@ public record BucketOwner(long number, String token, long generation, String pen
         return foreign >= 0;
     }
 
-    public BucketOwner withPending(String next) {
-        return new BucketOwner(number, token, generation, next, foreign, claimed);
-    }
-
     public BucketOwner withForeign(long highest) {
-        return new BucketOwner(number, token, generation, "", highest, claimed);
+        return new BucketOwner(number, token, generation, pendingToken, highest, claimed);
     }
 
     /** Stores this, and returns the next image for the caller to publish. */

@@ -1,10 +1,12 @@
 package org.milena.broker.remote;
 
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.objects.ObjectMissingException;
+import org.milena.broker.objects.ObjectStoreException;
 
 /**
  * Whether this broker may change the bucket. The controller {@linkplain OwnershipRenewal renews} the cluster's ownership periodically. A broker
@@ -24,7 +26,7 @@ final class BucketOwnership {
 
     private final RemoteEnvironment environment;
     private final long startedMs;
-    private long seenNumber;
+    private BucketOwner seen;
     private boolean isChecking;
     private volatile Confirmation confirmation;
     private volatile RemoteProblem problem;
@@ -32,7 +34,7 @@ final class BucketOwnership {
     BucketOwnership(RemoteEnvironment environment) {
         this.environment = environment;
         this.startedMs = environment.clock().monotonicMillis();
-        this.seenNumber = state().number();
+        this.seen = state();
     }
 
     private BucketOwner state() {
@@ -43,8 +45,19 @@ final class BucketOwnership {
         return state().generation();
     }
 
-    boolean isForeign() {
-        return state().isForeign();
+    /** Fails if this broker's bucket has no owner object although the cluster has created one, as with a wrong URL or a missing mount. */
+    CompletableFuture<Void> verifyBucket() {
+        return state().number() == 0 ? CompletableFuture.completedFuture(null)
+                : environment.store().list(environment.layout().owners(), 1).thenAccept(keys -> {
+                    if (keys.isEmpty()) {
+                        throw new ObjectStoreException("The bucket has no trace of this cluster, which has used it before. Check milena.remote.url");
+                    }
+                });
+    }
+
+    /** Whether another cluster has written to the bucket last. */
+    boolean hasOtherOwner() {
+        return state().foreign() > 0;
     }
 
     /** Whether it may upload, and delete what it has uploaded from its disk. That goes on during an outage of the metadata database. */
@@ -68,11 +81,13 @@ final class BucketOwnership {
     void tick() {
         BucketOwner state = state();
         synchronized (this) {
-            if (isChecking || state.number() <= seenNumber || state.isForeign()) {
+            // The numbers begin again after the claim of an empty bucket.
+            boolean isNew = state.number() > seen.number() || state.generation() > seen.generation() && state.number() > 0;
+            if (isChecking || !isNew || state.isForeign()) {
                 return;
             }
             isChecking = true;
-            seenNumber = state.number();
+            seen = state;
         }
         long seenMs = environment.clock().monotonicMillis();
         String key = environment.layout().owners() + state.number();

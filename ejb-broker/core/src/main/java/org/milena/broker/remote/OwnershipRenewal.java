@@ -78,7 +78,8 @@ final class OwnershipRenewal {
         }
         long claim = environment.config().longValue(RemoteStorageKeys.CLAIM);
         if (claim != highest || claim == state.claimed() || !isQuiet) {
-            BucketOwner foreign = new BucketOwner(state.number(), state.token(), state.generation(), "", highest,
+            // The pending token stays: if the bucket was only misread, its object is what shows that in a later round.
+            BucketOwner foreign = new BucketOwner(state.number(), state.token(), state.generation(), state.pendingToken(), highest,
                     claim == state.claimed() ? claim : -1);
             return metadata.replace(state, foreign).thenRun(() -> { });
         }
@@ -94,7 +95,10 @@ final class OwnershipRenewal {
                 : base.pendingToken();
         long generation = Math.max(1, base.generation());
         BucketOwner pending = new BucketOwner(base.number(), base.token(), generation, token, -1, base.claimed());
-        return metadata.replace(state, pending).thenCompose(stored -> create(number, token)).thenCompose(isOwn -> !isOwn
+        // Storing a new number lets the brokers upload, so the store has to be verified before that.
+        CompletableFuture<Void> fit = base.number() > state.number() ? verifyStore(base.number(), base.token())
+                : CompletableFuture.completedFuture(null);
+        return fit.thenCompose(done -> metadata.replace(state, pending)).thenCompose(stored -> create(number, token)).thenCompose(isOwn -> !isOwn
                 ? CompletableFuture.completedFuture(null) // The next round finds out whose it is.
                 : verifyStore(number, token).thenCompose(verified -> numbers()).thenCompose(numbers -> record(pending, number, numbers)));
     }

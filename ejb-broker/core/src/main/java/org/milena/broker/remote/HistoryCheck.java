@@ -5,9 +5,12 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.broker.log.EpochHistory;
@@ -61,7 +64,7 @@ final class HistoryCheck {
 
     /** Afterwards the leader's manifest {@linkplain LeaderManifest#isChecked is checked}, unless that has to wait for the ownership. */
     CompletableFuture<Void> run() {
-        if (partition.awaitsRemoteLog() && ownership.isForeign()) { // The remote records are not this cluster's to continue.
+        if (partition.awaitsRemoteLog() && ownership.hasOtherOwner()) { // The remote records are not this cluster's to continue.
             partition.remoteLogChecked();
         } else if (partition.awaitsRemoteLog()) {
             log.copy().incomplete(ReplicaCopy.UNKNOWN_SOURCE); // so that a restart does not end the wait
@@ -70,7 +73,9 @@ final class HistoryCheck {
             return remote.isManifestCurrent() ? CompletableFuture.completedFuture(null) : remote.loadManifest().thenRun(() -> { });
         }
         long generation = ownership.generation();
-        return remote.loadManifest().thenComposeAsync(manifest -> {
+        // An empty bucket would look like a partition without remote records.
+        CompletableFuture<Void> bucket = partition.awaitsRemoteLog() ? ownership.verifyBucket() : CompletableFuture.completedFuture(null);
+        return bucket.thenCompose(verified -> remote.loadManifest()).thenComposeAsync(manifest -> {
             if (manifest.writer().isLaterThan(new Manifest.Writer(generation, partition.leaderEpoch()))) {
                 throw new FencedException(partition, manifest);
             }
@@ -84,7 +89,8 @@ final class HistoryCheck {
     private CompletableFuture<OptionalLong> divergence(Manifest manifest, long generation, long logEnd) {
         long commonEnd = Math.min(logEnd, manifest.endOffset());
         EpochHistory epochs = remote.tier().epochs();
-        OptionalLong byEpochs = epochs.divergence(manifest.epochs(), commonEnd);
+        OptionalLong byEpochs = manifest.writer().generation() == generation ? epochs.divergence(manifest.epochs(), commonEnd)
+                : epochs.firstDifference(manifest.epochs(), commonEnd);
         boolean isUsual = manifest.writer().generation() == generation && logEnd >= manifest.endOffset();
         if (byEpochs.isPresent() || isUsual || commonEnd <= Math.max(log.localStartOffset(), manifest.logStartOffset())) {
             return CompletableFuture.completedFuture(byEpochs);
@@ -138,7 +144,21 @@ final class HistoryCheck {
     }
 
     private CompletableFuture<Void> cut(Manifest manifest, long generation, long divergence) {
-        long offset = Math.min(manifest.endOffset(), Math.max(divergence, log.localStartOffset()));
+        return RemotePendingException.retry(() -> agreedEnd(manifest, divergence), environment.disk(), partition::online).thenComposeAsync(end ->
+                cutAt(manifest, generation, Math.min(manifest.endOffset(), Math.max(end, log.localStartOffset()))), environment.disk());
+    }
+
+    /** A transaction that was open at the divergence may have ended differently in the two histories, so its records are uploaded again. */
+    private long agreedEnd(Manifest manifest, long divergence) {
+        if (divergence <= Math.max(log.localStartOffset(), manifest.logStartOffset())) {
+            return divergence;
+        }
+        long unstable = log.firstUnstableOffset(); // first, because such a transaction may be aborted at any moment
+        return Stream.of(log.abortedTransactions(divergence - 1, divergence), remote.abortedTransactions(divergence - 1, divergence))
+                .flatMap(List::stream).mapToLong(AbortedTransaction::firstOffset).reduce(Math.min(divergence, unstable), Math::min);
+    }
+
+    private CompletableFuture<Void> cutAt(Manifest manifest, long generation, long offset) {
         long dueMs = environment.clock().millis() + Math.max(CUT_KEPT_MS, environment.deleteDelayMs());
         Manifest next = offset <= Math.max(manifest.logStartOffset(), log.logStartOffset())
                 ? manifest.emptyAt(Math.max(log.logStartOffset(), Math.min(log.localStartOffset(), manifest.logStartOffset())), dueMs)

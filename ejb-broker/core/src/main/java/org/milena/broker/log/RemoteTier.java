@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.milena.broker.log.RemoteHistory.RetentionPermit;
@@ -30,6 +31,7 @@ public final class RemoteTier {
     private volatile RemoteHistory history;
     /** The base offset of the first segment while the log has a {@link RemoteMarker}, and 0 otherwise. It moves before any segment is removed. */
     private volatile long localFrom;
+    private final AtomicLong skips = new AtomicLong();
 
     RemoteTier(SegmentedLog log, long localFrom) {
         this.log = log;
@@ -216,6 +218,12 @@ public final class RemoteTier {
      * @return false, without any change, unless the log ends at {@code expectedEnd}
      */
     public boolean skipTo(ReplicaStart start, long expectedEnd) {
+        skips.incrementAndGet();
         return log.truncation().skipTo(start, expectedEnd);
+    }
+
+    /** Changes with each {@link #skipTo}. What was known about the remote records before may have been cut from the log since. No I/O. */
+    public long skips() {
+        return skips.get();
     }
 }

@@ -13,6 +13,7 @@ import org.milena.broker.cache.RemoteChunks;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemotePendingException;
 import org.milena.broker.log.RemoteReadException;
+import org.milena.broker.log.RemoteTier;
 import org.milena.broker.objects.ObjectMissingException;
 
 /**
@@ -40,32 +41,45 @@ final class Downloads {
     private final ManifestStore manifests;
     private final RemoteCounters counters;
     private final PartitionLog log;
+    private final RemoteTier tier;
     private final Map<Object, Running> running = new HashMap<>();
     private final Map<Object, Failure> failures = new LinkedHashMap<>();
+    /** {@link RemoteTier#skips} before the manifest was last loaded for a reader. */
+    private volatile long skipsOfManifest;
 
     Downloads(RemoteEnvironment environment, RemoteChunks cache, IndexCache indexes, ManifestStore manifests, RemoteCounters counters,
-              PartitionLog log) {
+              PartitionLog log, RemoteTier tier) {
         this.environment = environment;
         this.cache = cache;
         this.indexes = indexes;
         this.manifests = manifests;
         this.counters = counters;
         this.log = log;
+        this.tier = tier;
+        this.skipsOfManifest = tier.skips();
     }
 
     // ---- what readers call
 
     /** A manifest that reaches {@code end}. */
     Manifest manifest(long end) {
-        Manifest known = manifests.known();
-        if (known != null && known.endOffset() >= end) {
+        Manifest known = knownUpTo(end);
+        if (known != null) {
             return known;
         }
+        long skips = tier.skips();
         throw unavailable(MANIFEST, () -> manifests.load().thenAccept(loaded -> {
+            skipsOfManifest = skips;
             if (loaded.endOffset() < end) {
                 throw missingRecords(loaded, log);
             }
         }));
+    }
+
+    /** Returns null if the manifest has to be loaded. */
+    private Manifest knownUpTo(long end) {
+        Manifest known = skipsOfManifest == tier.skips() ? manifests.known() : null;
+        return known != null && known.endOffset() >= end ? known : null;
     }
 
     static DamagedObjectException missingRecords(Manifest manifest, PartitionLog log) {
@@ -147,6 +161,9 @@ final class Downloads {
     synchronized RemoteProblem problem() {
         long nowMs = environment.clock().monotonicMillis();
         failures.values().removeIf(failure -> nowMs - failure.failedMs() > REPORT_MS);
+        if (failures.containsKey(MANIFEST) && knownUpTo(log.localStartOffset()) != null) { // The leader has loaded it, so no reader will.
+            failures.remove(MANIFEST);
+        }
         return failures.values().stream().map(Failure::problem).findFirst().or(() -> running.values().stream().filter(load -> isSlow(load, nowMs))
                 .map(load -> new RemoteProblem(RemoteProblem.Kind.BUCKET, slowMessage(), environment.clock().millis() - (nowMs - load.startedMs())))
                 .findAny()).orElse(null);

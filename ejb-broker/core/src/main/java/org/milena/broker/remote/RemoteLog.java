@@ -12,6 +12,7 @@ import org.milena.broker.cache.RemoteChunks;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.log.RemoteHistory;
+import org.milena.broker.log.RemoteHistory.RetentionPermit;
 import org.milena.broker.log.RemoteRead;
 import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.log.RemoteTier;
@@ -43,7 +44,7 @@ final class RemoteLog implements RemoteHistory {
         this.tier = tier;
         this.counters = counters;
         manifests = new ManifestStore(environment, environment.layout().partition(log.topicId(), log.topicPartition().partition()));
-        downloads = new Downloads(environment, cache, indexes, manifests, counters, log);
+        downloads = new Downloads(environment, cache, indexes, manifests, counters, log, tier);
         readAhead = new ReadAhead(readAheadBudget, environment.clock());
         reader = new RemoteReader(downloads, readAhead, counters, this::adoptExpiry);
     }

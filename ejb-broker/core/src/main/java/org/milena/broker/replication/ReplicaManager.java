@@ -3,12 +3,14 @@ package org.milena.broker.replication;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -57,6 +59,8 @@ public final class ReplicaManager implements PartitionLifecycle {
     private final Map<TopicPartition, String> unopened = new ConcurrentHashMap<>();
     /** Tiered partitions whose logs may end before their remote records. A file beside the log keeps this across a restart. */
     private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
+    /** The logs for which {@link #open} has looked for that file. */
+    private final Set<PartitionLog> opened = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final StalledReplicas stalled = new StalledReplicas();
     private final AtomicLong elections = new AtomicLong();
     private final LeaderContext context;
@@ -116,6 +120,7 @@ public final class ReplicaManager implements PartitionLifecycle {
             } else if (config.remote().isEnabled() && log.copy().source().isPresent()) {
                 unchecked.add(tp);
             }
+            opened.add(log);
             if (config.flushMessages() != Long.MAX_VALUE && log.recoveryPoint() < log.logEndOffset()) {
                 log.flush(); // what a crash left unsynced becomes readable now: a power cut must not take it back
             }
@@ -142,7 +147,8 @@ public final class ReplicaManager implements PartitionLifecycle {
         Topic topic = byId.computeIfAbsent(image.id(), id -> new Topic(image.name(), id, new TopicCounters(image.name()), new ConcurrentHashMap<>()));
         List<PartitionImage> missing = new ArrayList<>();
         for (PartitionImage partition : partitions) {
-            log(image, partition.index()).ifPresentOrElse(log -> lead(topic, log, partition), () -> missing.add(partition));
+            log(image, partition.index()).filter(log -> !log.config().remote().isEnabled() || opened.contains(log))
+                    .ifPresentOrElse(log -> lead(topic, log, partition), () -> missing.add(partition));
         }
         byName.put(image.name(), topic);
         return missing;

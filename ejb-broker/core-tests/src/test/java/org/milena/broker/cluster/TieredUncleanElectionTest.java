@@ -1,0 +1,154 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.cluster.SimBucket.Call;
+import org.milena.broker.cluster.SimBucket.Outcome;
+import org.milena.broker.testing.Logged;
+
+/**
+ * Leaders whose logs lack records that are in the bucket, or have others. In KAFKA-15241 such a leader took the tiered end for its own, and never
+ * uploaded the records below it.
+ */
+class TieredUncleanElectionTest {
+
+    private static SimTieredTopic onTwoOfThreeBrokers() {
+        return new SimTieredTopic(SimTieredTopic.start(3, Map.of()), "t").create(Map.of("unclean.leader.election.enable", "true"), List.of(1, 2));
+    }
+
+    /** Broker 2 has only the first record, and no broker leads. */
+    private static SimTieredTopic afterTheLossOfTheOnlyInSyncReplica() {
+        SimTieredTopic topic = onTwoOfThreeBrokers();
+        topic.write("a");
+        topic.cluster().node(2).kill();
+        topic.archive("b", "c");
+        topic.cluster().node(1).kill();
+        return topic;
+    }
+
+    private static void assertUnavailable(SimTieredTopic topic) {
+        topic.awaitLeader(2);
+        topic.advance(5_000);
+        assertThat(Errors.forCode(topic.fetch(1).errorCode())).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(topic.cluster().node(2).broker().remoteLogs().status(topic.partition()).orElseThrow().problem().message())
+                .contains("unavailable", "unclean election");
+    }
+
+    @Test
+    void aShorterLogContinuesAtTheTieredEnd() {
+        SimTieredTopic topic = afterTheLossOfTheOnlyInSyncReplica();
+        topic.cluster().node(2).start();
+        topic.write("d");
+        assertThat(topic.consume()).containsExactly("a", "b", "c", "d");
+        topic.cluster().node(1).start();
+        topic.awaitEmptyDisks();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anEmptyLogContinuesAtTheTieredEnd(int brokers) {
+        SimTieredTopic topic = SimTieredTopic.on(brokers, Map.of("unclean.leader.election.enable", "true"));
+        topic.archive("a", "b");
+        topic.cluster().nodes.forEach(SimNode::loseDisk);
+        topic.cluster().nodes.forEach(SimNode::start);
+        if (brokers == 1) { // A standalone broker leaves the decision to its operator.
+            assertThat(new SimAdmin(topic.cluster()).electUncleanly("t")).isEqualTo(Errors.NONE);
+        }
+        topic.write("c");
+        assertThat(topic.consume()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void theLeaderWaitsForTheBucketAlsoAfterARestart() {
+        SimTieredTopic topic = afterTheLossOfTheOnlyInSyncReplica();
+        topic.bucket().when(call -> true, Outcome.FAILS);
+        topic.cluster().node(2).start();
+        assertUnavailable(topic);
+        topic.cluster().node(2).kill();
+        topic.cluster().node(2).start();
+        assertUnavailable(topic);
+        topic.bucket().recover();
+        topic.write("d");
+        assertThat(topic.consume()).containsExactly("a", "b", "c", "d");
+    }
+
+    /** A directory that is not mounted, or a wrong URL, looks like a partition without remote records. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLeaderDoesNotBelieveAnEmptyBucket(boolean isEmptyForAll) {
+        SimTieredTopic topic = afterTheLossOfTheOnlyInSyncReplica();
+        SimBucket empty = new SimBucket(topic.cluster().world, new Random(1));
+        topic.cluster().node(3).kill();
+        topic.cluster().node(3).bucket = isEmptyForAll ? empty : topic.bucket();
+        topic.cluster().node(3).start();
+        topic.advance(10_000);
+        topic.cluster().node(2).bucket = empty;
+        topic.cluster().node(2).start();
+        assertUnavailable(topic);
+
+        for (SimNode node : topic.cluster().nodes.subList(1, 3)) {
+            node.kill();
+            node.bucket = topic.bucket();
+            node.start();
+        }
+        topic.write("d");
+        assertThat(topic.consume()).containsExactly("a", "b", "c", "d");
+    }
+
+    /** Broker 1 is replaced before its upload of offsets 0 to 2 is recorded, and broker 2 then writes other records at 1 and 2. */
+    private static SimTieredTopic withDivergedLeader() {
+        SimTieredTopic topic = onTwoOfThreeBrokers();
+        topic.write("a");
+        topic.cluster().node(2).kill();
+        topic.bucket().when(call -> call.createsManifest() && topic.manifest().number() > 0, Outcome.HELD);
+        topic.set("local.retention.ms", "20000");
+        topic.write("lost", "lost too");
+        topic.await("the upload", topic.bucket()::isHolding);
+        topic.bucket().recover();
+        topic.cluster().isolate(1);
+        topic.cluster().node(1).setStoreUnreachable(true);
+        topic.cluster().node(2).start();
+        topic.awaitLeader(2);
+        topic.bucket().when(Call::createsManifest, Outcome.FAILS);
+        topic.write("b", "c");
+        topic.bucket().release();
+        topic.await("the stale leader's deletion", () -> topic.log(1).localStartOffset() == 3);
+        topic.bucket().recover();
+        return topic;
+    }
+
+    @Test
+    void aDivergedLogCutsTheManifest() {
+        try (Logged log = new Logged("org.milena.broker.remote.HistoryCheck")) {
+            SimTieredTopic topic = withDivergedLeader();
+            String cutObject = topic.manifest().segments().get(0).key();
+            topic.await("the new leader's upload", () -> topic.log(2).localStartOffset() == 3);
+            assertThat(topic.remoteRanges()).containsExactly("0-0", "1-2");
+            assertThat(topic.bucket().objects).containsKey(cutObject);
+            assertThat(topic.consume()).containsExactly("a", "b", "c");
+            assertThat(log.messages()).singleElement().asString().contains("t-0 from offset 1 to 2 are removed");
+        }
+    }
+
+    @Test
+    void aReplicaDoesNotServeWhatWasCutFromTheManifestThatItRemembers() {
+        SimTieredTopic topic = withDivergedLeader();
+        topic.await("the new leader's upload", () -> topic.log(2).localStartOffset() == 3);
+        topic.cluster().heal();
+        topic.cluster().node(1).setStoreUnreachable(false);
+        topic.bucket().when(call -> call.caller().id == 1 && call.isManifest(), Outcome.FAILS);
+        topic.await("the old leader to follow", () -> topic.cluster().isInSync() && topic.cluster().node(1).replicas.led("t", 0) == null);
+        topic.cluster().node(2).kill();
+        topic.awaitLeader(1);
+        assertThat(SimTieredTopic.entries(topic.fetch(1))).isEmpty();
+        topic.bucket().recover();
+        assertThat(topic.consume()).containsExactly("a", "b", "c");
+    }
+}

@@ -213,7 +213,7 @@ final class ReplicationSimulation {
         tiering.beginOutage();
         awaitInSync();
         workload.awaitTailProgress(this::await);
-        tiering.repair();
+        tiering.endOutage();
         finish();
         tiering.awaitTidy(this::await);
         workload.awaitRereading(this::await);

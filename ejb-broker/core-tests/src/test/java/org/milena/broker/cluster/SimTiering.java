@@ -21,6 +21,7 @@ import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.remote.StoredManifest;
 import org.milena.broker.remote.StoredManifest.Segment;
+import org.milena.broker.replication.Partition;
 
 /**
  * Tiered storage in a {@link ReplicationSimulation}: the faults of the bucket, DeleteRecords, and the checks that compare the bucket with the
@@ -42,6 +43,7 @@ final class SimTiering {
     private final long retentionMs;
     private final long retentionBytes;
     private final Map<String, Long> counts = new TreeMap<>(Map.of("expiries", 0L, "tiered DeleteRecords", 0L));
+    private boolean isInFinalOutage;
     private final Set<String> comparedObjects = new HashSet<>();
     /** Of the uploaded records, by offset. */
     private final Map<TopicPartition, Map<Long, Long>> appendTimes = new HashMap<>();
@@ -157,6 +159,9 @@ final class SimTiering {
     /** Each replica has, on its disk or in the bucket, all its records that may not be deleted. */
     void check() {
         bucket.assertNoViolation();
+        if (isInFinalOutage && cluster.nodes.stream().flatMap(node -> node.replicas.partitions().stream()).anyMatch(Partition::awaitsRemoteLog)) {
+            repair();
+        }
         for (TopicPartition partition : PARTITIONS) {
             long deletable = history.of(partition).deletableBelow();
             long uploadedEnd = objects(partition).map(objects -> objects.manifest().endOffset()).orElse(0L);
@@ -171,11 +176,20 @@ final class SimTiering {
 
     // ---- after the faults
 
-    void beginOutage() {
-        faults.beginOutage();
+    /** Ends the outage, and counts it if it has lasted. */
+    void endOutage() {
+        counts.merge("outages with progress", isInFinalOutage ? 1L : 0L, Long::sum);
+        repair();
     }
 
-    void repair() {
+    /** It ends by itself if a leader cannot rule out that its election was unclean, which is the one reason to wait for the bucket. */
+    void beginOutage() {
+        faults.beginOutage();
+        isInFinalOutage = true;
+    }
+
+    private void repair() {
+        isInFinalOutage = false;
         faults.repair();
     }
 

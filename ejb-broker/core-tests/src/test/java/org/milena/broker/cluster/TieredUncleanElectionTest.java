@@ -79,6 +79,18 @@ class TieredUncleanElectionTest {
         assertThat(topic.consume()).containsExactly("a", "b", "c", "d");
     }
 
+    /** The new leader joins the ISR in the same change that elects it. */
+    @Test
+    void theEndOfAReassignmentIsNoUncleanElection() {
+        SimTieredTopic topic = onTwoOfThreeBrokers();
+        topic.archive("a");
+        topic.bucket().when(call -> true, Outcome.FAILS);
+        new SimAdmin(topic.cluster()).reassign("t", 3);
+        topic.awaitLeader(3);
+        topic.write("b");
+        assertThat(SimTieredTopic.entries(topic.fetch(1))).extracting(LogEntry::value).containsExactly("b");
+    }
+
     /** A directory that is not mounted, or a wrong URL, looks like a partition without remote records. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

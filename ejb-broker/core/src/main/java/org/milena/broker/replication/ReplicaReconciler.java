@@ -165,7 +165,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
             boolean isLedElsewhere = partition.leader() >= 0 && partition.leader() != self;
             if (partition.leader() == self) {
                 led.add(partition);
-                if (previous != null && previous.leaderEpoch() >= 0 && !previous.isr().contains(self) && !previous.eligible().contains(self)) {
+                if (previous != null && mayBeUnclean(previous, partition)) {
                     electedUncleanly(after, partition);
                 }
             } else if (previous != null && previous.leader() == self && (isLedElsewhere || partition.leaderEpoch() > previous.leaderEpoch())) {
@@ -187,6 +187,17 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
         if (deletesStaleLogs) {
             unassigned.forEach(partition -> deleteUnassigned(after, partition));
         }
+    }
+
+    /**
+     * A replica may also join the ISR and be elected between two images, as at the end of a reassignment. An unclean election leaves no other replica
+     * in the ISR or the ELR, and does not replace a live leader.
+     */
+    private boolean mayBeUnclean(PartitionImage previous, PartitionImage elected) {
+        boolean endsReassignment = !previous.replicas().equals(elected.replicas())
+                && image.brokers().stream().anyMatch(broker -> broker.id() == previous.leader());
+        return previous.leaderEpoch() >= 0 && !previous.isr().contains(elected.leader()) && !previous.eligible().contains(elected.leader())
+                && elected.isr().size() == 1 && elected.eligible().isEmpty() && !endsReassignment;
     }
 
     private void electedUncleanly(TopicImage topic, PartitionImage partition) {

@@ -94,6 +94,29 @@ class BucketOwnershipTest {
         assertThat(topic.consume()).containsExactly("a", "b", "c");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aClaimLeavesTheLeaderEpochsBehindThatTheOriginalHasUsedSinceTheBackup(int brokers) {
+        SimTieredTopic original = SimTieredTopic.on(brokers, Map.of());
+        original.archive("a");
+        SimCluster backup = original.cluster().backUp();
+        for (int restart = 0; restart < 5; restart++) {
+            SimNode leader = original.leaderNode();
+            leader.kill();
+            leader.start();
+            original.advance(5_000);
+        }
+        original.archive("later");
+        original.cluster().nodes.forEach(SimNode::kill);
+
+        SimTieredTopic topic = original.restoredIn(backup);
+        claim(topic);
+        topic.archive("b");
+        assertThat(topic.consume()).containsExactly("a", "later", "b");
+        assertThat(SimTieredTopic.entries(topic.fetch(2)).get(0).leaderEpoch())
+                .isGreaterThan(SimTieredTopic.entries(topic.fetch(1)).get(0).leaderEpoch());
+    }
+
     /** The object with the transaction's record was written by the original, and records the outcome that the transaction had there. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -3,10 +3,16 @@ package org.milena.broker.remote;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.BucketOwner;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.objects.ObjectContent;
 import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.objects.ObjectStoreException;
@@ -86,7 +92,27 @@ final class OwnershipRenewal {
         LOG.log(Level.WARNING, "Claiming the bucket of tiered storage, as {0}={1,number,#} requests", RemoteStorageKeys.CLAIM, claim);
         // The claim takes over the other cluster's object, so that a failure of the following steps is no different from that of any renewal.
         long next = Math.max(highest, state.generation()) + 1;
-        return renew(state, new BucketOwner(highest, token, next, "", -1, claim), highest + 1);
+        return leaveUsedEpochs().thenCompose(done -> renew(state, new BucketOwner(highest, token, next, "", -1, claim), highest + 1));
+    }
+
+    /**
+     * The other cluster may have uploaded records of later leader epochs than this one has reached. A log that continues at their end must not write
+     * in a lower epoch: followers would reject its records, and consumers would ignore its metadata as outdated.
+     */
+    private CompletableFuture<Void> leaveUsedEpochs() {
+        Map<TopicIdPartition, Integer> used = new ConcurrentHashMap<>();
+        List<CompletableFuture<Void>> loads = new ArrayList<>();
+        for (TopicImage topic : environment.image().topicsById().values()) {
+            for (int index = 0; RemoteLogManager.enablesTiering(topic) && index < topic.partitions().size(); index++) {
+                TopicIdPartition partition = new TopicIdPartition(topic.id(), index, topic.name());
+                loads.add(new ManifestStore(environment, environment.layout().partition(topic.id(), index)).load()
+                        .thenAccept(manifest -> used.put(partition, manifest.epochs().latestEpoch()))
+                        // A damaged manifest has an alert of its own, and must not keep the other partitions from being claimed.
+                        .exceptionallyCompose(error -> Errors.maybeUnwrapException(error) instanceof DamagedObjectException
+                                ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(error)));
+            }
+        }
+        return CompletableFuture.allOf(loads.toArray(CompletableFuture<?>[]::new)).thenCompose(loaded -> metadata.raiseLeaderEpochs(used));
     }
 
     /** @param base the state to store with the token. A token that is pending is used again, because its object may yet appear */

@@ -21,6 +21,7 @@ import org.milena.broker.log.RemoteLogConfig;
 import org.milena.broker.log.RemoteTier;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
@@ -91,9 +92,13 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
     }
 
     private boolean isNeeded(MetadataImage before, MetadataImage after) {
-        return after.topicsById().values().stream().map(topic -> topic.configs().get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG))
-                .anyMatch(value -> value != null && Boolean.parseBoolean(value.trim()))
+        return after.topicsById().values().stream().anyMatch(RemoteLogManager::enablesTiering)
                 || before.topicsById().isEmpty() && parts.logs().logs().stream().anyMatch(this::isTiered);
+    }
+
+    static boolean enablesTiering(TopicImage topic) {
+        String value = topic.configs().get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG);
+        return value != null && Boolean.parseBoolean(value.trim());
     }
 
     private boolean isTiered(PartitionLog log) {

@@ -15,6 +15,7 @@ import org.milena.broker.config.Proves;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.BucketOwner;
+import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.remote.RemoteProblem;
 import org.milena.broker.remote.RemoteProblem.Kind;
 
@@ -162,6 +163,19 @@ class BucketOwnershipTest {
         topic.bucket().objects.putAll(saved);
         topic.archive("a");
         assertThat(topic.problem(1)).isEmpty();
+    }
+
+    @Test
+    void aDatabaseThatLosesItsLatestCommitsNeedsNoClaim() {
+        SimTieredTopic topic = SimTieredTopic.on(3, Map.of());
+        topic.archive("a");
+        InMemoryMetadataStore standby = topic.cluster().store.copy();
+        topic.advance(2_000);
+        topic.cluster().store.goBackTo(standby);
+        topic.advance(10_000);
+        assertThat(topic.problem(1)).isEmpty();
+        topic.archive("b");
+        assertThat(topic.consume()).containsExactly("a", "b");
     }
 
     @Test

@@ -41,6 +41,7 @@ class LagSamplerTest {
     private final Map<TopicPartition, Backlog> logs = new HashMap<>(Map.of(ORDERS, log(0, 100, 100, DAY_MS), BILLS, log(0, 7, 7, DAY_MS)));
     private final List<Position> probes = new ArrayList<>();
     private List<GroupActivity> groups = List.of();
+    private boolean isDownloading;
     private final LagSampler sampler = new LagSampler(() -> CompletableFuture.completedFuture(groups), this::backlogs,
             new SkipCounter(partitions -> CompletableFuture.completedFuture(Map.of()), time), Runnable::run, time);
 
@@ -53,6 +54,8 @@ class LagSamplerTest {
         positions.stream().filter(position -> logs.containsKey(position.partition())).forEach(position ->
                 found.put(position, logs.get(position.partition())));
         positions.stream().filter(position -> position.offset() != BacklogMessages.NO_OFFSET).forEach(probes::add);
+        found.replaceAll((position, log) -> isDownloading && position.offset() != BacklogMessages.NO_OFFSET
+                ? log(log.logStartOffset(), log.highWatermark(), log.stableOffset(), BacklogMessages.UNKNOWN_AGE) : log);
         return CompletableFuture.completedFuture(found);
     }
 
@@ -143,6 +146,17 @@ class LagSamplerTest {
         sample(2, 0, at(5));
         assertThat(history().samples()).last().extracting(Sample::lag).isEqualTo(3L);
         assertThat(history().stalls()).isEmpty();
+    }
+
+    @Test
+    void aProbeThatNeedsADownloadIsRepeated() {
+        logs.put(ORDERS, log(0, 6, 5, 0));
+        isDownloading = true;
+        sample(3, 0, at(5));
+        assertThat(history().samples()).last().extracting(Sample::lag).isEqualTo(1L);
+        isDownloading = false;
+        sample(1, 0, at(5));
+        assertThat(history().samples()).last().extracting(Sample::lag).isEqualTo(0L);
     }
 
     @Test

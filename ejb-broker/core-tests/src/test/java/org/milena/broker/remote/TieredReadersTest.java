@@ -182,8 +182,12 @@ class TieredReadersTest {
         assertThat(tieredOffsets(partition)).containsExactly(20L, 19L, 20L);
         assertThat(lookUp(partition, OffsetSpec.latestTiered()).leaderEpoch()).isEqualTo(lookUp(partition, OffsetSpec.latest()).leaderEpoch());
 
+        tiered.admin().deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(20))).all().get();
+        Wait.until("the remote segments are deleted", () -> broker.broker().remoteLogs().status(partition).orElseThrow().remoteSegments() == 0);
+        assertThat(tieredOffsets(partition)).containsExactly(20L, 19L, 20L);
         tiered.admin().deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(22))).all().get();
-        assertThat(tieredOffsets(partition)).containsExactly(22L, 19L, 22L);
+        assertThat(lookUp(partition, OffsetSpec.earliestLocal()).offset()).isEqualTo(22);
+        assertThat(lookUp(partition, OffsetSpec.earliestPendingUpload()).offset()).isEqualTo(22);
     }
 
     @Test

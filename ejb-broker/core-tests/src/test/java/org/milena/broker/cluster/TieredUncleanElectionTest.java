@@ -8,6 +8,7 @@ import java.util.Random;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
@@ -136,10 +137,12 @@ class TieredUncleanElectionTest {
         return topic;
     }
 
-    @Test
-    void aDivergedLogCutsTheManifest() {
+    @ParameterizedTest
+    @EnumSource(names = {"SUCCEEDS", "RESPONSE_LOST"})
+    void aDivergedLogCutsTheManifestAndLogsThat(Outcome manifestWrites) {
         try (Logged log = new Logged("org.milena.broker.remote.HistoryCheck")) {
             SimTieredTopic topic = withDivergedLeader();
+            topic.bucket().when(Call::createsManifest, manifestWrites);
             String cutObject = topic.manifest().segments().get(0).key();
             topic.await("the new leader's upload", () -> topic.log(2).localStartOffset() == 3);
             assertThat(topic.remoteRanges()).containsExactly("0-0", "1-2");

@@ -52,6 +52,8 @@ final class HistoryCheck {
     private final RemoteLog remote;
     private final PartitionLog log;
     private final LeaderManifest leader;
+    /** The number of the manifest whose cut was last logged. */
+    private volatile long loggedCut;
 
     HistoryCheck(RemoteEnvironment environment, BucketOwnership ownership, Partition partition, RemoteLog remote, LeaderManifest leader) {
         this.environment = environment;
@@ -163,14 +165,15 @@ final class HistoryCheck {
         Manifest next = offset <= Math.max(manifest.logStartOffset(), log.logStartOffset())
                 ? manifest.emptyAt(Math.max(log.logStartOffset(), Math.min(log.localStartOffset(), manifest.logStartOffset())), dueMs)
                 : manifest.endingAt(offset, remote.tier().epochs(), dueMs);
-        return leader.write(next, generation).thenRun(() -> {
-            if (!manifest.segments().isEmpty()) {
-                LOG.log(Level.ERROR, "The remote records of {0} from offset {1,number,#} to {2,number,#} are removed from the log, because the "
-                        + "leader has other records. This follows an unclean leader election or a restore from a backup. Their objects stay "
-                        + "below {3} for 7 days", partition.topicPartition(), Math.max(offset, manifest.logStartOffset()), manifest.endOffset() - 1,
-                        remote.manifests().key(""));
-            }
-        });
+        // Logged first, because a write that fails may take effect all the same.
+        if (!manifest.segments().isEmpty() && loggedCut != manifest.number()) {
+            loggedCut = manifest.number();
+            LOG.log(Level.ERROR, "The remote records of {0} from offset {1,number,#} to {2,number,#} are removed from the log, because the "
+                    + "leader has other records. This follows an unclean leader election or a restore from a backup. Their objects stay "
+                    + "below {3} for 7 days", partition.topicPartition(), Math.max(offset, manifest.logStartOffset()), manifest.endOffset() - 1,
+                    remote.manifests().key(""));
+        }
+        return leader.write(next, generation);
     }
 
     /** @param divergence from where the log has records that were never committed, as those of a later epoch in the bucket show */

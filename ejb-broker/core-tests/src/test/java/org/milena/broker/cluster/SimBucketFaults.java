@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
 
-/** Gives the calls to a {@link SimBucket} random outcomes. The weather changes between calm, flaky, and outages for one broker or all. */
+/** Gives the calls to a {@link SimBucket} random outcomes. Their share of faults changes over time, and there are outages for one broker or all. */
 final class SimBucketFaults {
 
     private final SimCluster cluster;
     private final Random random;
     private final Map<String, Long> counts = new TreeMap<>();
     private final Set<SimNode> cutOff = new HashSet<>();
-    private int faultyPercent;
+    private int faultyPercent = 25;
 
     SimBucketFaults(SimCluster cluster) {
         this.cluster = cluster;
@@ -38,10 +38,10 @@ final class SimBucketFaults {
     void step() {
         switch (random.nextInt(50)) {
             case 0, 1, 2, 3 -> repair();
-            case 4, 5 -> faultyPercent = 5;
-            case 6, 7 -> faultyPercent = 25;
-            case 8 -> cutOff.add(cluster.randomNode());
-            case 9 -> beginOutage();
+            case 4, 5 -> faultyPercent = 10;
+            case 6, 7, 8 -> faultyPercent = 35;
+            case 9 -> cutOff.add(cluster.randomNode());
+            case 10 -> beginOutage();
             default -> { }
         }
     }

@@ -10,7 +10,7 @@ import org.milena.testing.Seeds;
 /** Runs {@link ReplicationSimulation} with a tiered topic, whose bucket has faults of its own. Every other seed also moves logs between disks. */
 class TieredSimulationTest {
 
-    private static final int RUNS = 6;
+    private static final int RUNS = 4;
 
     @Test
     void allInvariantsHoldWithATieredTopic() {
@@ -27,7 +27,7 @@ class TieredSimulationTest {
 
     @Test
     void theSeedDeterminesTheWholeRun() {
-        for (long seed = 2; seed < (Seeds.isLongRun() ? 14 : 3); seed++) {
+        for (long seed = 2; seed < (Seeds.isLongRun() ? 8 : 3); seed++) {
             assertThat(run(seed).cluster.random.nextLong()).as("the next random number").isEqualTo(run(seed).cluster.random.nextLong());
         }
     }

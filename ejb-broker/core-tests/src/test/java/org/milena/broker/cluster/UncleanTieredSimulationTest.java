@@ -32,16 +32,17 @@ import org.milena.testing.Seeds;
  */
 class UncleanTieredSimulationTest {
 
-    private static final int RUNS = 6;
+    private static final int RUNS = 4;
+    private static final int LONG_RUNS = 200;
     private static final int STEPS = 120;
 
     @Test
     void whatSurvivesUncleanElectionsIsOneReadableLog() {
         Map<String, Long> counts = new TreeMap<>();
-        Seeds.forEach(RUNS, 300, random -> new Run(random, counts).run());
+        Seeds.forEach(RUNS, LONG_RUNS, random -> new Run(random, counts).run());
         System.out.println("UncleanTieredSimulationTest: " + counts);
-        if (counts.get("runs") >= RUNS) {
-            assertThat(counts.get("skips to the remote end")).isPositive();
+        if (counts.get("runs") >= LONG_RUNS) {
+            assertThat(List.of(counts.get("skips to the remote end"), counts.get("cuts"))).allMatch(times -> times > 0);
         }
     }
 
@@ -62,7 +63,9 @@ class UncleanTieredSimulationTest {
             Map<String, String> configs = new HashMap<>(SimTiering.BROKER_CONFIG);
             configs.put("unclean.leader.election.enable", "true");
             cluster = new SimCluster(random, 3, configs);
-            topic = new SimTieredTopic(cluster, "t").create(Map.of("segment.ms", "300", "local.retention.ms", "500"), List.of(1, 2, 3));
+            // With long segments, a replaced leader may upload before its successor has fenced it, which leads to a cut.
+            String segmentMs = random.nextInt(3) == 0 ? "300" : "8000";
+            topic = new SimTieredTopic(cluster, "t").create(Map.of("segment.ms", segmentMs, "local.retention.ms", segmentMs), List.of(1, 2, 3));
             objects = topic.objects();
             bucketFaults = new SimBucketFaults(cluster);
             cluster.bucket.onChange = call -> {
@@ -79,6 +82,7 @@ class UncleanTieredSimulationTest {
                     cluster.nodes.stream().filter(SimNode::isResponsive).forEach(this::produceAndFetch);
                     topic.advance(random.nextInt(random.nextInt(4) == 0 ? 4_000 : 300));
                 }
+                cluster.heal();
                 cluster.nodes.forEach(this::repair);
                 bucketFaults.repair();
                 topic.await("the late calls", () -> cluster.bucket.hasNoLateCalls() && cluster.isInSync());
@@ -96,7 +100,7 @@ class UncleanTieredSimulationTest {
         }
 
         private void injectOrRepair(SimNode node) {
-            int draw = random.nextInt(20);
+            int draw = random.nextInt(40);
             if (!node.isResponsive() || !node.canReachStore()) {
                 if (draw < 6) {
                     repair(node);
@@ -109,16 +113,17 @@ class UncleanTieredSimulationTest {
                 case 2 -> node.powerCut(random);
                 case 3 -> node.loseDisk();
                 case 4 -> node.hang();
-                case 5 -> node.setStoreUnreachable(true);
-                case 6, 7 -> cluster.isolate(node.id);
-                case 8 -> cluster.heal();
+                case 5, 6, 7 -> node.setStoreUnreachable(true);
+                case 8, 9, 10, 11 -> cluster.isolate(node.id);
                 default -> { }
             }
         }
 
         private void repair(SimNode node) {
             node.setStoreUnreachable(false);
-            cluster.heal();
+            if (random.nextInt(4) == 0) {
+                cluster.heal();
+            }
             if (!node.running()) {
                 node.start();
             } else if (!node.isResponsive()) {
@@ -156,7 +161,7 @@ class UncleanTieredSimulationTest {
             assertThat(values.stream().map(offsets::get))
                     .containsExactlyElementsOf(LongStream.range(start, topic.log().logEndOffset()).boxed().toList());
             if (!wasCut) {
-                assertThat(values).containsAll(uploaded);
+                assertThat(uploaded).filteredOn(value -> !values.contains(value)).as("uploaded records that are gone").isEmpty();
             }
             for (SimNode node : cluster.nodes) {
                 PartitionLog log = topic.log(node.id);

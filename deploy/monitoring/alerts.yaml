@@ -111,6 +111,43 @@ groups:
           summary: "At the current rate, {{ $labels.directory }} on {{ $labels.instance }} is full within four hours."
           runbook: docs/operate/troubleshooting.md#a-disk-is-full
 
+  - name: milena-tiered-storage
+    rules:
+      - alert: MilenaTieredStorageUnavailable
+        expr: milena_remote_log_broker_problem{job=~"milena.*"} == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the bucket of tiered storage ({{ $labels.kind }}). Its disks fill up."
+          runbook: docs/operate/monitoring-tiered-storage.md#problems
+      - alert: MilenaTieredStorageDamaged
+        expr: milena_remote_log_partition_problems{job=~"milena.*", kind="damage"} > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} partitions on {{ $labels.instance }} have missing or damaged objects in the bucket."
+          runbook: docs/operate/monitoring-tiered-storage.md#problems
+      - alert: MilenaTieredPartitionsFailing
+        expr: milena_remote_log_partition_problems{job=~"milena.*", kind!="damage"} > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Tiered storage fails for {{ $value }} partitions on {{ $labels.instance }} ({{ $labels.kind }})."
+          runbook: docs/operate/monitoring-tiered-storage.md#problems
+      - alert: MilenaUploadsStalled
+        expr: |-
+          kafka_server_brokertopicmetrics_remotecopylagsegments{job=~"milena.*", topic!=""} > 0
+          and increase(kafka_server_brokertopicmetrics_remotecopybytes_total{job=~"milena.*", topic!=""}[30m]) == 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} segments of {{ $labels.topic }} on {{ $labels.instance }} wait, but nothing is uploaded."
+          runbook: docs/operate/monitoring-tiered-storage.md#the-upload-lag-grows
+
   - name: milena-clients
     rules:
       - alert: MilenaConsumerLagHigh

@@ -15,6 +15,7 @@ import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.health.TieredStorageAlerts;
 import org.milena.broker.log.FileLogManager;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metrics.BrokerMonitoring;
@@ -147,7 +148,9 @@ public final class Broker implements AutoCloseable {
         Optional<ListenerStage> listening = listeners.ifStarted();
         return new BrokerReport(metadata(), logs(), diskSpace(), () -> listening.map(stage -> stage.server().connectionCount()).orElse(0),
                 context.pulse(), listening.map(ListenerStage::self).stream().toList(),
-                partitions.ifStarted().map(stage -> stage.topology().health()).orElse(ClusterHealth.STANDALONE));
+                partitions.ifStarted().map(stage -> stage.topology().health()).orElse(ClusterHealth.STANDALONE),
+                () -> housekeeping.ifStarted().map(stage -> TieredStorageAlerts.of(stage.remoteLogs(), context.clock().millis()))
+                        .orElse(TieredStorageAlerts.NONE));
     }
 
     public FileLogManager logs() {

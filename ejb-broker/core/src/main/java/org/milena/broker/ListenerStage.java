@@ -28,7 +28,9 @@ import org.milena.broker.operation.jms.ReplyTopicCleanup;
 import org.milena.broker.operation.statistics.ActivitySources;
 import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.statistics.TopicRates;
+import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.quota.QuotaManager;
+import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.service.ClientProperties;
 import org.milena.broker.service.ServiceOperations;
 
@@ -57,8 +59,11 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         housekeeping.tasks().everySecond(rates::tick);
         QuotaManager quotas = startQuotas(context, partitions, housekeeping, apis);
         ListenerRegistry groupListeners = startGroupListeners(context, groups, housekeeping, apis);
+        RemoteLogManager remoteLogs = housekeeping.remoteLogs();
+        metrics.observe(remoteLogs, context.clock());
         StatisticsSources numbers = new StatisticsSources(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
-                quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel(), groupListeners, activity);
+                quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel(), groupListeners, activity,
+                () -> BrokerShare.of(remoteLogs, partitions.replicas(), context.clock().millis()));
         metrics.observeShares(shares.partitions()::statistics, shares.sessions()::count);
         Operations operations = context.resources()
                 .add(new Operations(apis, context.metadata()::image, access.control()::nameLimits, context.config(),
@@ -91,7 +96,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         metrics.observe(encryption);
         BrokerMonitoring monitoring = new BrokerMonitoring(new BrokerMonitoring.Parts(context.metadata(), logs.manager(), partitions.replicas(),
                 logs.diskSpace(), logs.descriptors(), metrics.latestRequests(), server, encryption::certificates, groupListeners::changes,
-                () -> CordonedLogDirs.of(context.config().get())), context.clock());
+                () -> CordonedLogDirs.of(context.config().get()), remoteLogs.totalCounters()), context.clock());
         housekeeping.tasks().everySecond(monitoring::tick);
         metrics.observe(monitoring);
         housekeeping.tasks().everySecond(operations::tick);

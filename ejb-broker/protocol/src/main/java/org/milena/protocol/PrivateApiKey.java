@@ -35,6 +35,7 @@ import org.milena.protocol.schema.ShareStatisticsSchemas;
 import org.milena.protocol.schema.StalledFollowerSchemas;
 import org.milena.protocol.schema.StatisticsSchemas;
 import org.milena.protocol.schema.ThrottledClientSchemas;
+import org.milena.protocol.schema.TieredStorageSchemas;
 import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
 import org.milena.protocol.schema.XaAdminSchemas;
 import org.milena.protocol.schema.XaBranchSchemas;
@@ -124,6 +125,8 @@ public enum PrivateApiKey {
     DESCRIBE_LISTENERS(30_123, "DescribeListeners", BROKER, new Version(ListenerSchemas.DESCRIBE_REQUEST, ListenerSchemas.DESCRIBE_RESPONSE)),
     /** Returns what groups hold in the partitions that a broker leads, and the records that the groups which it coordinates have skipped. */
     DESCRIBE_RETENTION(30_124, "DescribeRetention", BROKER, new Version(StatisticsSchemas.REQUEST, RetentionSchemas.DESCRIBE_RESPONSE)),
+    /** Returns the sizes and the upload lag of the tiered partitions that a broker leads, and its problems with tiered storage. */
+    DESCRIBE_TIERED_STORAGE(30_125, "DescribeTieredStorage", BROKER, new Version(StatisticsSchemas.REQUEST, TieredStorageSchemas.RESPONSE)),
 
     /** Returns a broker's throughput, listeners, certificates, clients or unfinished transactions. */
     DESCRIBE_BROKER_ACTIVITY(30_130, "DescribeBrokerActivity", BROKER, new Version(ActivitySchemas.REQUEST, ActivitySchemas.RESPONSE));
@@ -135,7 +138,7 @@ public enum PrivateApiKey {
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
-            RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK,
+            RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD);
     private static final PrivateApiKey[] BY_ID = indexById();

@@ -3,7 +3,7 @@ package org.milena.broker.api;
 /**
  * A problem that needs an operator although the broker is ready, in a form that a program can tell apart and translate.
  *
- * @param topics the names of the topics concerned, for display
+ * @param topics the names of the topics concerned, for display; for {@link Code#TIERED_STORAGE}, the kinds of the problems
  */
 public record HealthWarning(Code code, String topics) {
 
@@ -16,6 +16,8 @@ public record HealthWarning(Code code, String topics) {
         /** The topics have replication factor 1 in a cluster. */
         SINGLE_REPLICA,
         /** The internal topics have not been replicated yet. */
-        INTERNAL_SINGLE_REPLICA
+        INTERNAL_SINGLE_REPLICA,
+        /** Tiered storage has a problem on this broker. */
+        TIERED_STORAGE
     }
 }

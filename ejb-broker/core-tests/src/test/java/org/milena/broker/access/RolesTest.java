@@ -142,6 +142,7 @@ class RolesTest {
         all.add(new Operation(subject, "settings", Role.VIEWER, caller -> topics.settings(caller, TOPIC)));
         all.add(new Operation(subject, "summary", Role.VIEWER, caller -> topics.summary(caller, TOPIC)));
         all.add(new Operation(subject, "partitionSizes", Role.VIEWER, caller -> topics.partitionSizes(caller, TOPIC)));
+        all.add(new Operation(subject, "tieredStorage", Role.VIEWER, caller -> topics.tieredStorage(caller, NameLimits.NONE)));
         all.add(new Operation(subject, "authorizedOperations", Role.VIEWER, caller -> topics.authorizedOperations(caller, TOPIC)));
         all.add(new Operation(subject, "defaults", Role.VIEWER, topics::defaults));
         all.add(new Operation(subject, "validateSettings", Role.OPERATOR,

@@ -40,7 +40,9 @@ import org.milena.broker.config.RetentionKeys;
 import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
+import org.milena.broker.remote.RemoteLogStatus;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.Tiering;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Wait;
 
@@ -89,14 +91,19 @@ final class ExportedMetrics {
                 "ssl.keystore.location", keystore.toString(), "milena.tls.provider", "jdk", "milena.segment.cache.bytes", "0",
                 "offsets.topic.num.partitions", "1", "quota.window.num", "2", "quota.window.size.seconds", "86400",
                 "group.share.min.heartbeat.interval.ms", "50", "group.share.heartbeat.interval.ms", "50");
-        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), config)) {
+        Map<String, String> tiered = Tiering.brokerConfigs(dir.resolve("bucket"));
+        tiered.putAll(config);
+        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), tiered)) {
             use(first);
             useRetention(first);
             useShareGroup(first);
             try (EmbeddedBroker second = EmbeddedBroker.startMember(dir.resolve("2"), store.forAnother(),
-                    Map.of("node.id", "2", "milena.segment.cache.bytes", "0")); Admin admin = Admin.create(first.properties())) {
+                    Tiering.brokerConfigs(dir.resolve("bucket"), "node.id", "2", "milena.segment.cache.bytes", "0"));
+                 Admin admin = Admin.create(first.properties())) {
                 Wait.until("the second broker has joined", () -> hasBrokers(first, 2) && hasBrokers(second, 2));
-                admin.createTopics(List.of(new NewTopic("replicated", Map.of(0, List.of(2, 1))))).all().get();
+                admin.createTopics(List.of(new NewTopic("replicated", Map.of(0, List.of(2, 1))),
+                        new NewTopic("tiered", Map.of(0, List.of(1))).configs(Tiering.topicConfigs()))).all().get();
+                Wait.until("the tiered topic has figures", () -> first.broker().remoteLogs().statuses().stream().anyMatch(RemoteLogStatus::isKnown));
                 List<String> declared = namesInSources();
                 AtomicReference<ExportedMetrics> latest = new AtomicReference<>();
                 Wait.untilAsserted("every metric is exported", () -> {

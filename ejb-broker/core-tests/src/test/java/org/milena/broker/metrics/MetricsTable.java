@@ -25,7 +25,8 @@ final class MetricsTable {
     private static final List<Section> SECTIONS = List.of(
             new Section("Cluster and controller", "^kafka_controller_|^milena_metadata_"),
             new Section("Replication", "_replicamanager_|_replicafetchermanager_|^milena_replicas_"),
-            new Section("Traffic", "_brokertopicmetrics_"),
+            new Section("Traffic", "_brokertopicmetrics_(?!remote)"),
+            new Section("Tiered storage", "_brokertopicmetrics_remote|^milena_remote_log_"),
             new Section("Consumer groups", "^kafka_consumergroup_|^kafka_coordinator_group_|^milena_consumer_group_"),
             new Section("Retention that waits for groups", "^milena_retention_"),
             new Section("Share groups", "^milena_share_"),

@@ -46,6 +46,7 @@ import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.statistics.StatisticsSources;
+import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;
@@ -84,7 +85,7 @@ class AccessTest {
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
                 loops::controlExecutor, responseExecutor, loops.timer(), BrokerClock.SYSTEM,
-                new StatisticsSources(null, null, null, null, null, null, null, List::of, null, null), new NoPeers(),
+                new StatisticsSources(null, null, null, null, null, null, null, List::of, null, null, () -> BrokerShare.UNUSED), new NoPeers(),
                 broker.broker().access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()));
     }
 

@@ -53,6 +53,7 @@ import org.milena.broker.operation.statistics.StatisticsMessages;
 import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.statistics.TopicRates;
 import org.milena.broker.operation.statistics.TopicStatistics;
+import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.testing.ManualTime;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
@@ -85,8 +86,8 @@ class RemoteBrokersTest extends OperationsFixture {
         };
         Broker local = broker.broker();
         clustered = new Operations(local.apis(), this::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run, Runnable::run, time,
-                time, new StatisticsSources(local.replicas(), local.groups(), null, null, null, null, null, List::of, null, null), peers,
-                local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()));
+                time, new StatisticsSources(local.replicas(), local.groups(), null, null, null, null, null, List::of, null, null,
+                        () -> BrokerShare.UNUSED), peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()));
     }
 
     @AfterEach

@@ -29,6 +29,7 @@ import org.milena.broker.metadata.SingleReplicaTopics;
 import org.milena.broker.metadata.UnderusedBrokers;
 import org.milena.broker.network.DirectMemory;
 import org.milena.broker.network.Server;
+import org.milena.broker.remote.RemoteCounters;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.resource.DescriptorBudget;
@@ -50,7 +51,7 @@ public final class BrokerMonitoring implements Monitoring {
      */
     public record Parts(MetadataCache metadata, LogManager logs, ReplicaManager replicas, DiskSpaceGuard space, DescriptorBudget descriptors,
                         RecentRequestTimes requests, Server server, Supplier<List<Certificate>> certificates, LongSupplier listenerChanges,
-                        Supplier<Set<Path>> cordonedDirs) {
+                        Supplier<Set<Path>> cordonedDirs, RemoteCounters remote) {
     }
 
     private final Parts parts;
@@ -90,11 +91,12 @@ public final class BrokerMonitoring implements Monitoring {
     public long changes() {
         long offsetsHash = 0;
         for (Partition partition : parts.replicas.partitions()) {
-            offsetsHash += partition.log().logEndOffset() + partition.log().logStartOffset() * 31 + partition.highWatermark() * 17;
+            offsetsHash += partition.log().logEndOffset() + partition.log().logStartOffset() * 31 + partition.highWatermark() * 17
+                    + partition.log().localStartOffset() * 13;
         }
         return Objects.hash(offsetsHash, parts.metadata.image().version(), history.trafficHash(), parts.server.connectionsSoFar(),
                 parts.server.connectionCount(), parts.space.states().stream().map(DiskSpaceGuard.State::clientsMayWrite).toList(),
-                parts.listenerChanges.getAsLong(), parts.logs.futureLogs().size());
+                parts.listenerChanges.getAsLong(), parts.logs.futureLogs().size(), parts.remote.get(RemoteCounters.Event.COPY_BYTES));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -18,6 +19,7 @@ import org.milena.broker.api.LogManagement.Directory;
 import org.milena.broker.controller.config.UnknownSettings;
 import org.milena.broker.controller.recovery.LostPartitions;
 import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.health.TieredStorageAlerts;
 import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
@@ -47,11 +49,12 @@ public final class BrokerReport {
     private final Pulse pulse;
     private final List<BrokerImage> self;
     private final ClusterHealth cluster;
+    private final Supplier<TieredStorageAlerts> tiered;
 
     /** For a standalone broker. */
     public BrokerReport(MetadataCache metadata, LogManager logs, DiskSpaceGuard diskSpace, IntSupplier connections, Pulse pulse,
             List<BrokerImage> self) {
-        this(metadata, logs, diskSpace, connections, pulse, self, ClusterHealth.STANDALONE);
+        this(metadata, logs, diskSpace, connections, pulse, self, ClusterHealth.STANDALONE, () -> TieredStorageAlerts.NONE);
     }
 
     /**
@@ -59,7 +62,8 @@ public final class BrokerReport {
      * @param self        this broker, which its cluster may not know yet; empty before it listens
      */
     public BrokerReport(MetadataCache metadata, LogManager logs, DiskSpaceGuard diskSpace, IntSupplier connections, Pulse pulse,
-            List<BrokerImage> self, ClusterHealth cluster) {
+            List<BrokerImage> self, ClusterHealth cluster, Supplier<TieredStorageAlerts> tiered) {
+        this.tiered = tiered;
         this.cluster = cluster;
         this.metadata = metadata;
         this.logs = logs;
@@ -98,7 +102,7 @@ public final class BrokerReport {
         return refusals.isEmpty() ? Check.up(Map.of()) : Check.down(String.join("; ", refusals));
     }
 
-    /** Neither topics that are held nor those with one copy make the broker unready; an operator must see them all the same. */
+    /** Held topics, those with one replica and problems of tiered storage leave the broker ready; an operator must see them all the same. */
     private Check topics() {
         Map<String, String> details = new TreeMap<>();
         List<HealthWarning> warnings = new ArrayList<>();
@@ -123,6 +127,11 @@ public final class BrokerReport {
         if (!own.isEmpty()) {
             details.put("internal topics on one broker until they are replicated", String.join(", ", own));
             warnings.add(new HealthWarning(Code.INTERNAL_SINGLE_REPLICA, String.join(", ", own)));
+        }
+        String problems = tiered.get().summary();
+        if (!problems.isEmpty()) {
+            details.put("tiered storage has problems", problems + ". The console and the log name the cause");
+            warnings.add(new HealthWarning(Code.TIERED_STORAGE, problems));
         }
         return new Check(true, details, List.copyOf(warnings));
     }

@@ -57,6 +57,7 @@ import org.milena.broker.operation.statistics.StalledMessages;
 import org.milena.broker.operation.statistics.StatisticsMessages;
 import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.statistics.TopicStatistics;
+import org.milena.broker.operation.tiered.TieredStorageReport;
 import org.milena.broker.operation.topic.TopicRequests;
 import org.milena.broker.operation.transaction.TransactionActivity;
 import org.milena.broker.operation.transaction.TransactionRequests;
@@ -103,6 +104,7 @@ public final class Operations implements AutoCloseable {
     private final LagHistories lagHistories;
     private final GroupListeners listeners;
     private final ClusterActivity activity;
+    private final TieredStorageReport tiered;
 
     /**
      * @param registry         the APIs that serve clients
@@ -128,7 +130,8 @@ public final class Operations implements AutoCloseable {
                 new CoordinatedShareGroups(sources.groups(), responseExecutor, localBroker::delay, metadata, clock);
         this.lagCache = new GroupLagCache(metadata, sources.groups(), coordinatedShares, sources.replicas(), responseExecutor, localBroker::delay,
                 clock, peerStatistics);
-        Overviews overviews = new Overviews(metadata, sources, lagCache);
+        this.tiered = new TieredStorageReport(nodeId, metadata, sources.tiered(), peerStatistics, clock);
+        Overviews overviews = new Overviews(metadata, sources, lagCache, tiered);
         // Plans and their callers' callbacks must not run on the thread that reads the metadata.
         Supplier<CompletableFuture<Set<Integer>>> cordoned = () -> cordonedBrokers.get().whenCompleteAsync((ids, error) -> { }, responseExecutor);
         this.topics = new TopicRequests(router, overviews, config, cordoned);
@@ -173,6 +176,7 @@ public final class Operations implements AutoCloseable {
         registry.register(api(PrivateApiKey.RETENTION_OFFSETS, request -> retentionOffsets.respond(request)));
         registry.register(api(PrivateApiKey.DESCRIBE_RETENTION, () ->
                 CompletableFuture.supplyAsync(() -> RetentionMessages.response(retention.local()), responseExecutor)));
+        registry.register(api(PrivateApiKey.DESCRIBE_TIERED_STORAGE, () -> CompletableFuture.supplyAsync(tiered::respond, responseExecutor)));
         registry.register(api(PrivateApiKey.DESCRIBE_LAG_HISTORY, request ->
                 CompletableFuture.supplyAsync(() -> lagHistories.respond(request), responseExecutor)));
         registry.register(api(PrivateApiKey.SHARE_GROUP_STATISTICS, request -> shareStatistics.respond(request)));

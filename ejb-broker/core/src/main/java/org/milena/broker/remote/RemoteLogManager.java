@@ -176,6 +176,13 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
         return Stream.of(renewals.problem(), ownership.problem(), cleanups.problem()).filter(Objects::nonNull).findFirst();
     }
 
+    /** The problem of each replica that has one. Cheaper than {@link #statuses}. */
+    public Map<TopicPartition, RemoteProblem> partitionProblems() {
+        Map<TopicPartition, RemoteProblem> problems = new LinkedHashMap<>();
+        replicas.forEach((name, replica) -> Optional.ofNullable(replica.problem()).ifPresent(problem -> problems.put(name, problem)));
+        return problems;
+    }
+
     /** Empty unless this broker has a tiered replica of the partition. */
     public Optional<RemoteLogStatus> status(TopicPartition partition) {
         return Optional.ofNullable(replicas.get(partition)).map(RemoteReplica::status);

@@ -139,12 +139,14 @@ final class RemoteReplica {
     /** Any thread. */
     RemoteLogStatus status() {
         Manifest manifest = remote.manifests().known();
-        if (manifest == null) {
-            return new RemoteLogStatus(log.topicPartition(), leader != null, false, 0, 0, 0, 0, 0, problem());
+        if (manifest == null || leader != null && !remote.isManifestCurrent()) {
+            return new RemoteLogStatus(log.topicPartition(), leader != null, false, 0, 0, 0, 0, 0, 0, problem());
         }
         RemoteTier.Backlog lag = log.config().remote().mode() == RemoteLogConfig.Mode.COPY ? remote.tier().backlog(manifest.endOffset())
                 : new RemoteTier.Backlog(0, 0, -1);
+        long remoteOnlyBytes = manifest.segments().stream().limit(manifest.indexOf(log.localStartOffset())).mapToLong(RemoteSegment::recordBytes)
+                .sum();
         return new RemoteLogStatus(log.topicPartition(), leader != null, true, manifest.recordBytes(), manifest.segments().size(), lag.bytes(),
-                lag.segments(), manifest.garbage().size(), problem());
+                lag.segments(), manifest.garbage().size(), remoteOnlyBytes, problem());
     }
 }

@@ -20,6 +20,7 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.Setting;
+import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicQuery;
 
@@ -110,6 +111,11 @@ public class TopicOperationsBean implements TopicOperations {
     @Override
     public CompletionStage<Map<Integer, Long>> partitionSizes(Caller caller, String topic) {
         return operations.partitionSizes(caller, topic);
+    }
+
+    @Override
+    public CompletionStage<TieredStorageStatus> tieredStorage(Caller caller, NameLimits limits) {
+        return operations.tieredStorage(caller, limits);
     }
 
     @Override

@@ -26,6 +26,15 @@ public interface TopicOperations {
         return unsupported("partitionSizes");
     }
 
+    /**
+     * Returns the sizes, the upload lag and the problems of tiered storage on all brokers. The result may be cached for two seconds.
+     *
+     * @param limits narrows the topics that the caller may see. The problems of whole brokers are always included
+     */
+    default CompletionStage<TieredStorageStatus> tieredStorage(Caller caller, NameLimits limits) {
+        return unsupported("tieredStorage");
+    }
+
     /** Returns the ACL operations that the caller may perform on a topic, by Kafka's names, such as {@code DELETE} and {@code ALTER_CONFIGS}. */
     default CompletionStage<Set<String>> authorizedOperations(Caller caller, String topic) {
         return unsupported("authorizedOperations");
@@ -109,7 +118,7 @@ public interface TopicOperations {
      *
      * @param partitions the number of partitions
      * @param withoutLeader the number of offline partitions
-     * @param bytes the stored size of all partitions
+     * @param bytes the size of all partitions on their leaders' disks; see {@link #totalBytes}
      * @param recordsPerSecond messages in per second, averaged over about 30 seconds
      * @param bytesPerSecond bytes in per second, averaged over the same period
      * @param retention null if the topic has no leader to report it
@@ -121,10 +130,11 @@ public interface TopicOperations {
      *     records and offsets that compaction has removed. -1 while the offsets of a partition are unavailable
      * @param replicationFactor the lowest replica count of any partition, excluding replicas that a reassignment is adding; -1 if unknown
      * @param underReplicated the number of partitions that have a leader and fewer in-sync replicas than replicas
+     * @param tiered the local and remote size and the upload lag; null unless the topic uses tiered storage
      */
     record TopicOverview(String name, String id, boolean internal, int partitions, int withoutLeader, long bytes, double recordsPerSecond,
                          double bytesPerSecond, Retention retention, long lag, List<Reader> readers, int readerCount, long messages,
-                         int replicationFactor, int underReplicated) {
+                         int replicationFactor, int underReplicated, TieredStorageStatus.Usage tiered) {
 
         public static final int MAX_READERS = 10;
 
@@ -132,11 +142,30 @@ public interface TopicOperations {
             readers = List.copyOf(readers);
         }
 
+        /** Creates the overview of a topic without tiered storage. */
+        public TopicOverview(String name, String id, boolean internal, int partitions, int withoutLeader, long bytes, double recordsPerSecond,
+                             double bytesPerSecond, Retention retention, long lag, List<Reader> readers, int readerCount, long messages,
+                             int replicationFactor, int underReplicated) {
+            this(name, id, internal, partitions, withoutLeader, bytes, recordsPerSecond, bytesPerSecond, retention, lag, readers, readerCount,
+                    messages, replicationFactor, underReplicated, null);
+        }
+
         /** Creates an overview whose message count and replication factor are unknown, with no under-replicated partitions. */
         public TopicOverview(String name, String id, boolean internal, int partitions, int withoutLeader, long bytes, double recordsPerSecond,
                              double bytesPerSecond, Retention retention, long lag, List<Reader> readers, int readerCount) {
             this(name, id, internal, partitions, withoutLeader, bytes, recordsPerSecond, bytesPerSecond, retention, lag, readers, readerCount,
                     -1, -1, 0);
+        }
+
+        /** Returns a copy with another {@link #tiered}. */
+        public TopicOverview withTiered(TieredStorageStatus.Usage usage) {
+            return new TopicOverview(name, id, internal, partitions, withoutLeader, bytes, recordsPerSecond, bytesPerSecond, retention, lag, readers,
+                    readerCount, messages, replicationFactor, underReplicated, usage);
+        }
+
+        /** The size including the records that are only in remote storage; -1 if theirs is unknown. */
+        public long totalBytes() {
+            return tiered == null ? bytes : tiered.totalBytes();
         }
     }
 

@@ -72,6 +72,7 @@ import org.milena.broker.operation.statistics.ActivityResponse.Part;
 import org.milena.broker.operation.statistics.ActivitySources;
 import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.statistics.StatisticsSources;
+import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.testing.ManualTime;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.testing.UnsyncedDisk;
@@ -367,7 +368,7 @@ class ClusterActivityTest {
         };
         Broker local = broker(1);
         StatisticsSources sources = new StatisticsSources(local.replicas(), local.groups(), null, () -> members, null, null, null, List::of, null,
-                new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()));
+                new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()), () -> BrokerShare.UNUSED);
         Operations operations = new Operations(local.apis(), local.metadata()::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run,
                 Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()));
         resources.add(operations);

@@ -34,6 +34,7 @@ import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.Server;
 import org.milena.broker.network.tls.TlsListeners;
 import org.milena.broker.quota.QuotaManager;
+import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.replication.TopicMetrics;
@@ -134,6 +135,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     public void observe(SegmentCache cache) {
         registry.register(new CacheMetrics(cache));
+    }
+
+    public void observe(RemoteLogManager remoteLogs, BrokerClock clock) {
+        registry.register(new TieredStorageMetrics(remoteLogs, clock));
     }
 
     public void observe(QuotaManager quotas) {

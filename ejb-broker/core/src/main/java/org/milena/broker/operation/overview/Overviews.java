@@ -12,6 +12,7 @@ import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations.Follower;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
@@ -21,6 +22,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.statistics.TopicStatistics;
+import org.milena.broker.operation.tiered.TieredStorageReport;
 
 /**
  * Builds the console's topic and group overviews from memory, because the cost of Kafka requests would grow with the number of topics and groups.
@@ -31,22 +33,30 @@ public final class Overviews {
     private final Supplier<MetadataImage> metadata;
     private final StatisticsSources sources;
     private final GroupLagCache lagCache;
+    private final TieredStorageReport tiered;
     private volatile TopicTable table;
 
-    public Overviews(Supplier<MetadataImage> metadata, StatisticsSources sources, GroupLagCache lagCache) {
+    public Overviews(Supplier<MetadataImage> metadata, StatisticsSources sources, GroupLagCache lagCache, TieredStorageReport tiered) {
         this.metadata = metadata;
         this.sources = sources;
         this.lagCache = lagCache;
+        this.tiered = tiered;
     }
 
     public CompletionStage<Page<TopicOverview>> topics(TopicQuery query, NameLimits limits) {
-        return Failures.wrap("Topics can't be listed", () -> lagCache.snapshot().thenApply(snapshot -> table(snapshot).page(query, limits)));
+        return Failures.wrap("Topics can't be listed", () -> lagCache.snapshot().thenApply(snapshot -> table(snapshot).page(query, limits))
+                .thenCompose(page -> tiered.complete(page.entries()).thenApply(entries -> new Page<>(entries, page.total()))));
     }
 
     /** Returns the overview of one topic with all its consumer groups, without building the table of all topics. */
     public CompletableFuture<TopicOverview> topic(TopicImage topic, NameLimits limits) {
         return lagCache.snapshot().thenApply(snapshot ->
-                new TopicFigures(snapshot, sources.replicas(), sources.rates()).overview(topic, limits, Integer.MAX_VALUE));
+                new TopicFigures(snapshot, sources.replicas(), sources.rates()).overview(topic, limits, Integer.MAX_VALUE))
+                .thenCompose(overview -> tiered.complete(List.of(overview))).thenApply(overviews -> overviews.get(0));
+    }
+
+    public CompletableFuture<TieredStorageStatus> tieredStorage(NameLimits limits) {
+        return tiered.status(limits.topics());
     }
 
     /**

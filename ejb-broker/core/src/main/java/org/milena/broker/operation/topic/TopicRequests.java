@@ -34,6 +34,7 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.Setting;
+import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.broker.config.BrokerConfig;
@@ -88,6 +89,11 @@ public final class TopicRequests implements TopicOperations {
         return Failures.wrap("Cannot read the partition sizes of topic " + topic,
                 () -> checkVisible(caller, List.of(topic))
                 .thenCompose(visible -> ReplicaSizes.fetchFromLeaders(router, caller, router.topic(topic))));
+    }
+
+    @Override
+    public CompletionStage<TieredStorageStatus> tieredStorage(Caller caller, NameLimits limits) {
+        return Failures.wrap("Cannot describe tiered storage", () -> overviews.tieredStorage(router.limits(caller).and(limits)));
     }
 
     @Override

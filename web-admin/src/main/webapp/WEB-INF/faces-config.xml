@@ -13,6 +13,7 @@
     <resource-bundle><base-name>org.milena.web.text.Common</base-name><var>text</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Overview</base-name><var>overviewText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Topics</base-name><var>topicsText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Tiered</base-name><var>tieredText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Settings</base-name><var>settingsText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Messages</base-name><var>messagesText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Schemas</base-name><var>schemasText</var></resource-bundle>

@@ -114,6 +114,7 @@ public class HealthPage {
             case REMOTE_RECORDS_MISSING -> Texts.of("Health", "topics.remote", warning.topics());
             case SINGLE_REPLICA -> Texts.of("Health", "topics.single", warning.topics());
             case INTERNAL_SINGLE_REPLICA -> Texts.of("Health", "topics.internal", warning.topics());
+            case TIERED_STORAGE -> Texts.of("Tiered", "health", warning.topics());
         };
     }
 

@@ -28,6 +28,8 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.MissingBroker;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RetentionStatus;
+import org.milena.broker.api.operation.TieredStorageStatus;
+import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
 import org.milena.web.cluster.ClusterView;
@@ -82,6 +84,8 @@ public class Attention {
     @EJB
     private GroupOperations groups;
 
+    @EJB
+    private TopicOperations topics;
     @Inject
     private CurrentUser me;
 
@@ -137,6 +141,7 @@ public class Attention {
         CompletionStage<ClusterTransactions> transactions = clusterMonitoring.transactions(me.caller(), OLDEST_TRANSACTIONS);
         CompletionStage<Troubles> troubles = groups.troubles(me.caller(), me.limits());
         CompletionStage<RetentionStatus> retention = groups.retention(me.caller(), me.limits());
+        CompletionStage<TieredStorageStatus> tiered = topics.tieredStorage(me.caller(), me.limits());
         List<Point> problems = new ArrayList<>();
         Totals totals = monitoring.totals();
         checks().forEach((name, check) -> {
@@ -150,6 +155,8 @@ public class Attention {
         ReplicationPoints replication = new ReplicationPoints(CurrentUrl.ofPath("brokers"), topic -> CurrentUrl.of("topic", "name", topic));
         runCheck(problems, () -> problems.addAll(replication.of(cluster.replication())));
         totals.disks().forEach(disk -> addDisk(problems, disk));
+        runCheck(problems, () -> problems.addAll(new TieredStoragePoints(CurrentUrl.ofPath("brokers") + "#tiered",
+                topic -> CurrentUrl.of("topic", "name", topic) + "#tiered").of(Await.result(tiered))));
         problems.addAll(CertificatePoints.of(view.getCertificates(), Instant.now(), CurrentUrl.ofPath("brokers") + "#certificates"));
         runCheck(problems, () -> addTransactions(problems, Await.result(transactions)));
         runCheck(problems, () -> cluster.await(troubles).ifPresentOrElse(found -> addGroups(problems, found),

@@ -14,16 +14,18 @@ import java.util.function.Function;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.ClusterActivityView;
 import org.milena.web.rest.view.ClusterConnectionPageView;
 import org.milena.web.rest.view.ConnectionView;
 import org.milena.web.rest.view.Listed;
+import org.milena.web.rest.view.TieredStorageView;
 import org.milena.web.rest.view.UnfinishedTransactionPageView;
 import org.milena.web.rest.view.UnfinishedTransactionView;
 import org.milena.web.security.ClientConnections;
 
-/** The throughput, listeners, certificates, clients and unfinished transactions of all brokers. Each response names the brokers that it lacks. */
+/** The activity, clients, unfinished transactions and tiered storage of all brokers. Each response names the brokers that it lacks. */
 @Path("cluster")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -31,6 +33,8 @@ public class ClusterResource {
 
     @EJB
     private ClusterMonitoring cluster;
+    @EJB
+    private TopicOperations topics;
     @Inject
     private CurrentUser me;
     @Inject
@@ -40,6 +44,12 @@ public class ClusterResource {
     @Path("activity")
     public CompletionStage<ClusterActivityView> activity() {
         return replies.respond(cluster.summaries(me.caller()), ClusterActivityView::of);
+    }
+
+    @GET
+    @Path("tiered-storage")
+    public CompletionStage<TieredStorageView> tieredStorage() {
+        return replies.respond(topics.tieredStorage(me.caller(), me.limits()), TieredStorageView::ofCluster);
     }
 
     @GET

@@ -40,6 +40,7 @@ import org.milena.web.rest.view.PartitionView;
 import org.milena.web.rest.view.PartitionCountInput;
 import org.milena.web.rest.view.SettingView;
 import org.milena.web.rest.view.SettingsInput;
+import org.milena.web.rest.view.TieredStorageView;
 import org.milena.web.rest.view.TopicSummary;
 import org.milena.web.rest.view.TopicView;
 
@@ -114,6 +115,16 @@ public class TopicResource {
         Caller caller = me.caller();
         NameLimits limits = me.limits().and(new NameLimits(topic::equals, group -> true));
         return replies.respond(topics.describe(caller, topic).thenCompose(exists -> groups.retention(caller, limits)), HeldRecordsView::of);
+    }
+
+    /** Like {@link #retention}, it fails for a topic that is missing or hidden. */
+    @GET
+    @Path("{topic}/tiered-storage")
+    public CompletionStage<TieredStorageView> tieredStorage(@PathParam("topic") String topic) {
+        Caller caller = me.caller();
+        NameLimits limits = me.limits().and(new NameLimits(topic::equals, group -> true));
+        return replies.respond(topics.describe(caller, topic).thenCompose(exists -> topics.tieredStorage(caller, limits)),
+                TieredStorageView::ofTopic);
     }
 
     @GET

@@ -36,7 +36,7 @@ public final class ConfigValues {
 
     private static final String MAX = String.valueOf(Long.MAX_VALUE);
     /** -1 removes the limit of these configs. */
-    private static final Pattern RETENTION = Pattern.compile("(log\\.)?retention\\.(ms|minutes|hours|bytes)");
+    private static final Pattern RETENTION = Pattern.compile("(log\\.)?(local\\.)?retention\\.(ms|minutes|hours|bytes)");
     /** The largest long removes the limit of these configs. */
     private static final Pattern UNLIMITED_AT_MAX = Pattern.compile("(log\\.)?flush\\.(interval\\.)?(ms|messages)|.*max\\.compaction\\.lag\\.ms"
             + "|.*timestamp\\.(before|after)\\.max\\.ms|.*\\.(bytes\\.per\\.second|throttled\\.rate)");
@@ -105,6 +105,9 @@ public final class ConfigValues {
         }
         Unit unit = Unit.of(name);
         boolean retention = RETENTION.matcher(name).matches();
+        if (retention && name.contains("local.") && value.equals("-2")) {
+            return Texts.of("Settings", "same.as", name.replace("local.", ""));
+        }
         if (retention && value.equals("-1") || value.equals(MAX) && (retention || UNLIMITED_AT_MAX.matcher(name).matches())) {
             return Texts.of("Settings", retention && unit.isTime() ? "forever" : "unlimited");
         }

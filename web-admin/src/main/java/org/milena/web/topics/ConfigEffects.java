@@ -48,6 +48,7 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
         TopicOverview summary = Await.result(topics.summary(caller, topic));
         List<String> effects = new ArrayList<>(ConfigWarnings.ofTopic(name, value, summary.replicationFactor()));
         effects.addAll(ofJms(name, value));
+        effects.addAll(TieredEffects.of(name, after, summary.tiered()));
         if (policyBefore.contains("compact") != after.get(POLICY).contains("compact")) {
             effects.add(Texts.of("Topics", value.contains("compact") ? "effect.compact" : "effect.uncompact"));
         }
@@ -102,15 +103,16 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
      * @param segment the largest size of a segment
      */
     static String ofSize(TopicOverview topic, long limit, long segment) {
-        if (topic.messages() < 0) {
+        long bytes = topic.totalBytes();
+        if (topic.messages() < 0 || bytes < 0) {
             return Texts.of("Topics", "effect.unknown");
-        } else if (topic.bytes() <= limit) {
+        } else if (bytes <= limit) {
             return Texts.of("Topics", "effect.size.nothing");
         } else if (limit == 0) {
             return Texts.of("Topics", "effect.size.all");
-        } else if (topic.bytes() / topic.partitions() <= limit + segment) {
+        } else if (bytes / topic.partitions() <= limit + segment) {
             return Texts.of("Topics", "effect.size.maybe", Format.bytes(segment));
         }
-        return Texts.of("Topics", "effect.size", Format.bytes(topic.bytes() - topic.partitions() * (limit + segment)), Format.bytes(segment));
+        return Texts.of("Topics", "effect.size", Format.bytes(bytes - topic.partitions() * (limit + segment)), Format.bytes(segment));
     }
 }

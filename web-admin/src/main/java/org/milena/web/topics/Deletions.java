@@ -68,8 +68,8 @@ public record Deletions(TopicOperations topics, RecordOperations records, Caller
 
     /** What the deletion of the topic affects. */
     static String contents(TopicOverview topic) {
-        return Texts.of("Topics", "delete.contents", Format.count(topic.partitions()), Format.count(topic.messages()), Format.bytes(topic.bytes()),
-                Format.count(topic.readerCount()));
+        return Texts.of("Topics", "delete.contents", Format.count(topic.partitions()), Format.count(topic.messages()),
+                Format.bytes(topic.totalBytes()), Format.count(topic.readerCount()));
     }
 
     /** All messages that the topic has now. */

@@ -19,7 +19,7 @@ public class InputEcho {
 
     private Result result;
 
-    /** The parameter {@code field} is {@code time}, {@code size} or {@code others} of the new topic's form, or the name of a config. */
+    /** The parameter {@code field} is the id of a field of the new topic's form, such as {@code time}, or the name of a config. */
     public Result getResult() {
         if (result == null) {
             result = echo(Objects.requireNonNullElse(Faces.getRequestParameter("field"), ""),
@@ -33,6 +33,8 @@ public class InputEcho {
             return new Result(Amounts.normalized(text).isEmpty() ? "" : switch (field) {
                 case "time" -> ConfigValues.assignment(ConfigEffects.TIME, NewTopicForm.retention(ConfigEffects.TIME, text));
                 case "size" -> ConfigValues.assignment(ConfigEffects.SIZE, NewTopicForm.retention(ConfigEffects.SIZE, text));
+                case "localTime" -> ConfigValues.assignment(TieredEffects.LOCAL_TIME, NewTopicForm.retention(TieredEffects.LOCAL_TIME, text));
+                case "localSize" -> ConfigValues.assignment(TieredEffects.LOCAL_SIZE, NewTopicForm.retention(TieredEffects.LOCAL_SIZE, text));
                 case "others" -> NewTopicForm.describe(ConfigLines.parse(text));
                 default -> ConfigValues.assignment(field, ConfigValues.parse(field, null, text));
             }, false);

@@ -61,6 +61,9 @@ public class NewTopicForm {
     private String policy = "";
     private String time = "";
     private String size = "";
+    private boolean tiered;
+    private String localTime = "";
+    private String localSize = "";
     private String others = "";
 
     public void load() {
@@ -95,6 +98,11 @@ public class NewTopicForm {
         }
         time = takeRetention(remaining, TIME);
         size = takeRetention(remaining, SIZE);
+        tiered = remaining.remove(TieredEffects.ENABLE, "true");
+        if (tiered) { // otherwise the form may lack these fields
+            localTime = takeRetention(remaining, TieredEffects.LOCAL_TIME);
+            localSize = takeRetention(remaining, TieredEffects.LOCAL_SIZE);
+        }
         others = remaining.entrySet().stream().map(config -> config.getKey() + "=" + config.getValue()).collect(Collectors.joining("\n"));
     }
 
@@ -104,7 +112,8 @@ public class NewTopicForm {
             return "";
         }
         long value = Long.parseLong(configs.remove(name));
-        return value < 0 ? ConfigValues.inWords(name, "-1") : name.equals(TIME) ? Amounts.formatExactDuration(value) : Amounts.formatExactSize(value);
+        return value < 0 ? ConfigValues.inWords(name, "-1")
+                : name.endsWith(TIME) ? Amounts.formatExactDuration(value) : Amounts.formatExactSize(value);
     }
 
     public void create() {
@@ -141,6 +150,10 @@ public class NewTopicForm {
         if (!deletes && (configs.containsKey(TIME) || configs.containsKey(SIZE))) {
             warnings.add(Texts.of("Topics", "effect.ignored"));
         }
+        if (!TieredEffects.isSet(configs, TieredEffects.ENABLE)
+                && (configs.containsKey(TieredEffects.LOCAL_TIME) || configs.containsKey(TieredEffects.LOCAL_SIZE))) {
+            warnings.add(Texts.of("Tiered", "effect.local.ignored"));
+        }
         Map<String, String> checked = new TreeMap<>(configs);
         checked.putIfAbsent(ConfigWarnings.MIN_ISR, defaults.configs().get(ConfigWarnings.MIN_ISR));
         int factor = replicas < 0 ? defaults.replicationFactor() : replicas;
@@ -154,17 +167,24 @@ public class NewTopicForm {
         if (!policy.isEmpty()) {
             ConfigLines.add(configs, POLICY, policy);
         }
-        if (!Amounts.normalized(time).isEmpty()) {
-            ConfigLines.add(configs, TIME, retention(TIME, time));
+        addRetention(configs, TIME, time);
+        addRetention(configs, SIZE, size);
+        if (tiered) {
+            ConfigLines.add(configs, TieredEffects.ENABLE, "true");
         }
-        if (!Amounts.normalized(size).isEmpty()) {
-            ConfigLines.add(configs, SIZE, retention(SIZE, size));
-        }
+        addRetention(configs, TieredEffects.LOCAL_TIME, localTime);
+        addRetention(configs, TieredEffects.LOCAL_SIZE, localSize);
         return configs;
     }
 
+    private static void addRetention(Map<String, String> configs, String name, String input) {
+        if (!Amounts.normalized(input).isEmpty()) {
+            ConfigLines.add(configs, name, retention(name, input));
+        }
+    }
+
     /**
-     * Parses the input for {@code retention.ms} or {@code retention.bytes} into a config value. This form has no preview, so it is stricter than the
+     * Parses the input for a total or local retention limit into a config value. This form has no preview, so it is stricter than the
      * config page: {@code 7} is rejected instead of being read as 7 ms.
      */
     static String retention(String name, String input) {
@@ -172,7 +192,7 @@ public class NewTopicForm {
             return "-1";
         }
         try {
-            return String.valueOf(name.equals(TIME) ? Amounts.parseDurationMs(input) : Amounts.parseBytes(input));
+            return String.valueOf(name.endsWith(TIME) ? Amounts.parseDurationMs(input) : Amounts.parseBytes(input));
         } catch (InputException e) {
             throw new InputException(name + ": " + e.getMessage());
         }
@@ -265,6 +285,32 @@ public class NewTopicForm {
 
     public void setSize(String size) {
         this.size = size;
+    }
+
+    public boolean isTiered() {
+        return tiered;
+    }
+
+    public void setTiered(boolean tiered) {
+        this.tiered = tiered;
+    }
+
+    /** Returns {@code local.retention.ms} as the user entered it. */
+    public String getLocalTime() {
+        return localTime;
+    }
+
+    public void setLocalTime(String localTime) {
+        this.localTime = localTime;
+    }
+
+    /** Returns {@code local.retention.bytes} as the user entered it. */
+    public String getLocalSize() {
+        return localSize;
+    }
+
+    public void setLocalSize(String localSize) {
+        this.localSize = localSize;
     }
 
     /** Returns the configs that have no dedicated field, as {@code name=value} lines. */

@@ -60,7 +60,7 @@ public class DeadLetterTopics {
      * progress of replays as the offsets of a consumer group. So records may be waiting if that group has a lag or does not exist.
      */
     public boolean isWaiting(TopicOverview topic) {
-        return topic.bytes() > 0 && topic.readers().stream().filter(reader -> reader.group().equals(ReplayMarks.group(topic.name())))
+        return topic.totalBytes() != 0 && topic.readers().stream().filter(reader -> reader.group().equals(ReplayMarks.group(topic.name())))
                 .mapToLong(Reader::lag).allMatch(lag -> lag > 0);
     }
 }

@@ -3,7 +3,9 @@ package org.milena.web.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.api.operation.TieredStorageStatus.Usage;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 
 /** The estimate of what a size limit deletes. */
@@ -32,6 +34,25 @@ class ConfigEffectsTest {
         assertThat(ConfigEffects.ofSize(topic(10 * MB, 9), 10 * MB, MB)).contains("deletes nothing");
         assertThat(ConfigEffects.ofSize(topic(29 * MB, 9), 10 * MB, MB)).as("one partition may hold nearly all").startsWith("Messages may be");
         assertThat(ConfigEffects.ofSize(topic(0, -1), 10 * MB, MB)).startsWith("A partition is unavailable");
+    }
+
+    @Test
+    void theSizeOfATieredTopicIncludesItsRemoteMessages() {
+        TopicOverview tiered = topic(3 * MB, 9).withTiered(new Usage(3 * MB, 360 * MB, 362 * MB, 0, 0));
+        assertThat(ConfigEffects.ofSize(tiered, 10 * MB, 100 * MB)).startsWith("At least 32 MB will be deleted");
+        assertThat(Deletions.contents(tiered)).contains("362 MB");
+        assertThat(ConfigEffects.ofSize(tiered.withTiered(new Usage(3 * MB, -1, -1, -1, -1)), 10 * MB, MB)).contains("unknown");
+    }
+
+    @Test
+    void disablingTieredStorageWarnsOfWhatItDeletes() {
+        String flag = "remote.log.delete.on.disable";
+        Usage usage = new Usage(3 * MB, 360 * MB, 362 * MB, 0, 0);
+        Map<String, String> disabled = Map.of(TieredEffects.ENABLE, "false", flag, "true");
+        assertThat(TieredEffects.of(flag, Map.of(TieredEffects.ENABLE, "true", flag, "true"), usage).get(0)).startsWith("Nothing is deleted now");
+        assertThat(TieredEffects.of(TieredEffects.ENABLE, disabled, usage).get(0)).contains("at least 359 MB, will be deleted permanently");
+        assertThat(TieredEffects.of(flag, disabled, Usage.UNKNOWN).get(0)).contains("deleted permanently", "unknown");
+        assertThat(TieredEffects.of(flag, disabled, null)).as("a topic without remote messages").isEmpty();
     }
 
     private static TopicOverview topic(long bytes, long messages) {

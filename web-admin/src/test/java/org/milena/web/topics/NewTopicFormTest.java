@@ -24,6 +24,21 @@ class NewTopicFormTest {
     }
 
     @Test
+    void tieredStorageHasItsOwnFields() {
+        form.setTiered(true);
+        form.setLocalTime("1 h");
+        form.setLocalSize("unlimited");
+        Map<String, String> configs = Map.of("remote.storage.enable", "true", "local.retention.ms", "3600000", "local.retention.bytes", "-1");
+        assertThat(form.configs()).isEqualTo(configs);
+
+        NewTopicForm clone = new NewTopicForm();
+        clone.fill(configs);
+        assertThat(clone.getOthers()).isEmpty();
+        assertThat(clone.configs()).isEqualTo(configs);
+        assertThat(NewTopicForm.describe(Map.of("local.retention.ms", "-2"))).isEqualTo("local.retention.ms = -2 (same as retention.ms)");
+    }
+
+    @Test
     void anUntouchedFormSetsNothing() {
         assertThat(form.configs()).isEmpty();
     }

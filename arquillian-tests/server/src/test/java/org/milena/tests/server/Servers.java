@@ -1,6 +1,8 @@
 package org.milena.tests.server;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.milena.testing.Ports;
@@ -22,13 +24,23 @@ final class Servers {
     static final int REPLACES_EAR = Order.DEFAULT + 2;
     static final SharedServer SHARED = new SharedServer(Servers::configure);
 
+    private static final String TIERED_STORAGE = "remote.log.storage.system.enable";
+    private static final String BUCKET = "milena.remote.url";
+
     private Servers() {
     }
 
     /** The empty shared server, for a test that never logs in. Hashing a chosen password would add seconds to the deployment. */
     static AppServer emptyWithoutPassword() throws IOException {
-        AppServer server = SHARED.empty();
+        AppServer server = emptyWithoutTieredStorage();
         server.config().remove("milena.admin.password");
+        return server;
+    }
+
+    /** The empty shared server with tiered storage disabled, as it is by default. */
+    static AppServer emptyWithoutTieredStorage() throws IOException {
+        AppServer server = SHARED.empty();
+        server.config().keySet().removeAll(List.of(TIERED_STORAGE, BUCKET));
         return server;
     }
 
@@ -44,6 +56,7 @@ final class Servers {
                 "milena.login.oidc.client.id", "milena-console",
                 "milena.login.oidc.client.secret", MockOidcProvider.CLIENT_SECRET,
                 "milena.login.oidc.groups.claim", "realm_access.roles"));
+        server.config().putAll(Map.of(TIERED_STORAGE, "true", BUCKET, "file:" + Files.createDirectories(server.directory().resolve("bucket"))));
         if (AppServer.isWildFly()) { // none of its stock configurations has both EJB and MicroProfile Health
             server.editConfiguration("<extension ", "<extension module=\"org.wildfly.extension.microprofile.health-smallrye\"/>$0");
             server.editConfiguration("<subsystem ",

@@ -53,7 +53,7 @@ class UpgradeIT {
 
     @BeforeAll
     static void deploy() throws Exception {
-        server = Servers.SHARED.empty();
+        server = Servers.emptyWithoutTieredStorage();
         logStart = server.log().size();
         upgraded = new UpgradedServer(server, "format-4-services.zip");
         new SqlOnServer(server).configure();

@@ -1,6 +1,7 @@
 package org.milena.web.rest.view;
 
 import java.util.List;
+import java.util.Optional;
 import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
@@ -10,13 +11,14 @@ import org.milena.broker.api.operation.TopicOperations.TopicOverview;
  *
  * @param offlinePartitions the number of partitions without a leader
  * @param messages          end offset minus start offset, summed over the partitions; null if the offsets of any partition are unavailable
- * @param bytes             the size of the leaders' logs
+ * @param bytes             the size of the leaders' logs on their disks
  * @param lag               the largest lag of a consumer group
  * @param groups            at most ten consumer groups, the largest lag first
+ * @param tiered            only for a topic with tiered storage
  */
 public record TopicSummary(String name, String id, boolean internal, int partitions, int replicationFactor, int offlinePartitions,
                            int underReplicatedPartitions, Long messages, long bytes, double recordsPerSecond, double bytesPerSecond,
-                           Keeping retention, long lag, List<GroupLag> groups) {
+                           Keeping retention, long lag, List<GroupLag> groups, Optional<TieredUsageView> tiered) {
 
     /** @param lag in records */
     public record GroupLag(String group, long lag) {
@@ -47,6 +49,6 @@ public record TopicSummary(String name, String id, boolean internal, int partiti
                 topic.underReplicated(), ViewNumbers.orNull(topic.messages()), topic.bytes(),
                 ViewNumbers.rounded(topic.recordsPerSecond()), ViewNumbers.rounded(topic.bytesPerSecond()), Keeping.of(topic.retention()),
                 topic.lag(),
-                topic.readers().stream().map(GroupLag::of).toList());
+                topic.readers().stream().map(GroupLag::of).toList(), TieredUsageView.ofTopic(topic.tiered()));
     }
 }

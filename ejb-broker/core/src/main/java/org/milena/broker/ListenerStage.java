@@ -62,13 +62,13 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         RemoteLogManager remoteLogs = housekeeping.remoteLogs();
         metrics.observe(remoteLogs, context.clock());
         StatisticsSources numbers = new StatisticsSources(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
-                quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel(), groupListeners, activity,
-                () -> BrokerShare.of(remoteLogs, partitions.replicas(), context.clock().millis()));
+                quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel(), groupListeners, activity);
         metrics.observeShares(shares.partitions()::statistics, shares.sessions()::count);
         Operations operations = context.resources()
                 .add(new Operations(apis, context.metadata()::image, access.control()::nameLimits, context.config(),
                 logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers(),
-                access.control().authorizer(), partitions.topics()::cordonedBrokers));
+                access.control().authorizer(), partitions.topics()::cordonedBrokers,
+                () -> BrokerShare.of(remoteLogs, partitions.replicas(), context.clock().millis())));
         topology.registerInterBrokerApis(apis, operations, transactions);
         ReplyTopicCleanup replyTopics = new ReplyTopicCleanup(context.metadata()::image, operations.topics(), operations.records());
         access.control().onUserDeleted(user -> replyTopics.afterDeletionOf(user).join());

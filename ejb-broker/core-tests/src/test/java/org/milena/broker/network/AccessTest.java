@@ -85,8 +85,8 @@ class AccessTest {
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
                 loops::controlExecutor, responseExecutor, loops.timer(), BrokerClock.SYSTEM,
-                new StatisticsSources(null, null, null, null, null, null, null, List::of, null, null, () -> BrokerShare.UNUSED), new NoPeers(),
-                broker.broker().access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()));
+                new StatisticsSources(null, null, null, null, null, null, null, List::of, null, null), new NoPeers(),
+                broker.broker().access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()), () -> BrokerShare.UNUSED);
     }
 
     @AfterEach

@@ -86,8 +86,8 @@ class RemoteBrokersTest extends OperationsFixture {
         };
         Broker local = broker.broker();
         clustered = new Operations(local.apis(), this::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run, Runnable::run, time,
-                time, new StatisticsSources(local.replicas(), local.groups(), null, null, null, null, null, List::of, null, null,
-                        () -> BrokerShare.UNUSED), peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()));
+                time, new StatisticsSources(local.replicas(), local.groups(), null, null, null, null, null, List::of, null, null), peers,
+                local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()), () -> BrokerShare.UNUSED);
     }
 
     @AfterEach

@@ -50,8 +50,8 @@ public final class TieredHistory {
         }
         if (found.firstAdoption && !confirmed) {
             throw new KafkaStorageException("The log directories " + directories + " belong to an Apache Kafka with tiered storage. Milena cannot "
-                    + "read remote segments, so it does not start, and has not changed the logs. Migrate the topics from the running Kafka instead, "
-                    + "or set milena.adopt.without.remote.records=true to adopt only the local records" + found.missingOffsets());
+                    + "read the objects of Kafka's plugins, so it does not start, and has not changed the logs. Migrate the topics from the running "
+                    + "Kafka instead, or set milena.adopt.without.remote.records=true to adopt only the local records" + found.missingOffsets());
         }
         if (found.firstAdoption || found.hasMetadata) {
             LOG.log(Level.WARNING, WARNING + found.missingOffsets());

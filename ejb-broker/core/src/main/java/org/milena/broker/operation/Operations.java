@@ -57,6 +57,7 @@ import org.milena.broker.operation.statistics.StalledMessages;
 import org.milena.broker.operation.statistics.StatisticsMessages;
 import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.statistics.TopicStatistics;
+import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.operation.tiered.TieredStorageReport;
 import org.milena.broker.operation.topic.TopicRequests;
 import org.milena.broker.operation.transaction.TransactionActivity;
@@ -114,11 +115,12 @@ public final class Operations implements AutoCloseable {
      * @param sources          the components that this broker's statistics are read from
      * @param peers            the connections to the other brokers
      * @param cordonedBrokers  finds the brokers whose log directories are all cordoned
+     * @param tieredShare      returns the sizes and problems of this broker's tiered storage
      */
     public Operations(ApiRegistry registry, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits,
                       Supplier<BrokerConfig> config, Supplier<Executor> eventLoops, Executor responseExecutor, Timer timer, BrokerClock clock,
                       StatisticsSources sources, InterBrokerSender peers, AclAuthorizer authorizer,
-                      Supplier<CompletableFuture<Set<Integer>>> cordonedBrokers) {
+                      Supplier<CompletableFuture<Set<Integer>>> cordonedBrokers, Supplier<BrokerShare> tieredShare) {
         this.nodeId = config.get().nodeId();
         this.localBroker = new LocalBrokerTarget(registry, eventLoops, responseExecutor, timer);
         RequestRouter router = new RequestRouter(registry, metadata, limits, nodeId, localBroker,
@@ -130,7 +132,7 @@ public final class Operations implements AutoCloseable {
                 new CoordinatedShareGroups(sources.groups(), responseExecutor, localBroker::delay, metadata, clock);
         this.lagCache = new GroupLagCache(metadata, sources.groups(), coordinatedShares, sources.replicas(), responseExecutor, localBroker::delay,
                 clock, peerStatistics);
-        this.tiered = new TieredStorageReport(nodeId, metadata, sources.tiered(), peerStatistics, clock);
+        this.tiered = new TieredStorageReport(nodeId, metadata, tieredShare, peerStatistics, clock);
         Overviews overviews = new Overviews(metadata, sources, lagCache, tiered);
         // Plans and their callers' callbacks must not run on the thread that reads the metadata.
         Supplier<CompletableFuture<Set<Integer>>> cordoned = () -> cordonedBrokers.get().whenCompleteAsync((ids, error) -> { }, responseExecutor);

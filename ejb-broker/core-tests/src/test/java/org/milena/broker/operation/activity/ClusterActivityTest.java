@@ -368,9 +368,10 @@ class ClusterActivityTest {
         };
         Broker local = broker(1);
         StatisticsSources sources = new StatisticsSources(local.replicas(), local.groups(), null, () -> members, null, null, null, List::of, null,
-                new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()), () -> BrokerShare.UNUSED);
+                new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()));
         Operations operations = new Operations(local.apis(), local.metadata()::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run,
-                Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()));
+                Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()),
+                () -> BrokerShare.UNUSED);
         resources.add(operations);
         return operations.cluster();
     }

@@ -8,7 +8,6 @@ import org.milena.broker.cluster.FeatureLevel;
 import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.listener.ListenerRegistry;
-import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.share.SharePartitionStatistics;
 
@@ -21,10 +20,9 @@ import org.milena.broker.share.SharePartitionStatistics;
  * @param features  tells which brokers still run an earlier release
  * @param listeners the status that applications have reported for their listener methods, in the groups that this broker coordinates
  * @param activity  throughput, clients, listeners, certificates and transactions
- * @param tiered    the sizes and problems of tiered storage
  */
 public record StatisticsSources(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<MemberStatus>> members,
                            Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled,
                            Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureLevel features, ListenerRegistry listeners,
-                           ActivitySources activity, Supplier<BrokerShare> tiered) {
+                           ActivitySources activity) {
 }

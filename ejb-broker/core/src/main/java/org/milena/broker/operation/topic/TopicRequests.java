@@ -93,7 +93,9 @@ public final class TopicRequests implements TopicOperations {
 
     @Override
     public CompletionStage<TieredStorageStatus> tieredStorage(Caller caller, NameLimits limits) {
-        return Failures.wrap("Cannot describe tiered storage", () -> overviews.tieredStorage(router.limits(caller).and(limits)));
+        // The problems of whole brokers belong to no topic, so the empty request checks that the caller may connect at all.
+        return Failures.wrap("Cannot describe tiered storage",
+                () -> metadata(caller, List.of()).thenCompose(allowed -> overviews.tieredStorage(router.limits(caller).and(limits))));
     }
 
     @Override

@@ -3,10 +3,16 @@ package org.milena.broker.remote;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.BucketOwner;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.objects.ObjectContent;
 import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.objects.ObjectStoreException;
@@ -78,14 +84,35 @@ final class OwnershipRenewal {
         }
         long claim = environment.config().longValue(RemoteStorageKeys.CLAIM);
         if (claim != highest || claim == state.claimed() || !isQuiet) {
-            BucketOwner foreign = new BucketOwner(state.number(), state.token(), state.generation(), "", highest,
+            // The pending token stays: if the bucket was only misread, its object is what shows that in a later round.
+            BucketOwner foreign = new BucketOwner(state.number(), state.token(), state.generation(), state.pendingToken(), highest,
                     claim == state.claimed() ? claim : -1);
             return metadata.replace(state, foreign).thenRun(() -> { });
         }
         LOG.log(Level.WARNING, "Claiming the bucket of tiered storage, as {0}={1,number,#} requests", RemoteStorageKeys.CLAIM, claim);
         // The claim takes over the other cluster's object, so that a failure of the following steps is no different from that of any renewal.
         long next = Math.max(highest, state.generation()) + 1;
-        return renew(state, new BucketOwner(highest, token, next, "", -1, claim), highest + 1);
+        return leaveUsedEpochs().thenCompose(done -> renew(state, new BucketOwner(highest, token, next, "", -1, claim), highest + 1));
+    }
+
+    /**
+     * The other cluster may have uploaded records of later leader epochs than this one has reached. A log that continues at their end must not write
+     * in a lower epoch: followers would reject its records, and consumers would ignore its metadata as outdated.
+     */
+    private CompletableFuture<Void> leaveUsedEpochs() {
+        Map<TopicIdPartition, Integer> used = new ConcurrentHashMap<>();
+        List<CompletableFuture<Void>> loads = new ArrayList<>();
+        for (TopicImage topic : environment.image().topicsById().values()) {
+            for (int index = 0; RemoteLogManager.enablesTiering(topic) && index < topic.partitions().size(); index++) {
+                TopicIdPartition partition = new TopicIdPartition(topic.id(), index, topic.name());
+                loads.add(new ManifestStore(environment, environment.layout().partition(topic.id(), index)).load()
+                        .thenAccept(manifest -> used.put(partition, manifest.epochs().latestEpoch()))
+                        // A damaged manifest has an alert of its own, and must not keep the other partitions from being claimed.
+                        .exceptionallyCompose(error -> Errors.maybeUnwrapException(error) instanceof DamagedObjectException
+                                ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(error)));
+            }
+        }
+        return CompletableFuture.allOf(loads.toArray(CompletableFuture<?>[]::new)).thenCompose(loaded -> metadata.raiseLeaderEpochs(used));
     }
 
     /** @param base the state to store with the token. A token that is pending is used again, because its object may yet appear */
@@ -94,7 +121,10 @@ final class OwnershipRenewal {
                 : base.pendingToken();
         long generation = Math.max(1, base.generation());
         BucketOwner pending = new BucketOwner(base.number(), base.token(), generation, token, -1, base.claimed());
-        return metadata.replace(state, pending).thenCompose(stored -> create(number, token)).thenCompose(isOwn -> !isOwn
+        // Storing a new number lets the brokers upload, so the store has to be verified before that.
+        CompletableFuture<Void> fit = base.number() > state.number() ? verifyStore(base.number(), base.token())
+                : CompletableFuture.completedFuture(null);
+        return fit.thenCompose(done -> metadata.replace(state, pending)).thenCompose(stored -> create(number, token)).thenCompose(isOwn -> !isOwn
                 ? CompletableFuture.completedFuture(null) // The next round finds out whose it is.
                 : verifyStore(number, token).thenCompose(verified -> numbers()).thenCompose(numbers -> record(pending, number, numbers)));
     }

@@ -34,6 +34,7 @@
       <id>test-modules</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
+        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
       </dependencies>
     </profile>

@@ -9,17 +9,34 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** A TCP relay to a port of the loopback address that records each direction of each connection. */
 public final class Wiretap implements AutoCloseable {
 
+    /** Sees the bytes of one connection before they are passed on, on one thread for each direction. It may block, or throw to disconnect. */
+    public interface Observer {
+        void passing(boolean isToTarget, byte[] bytes, int length) throws IOException;
+    }
+
     private final ServerSocket listener;
-    private final int target;
+    private final IntSupplier target;
+    private final Supplier<Observer> observers;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<ByteArrayOutputStream> recordings = new CopyOnWriteArrayList<>();
 
     public Wiretap(int target) {
+        this(() -> target, null);
+    }
+
+    /**
+     * @param target    returns the port for each new connection
+     * @param observers returns an observer for each new connection, which replaces its recording; null to record
+     */
+    public Wiretap(IntSupplier target, Supplier<Observer> observers) {
         this.target = target;
+        this.observers = observers == null ? this::recorder : observers;
         try {
             listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
@@ -47,7 +64,7 @@ public final class Wiretap implements AutoCloseable {
             Socket caller = null;
             try {
                 caller = listener.accept();
-                connect(caller, new Socket(InetAddress.getLoopbackAddress(), target));
+                connect(caller, new Socket(InetAddress.getLoopbackAddress(), target.getAsInt()));
             } catch (IOException closedOrRefused) {
                 if (caller != null) {
                     close(caller);
@@ -58,18 +75,24 @@ public final class Wiretap implements AutoCloseable {
 
     private void connect(Socket caller, Socket called) {
         sockets.addAll(List.of(caller, called));
-        start(() -> copy(caller, called));
-        start(() -> copy(called, caller));
+        Observer observer = observers.get();
+        start(() -> copy(caller, called, observer, true));
+        start(() -> copy(called, caller, observer, false));
     }
 
-    private void copy(Socket from, Socket to) {
-        ByteArrayOutputStream recording = new ByteArrayOutputStream();
-        recordings.add(recording);
+    private Observer recorder() {
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
+        recordings.addAll(List.of(sent, received));
+        return (isToTarget, bytes, length) -> (isToTarget ? sent : received).write(bytes, 0, length);
+    }
+
+    private void copy(Socket from, Socket to, Observer observer, boolean isToTarget) {
         byte[] buffer = new byte[16 * 1024];
         try {
             to.setTcpNoDelay(true);
             for (int read = from.getInputStream().read(buffer); read >= 0; read = from.getInputStream().read(buffer)) {
-                recording.write(buffer, 0, read);
+                observer.passing(isToTarget, buffer, read);
                 to.getOutputStream().write(buffer, 0, read);
             }
         } catch (IOException closed) {

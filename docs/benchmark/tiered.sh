@@ -2,14 +2,14 @@
 # tiered.sh [history] [latency] [upload] [replace]: tiered storage; all four parts by default. Each starts its own servers.
 # docs/reference/performance-tiered.md has the method. Exits with 1 if a target is missed, or if a round did not measure what it should.
 #
-# ROUNDS (5), WARM_SECONDS (25, for each side of a comparison), SEGMENT_MB (32), HISTORY_SEGMENTS (48, a multiple of 6), DELAY_MS (50),
+# ROUNDS (5), WARM_SECONDS (25, for each side of a comparison), SEGMENT_MB (32), HISTORY_SEGMENTS (36, a multiple of 6), DELAY_MS (50),
 # RATE (20000 records/s), ROUND_SECONDS (8), PRODUCER_CONFIG (such as linger.ms=0), REPLACE_SEGMENTS (2, in each partition of the short history),
 # S3PROXY (its jar; default: the build's). cluster-lib.sh lists the others. Needs 9 GB of disk, as much free memory, and ports 19292 to 19294.
 here=$(cd "$(dirname "$0")" && pwd)
 parts=("$@")
 [ $# -gt 0 ] || parts=(history latency upload replace)
 for part in "${parts[@]}"; do [[ $part =~ ^(history|latency|upload|replace)$ ]] || { sed -n '2,7p' "$0" >&2; exit 2; }; done
-rounds=${ROUNDS:-5} warm_seconds=${WARM_SECONDS:-25} segment_bytes=$((${SEGMENT_MB:-32} << 20)) history_segments=${HISTORY_SEGMENTS:-48}
+rounds=${ROUNDS:-5} warm_seconds=${WARM_SECONDS:-25} segment_bytes=$((${SEGMENT_MB:-32} << 20)) history_segments=${HISTORY_SEGMENTS:-36}
 s3proxy=${S3PROXY:-${BUILD:-$here/../..}/arquillian-tests/support/target/s3proxy.jar}
 . "$here/peer/env.sh"
 . "$here/judge.sh"
@@ -44,6 +44,7 @@ counter() {
   curl -fsS -u "admin:$password" "http://127.0.0.1:$((18080 + 100 * $1))/milena/metrics" |
     awk -v name="$2" '$1 == name { printf "%.1f", $2 / 1048576; found = 1 } END { exit !found }'
 }
+downloaded() { counter 1 'milena_segment_cache_remote_loaded_bytes_total{source="bucket"}'; }
 # record LABEL LINE [FIELD VALUE]: adds a line of the function measured to the results
 record() {
   [[ $2 != *'"err"'* ]] || fail "$2"
@@ -80,10 +81,10 @@ fill_history() {
 # read_history CLIENT TOPIC [LABEL]
 read_history() {
   local before after mb
-  [ "$1" = kafka ] || before=$(counter 1 milena_remote_log_download_bytes_total) || fail "The broker has no metric of its downloads."
+  [ "$1" = kafka ] || before=$(downloaded) || fail "The broker has no metric of its downloads."
   sample "$1" "$2" read "$2" "${remote_records[$2]}"
   [ "$1" = kafka ] && { record kafka "$line"; return; }
-  after=$(counter 1 milena_remote_log_download_bytes_total) mb=$(sed -n 's/.*"mb":\([0-9.]*\).*/\1/p' <<< "$line")
+  after=$(downloaded) mb=$(sed -n 's/.*"mb":\([0-9.]*\).*/\1/p' <<< "$line")
   record "${3:-ours}" "$line" downloaded "$(awk "BEGIN { printf \"%.3f\", ($after - $before) / ${mb:-1} }")"
 }
 # require_lowest LABEL WORKLOAD FIELD LIMIT PROBLEM: fails the part if any round is below the limit

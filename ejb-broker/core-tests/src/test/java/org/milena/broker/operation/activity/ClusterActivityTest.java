@@ -72,6 +72,7 @@ import org.milena.broker.operation.statistics.ActivityResponse.Part;
 import org.milena.broker.operation.statistics.ActivitySources;
 import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.statistics.StatisticsSources;
+import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.testing.ManualTime;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.testing.UnsyncedDisk;
@@ -369,7 +370,8 @@ class ClusterActivityTest {
         StatisticsSources sources = new StatisticsSources(local.replicas(), local.groups(), null, () -> members, null, null, null, List::of, null,
                 new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()));
         Operations operations = new Operations(local.apis(), local.metadata()::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run,
-                Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()));
+                Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()),
+                () -> BrokerShare.UNUSED);
         resources.add(operations);
         return operations.cluster();
     }

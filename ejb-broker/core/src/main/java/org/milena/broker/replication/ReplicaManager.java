@@ -28,6 +28,7 @@ import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.RemoteTier;
 import org.milena.broker.log.ReplicaCopy;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -60,7 +61,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     /** Tiered partitions whose logs may end before their remote records. A file beside the log keeps this across a restart. */
     private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
     /** The logs for which {@link #open} has looked for that file. */
-    private final Set<PartitionLog> opened = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final Set<RemoteTier> opened = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final StalledReplicas stalled = new StalledReplicas();
     private final AtomicLong elections = new AtomicLong();
     private final LeaderContext context;
@@ -120,7 +121,7 @@ public final class ReplicaManager implements PartitionLifecycle {
             } else if (config.remote().isEnabled() && log.copy().source().isPresent()) {
                 unchecked.add(tp);
             }
-            opened.add(log);
+            RemoteTier.of(log).ifPresent(opened::add);
             if (config.flushMessages() != Long.MAX_VALUE && log.recoveryPoint() < log.logEndOffset()) {
                 log.flush(); // what a crash left unsynced becomes readable now: a power cut must not take it back
             }
@@ -147,11 +148,16 @@ public final class ReplicaManager implements PartitionLifecycle {
         Topic topic = byId.computeIfAbsent(image.id(), id -> new Topic(image.name(), id, new TopicCounters(image.name()), new ConcurrentHashMap<>()));
         List<PartitionImage> missing = new ArrayList<>();
         for (PartitionImage partition : partitions) {
-            log(image, partition.index()).filter(log -> !log.config().remote().isEnabled() || opened.contains(log))
+            log(image, partition.index()).filter(this::isReadyToLead)
                     .ifPresentOrElse(log -> lead(topic, log, partition), () -> missing.add(partition));
         }
         byName.put(image.name(), topic);
         return missing;
+    }
+
+    /** A tiered log that the broker found at its start goes through {@link #open} first, which may block. */
+    private boolean isReadyToLead(PartitionLog log) {
+        return RemoteTier.of(log).map(tier -> !log.config().remote().isEnabled() || opened.contains(tier)).orElse(true);
     }
 
     /** How often this broker has become the leader of a partition. It grows after {@link #partitions} has the new one. */

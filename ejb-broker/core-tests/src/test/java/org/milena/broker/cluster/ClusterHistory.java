@@ -20,6 +20,8 @@ final class ClusterHistory {
     private final Map<TopicPartition, PartitionHistory> partitions = new LinkedHashMap<>();
     /** The offset up to which each log has been compared. A restarted broker has new log objects, which are read from the beginning. */
     private final Map<PartitionLog, Long> compared = new IdentityHashMap<>();
+    /** The end offset of each log when it was first seen, and so at least that with which its broker has started. */
+    private final Map<PartitionLog, Long> recoveredEnds = new IdentityHashMap<>();
     private final List<Runnable> deferredChecks = new ArrayList<>();
 
     ClusterHistory(SimCluster cluster, List<TopicPartition> topicPartitions) {
@@ -78,12 +80,17 @@ final class ClusterHistory {
     }
 
     private void compare(Partition leader) {
-        compare(leader.log(), leader.leaderEpoch(), leader.highWatermark());
+        PartitionLog log = leader.log();
+        compare(log, leader.leaderEpoch(), leader.highWatermark());
+        long from = Math.max(of(log.topicPartition()).committed().size(), log.localStartOffset());
+        LogEntry.read(log, from, Math.min(recoveredEnds.get(log), log.logEndOffset())).stream().filter(LogEntry::isMarker)
+                .forEach(marker -> transactions.onRecoveredMarker(log.topicPartition(), marker));
     }
 
     private void compare(PartitionLog log, int epoch, long highWatermark) {
         PartitionHistory history = of(log.topicPartition());
         history.onLeaderEpoch(epoch);
+        recoveredEnds.putIfAbsent(log, log.logEndOffset());
         long from = compared.getOrDefault(log, 0L);
         history.onLogEndOffset(from, log.logEndOffset());
         if (highWatermark > from) {

@@ -42,6 +42,17 @@ final class TransactionHistory {
         }
     }
 
+    /**
+     * Reports a marker above the high watermark that a leader has found in its log at its start. A producer snapshot does not say which markers are
+     * still to be replicated, so that leader shows the outcome to consumers at once. The coordinator has decided it before writing the marker.
+     */
+    void onRecoveredMarker(TopicPartition partition, LogEntry marker) {
+        Transaction ended = open.get(new Writer(partition, marker.producerId()));
+        if (ended != null && marker.producerEpoch() == ended.epoch + 1) {
+            onEnded(ended.producerId, ended.epoch, marker.kind() == LogEntry.Kind.COMMIT);
+        }
+    }
+
     void onCommitRequested(long producerId, int epoch, long groupOffset) {
         requestedCommits.put(new Transaction(producerId, epoch), groupOffset);
     }

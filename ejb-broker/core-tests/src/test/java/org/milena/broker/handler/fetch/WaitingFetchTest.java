@@ -78,7 +78,7 @@ class WaitingFetchTest {
                 duringARead.run();
                 yield new EpochEnd(0, 0);
             }
-            case "logStartOffset", "logEndOffset", "firstUnstableOffset" -> 0L;
+            case "logStartOffset", "localStartOffset", "logEndOffset", "firstUnstableOffset" -> 0L;
             default -> null;
         });
         replicas = new ReplicaManager(stub(LogManager.class, (method, args) -> method.equals("log") ? Optional.of(log) : log), AppendGate.OPEN, () -> MetadataImages.empty("cluster"));

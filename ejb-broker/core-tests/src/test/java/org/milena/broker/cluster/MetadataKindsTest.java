@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
@@ -22,17 +23,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataKind;
 import org.milena.broker.metadata.MetadataKinds;
+import org.milena.broker.metadata.RemoteDeletions;
 import org.milena.broker.metadata.ResourceKind;
 import org.milena.broker.metadata.ResourceKind.Backup;
 import org.milena.broker.testing.TestAuthorizers;
@@ -60,7 +65,9 @@ class MetadataKindsTest {
             MetadataKinds.CLIENT_QUOTAS, new Sample(MetadataKindsTest::setQuota, image -> image.get(MetadataKinds.CLIENT_QUOTAS).values().stream()
                     .map(quota -> String.valueOf(quota.limits().get(QuotaType.PRODUCER_BYTE_RATE).longValue())).findAny().orElse(null)),
             MetadataKinds.BROKER_CONFIGS, configSample(MetadataKinds.BROKER_CONFIGS, ConfigResource.Type.BROKER, "", "log.retention.ms"),
-            MetadataKinds.GROUP_CONFIGS, configSample(MetadataKinds.GROUP_CONFIGS, ConfigResource.Type.GROUP, "g", "consumer.session.timeout.ms"));
+            MetadataKinds.GROUP_CONFIGS, configSample(MetadataKinds.GROUP_CONFIGS, ConfigResource.Type.GROUP, "g", "consumer.session.timeout.ms"),
+            MetadataKinds.REMOTE_STORAGE, new Sample(MetadataKindsTest::setRemoteDeletion, image -> RemoteDeletions.of(image).stream()
+                    .map(id -> String.valueOf(id.getLeastSignificantBits())).reduce(String::concat).orElse(null)));
 
     private SimCluster cluster;
     private Sample sample;
@@ -202,6 +209,19 @@ class MetadataKindsTest {
         entry.ops().add(new AlterClientQuotasRequestData.OpData().setKey("producer_byte_rate").setRemove(rate == null)
                 .setValue(rate == null ? 0 : Double.parseDouble(rate)));
         return admin.alterClientQuotas(new AlterClientQuotasRequestData().setEntries(List.of(entry)));
+    }
+
+    /** No request changes this kind, so the sample does what the controller does. */
+    private static CompletableFuture<?> setRemoteDeletion(TopicAdministration admin, String id) {
+        AdminContext context = (AdminContext) ReflectionSupport.tryToReadFieldValue(
+                ReflectionSupport.findFields(TopicAdministration.class, field -> field.getType() == AdminContext.class,
+                        HierarchyTraversalMode.TOP_DOWN).get(0), admin).getOrThrow(IllegalStateException::new);
+        return CompletableFuture.runAsync(() -> {
+            context.cache().publish(RemoteDeletions.remove(context.store(), context.image(), RemoteDeletions.of(context.image())));
+            if (id != null) {
+                context.cache().publish(RemoteDeletions.add(context.store(), context.image(), new Uuid(1, Long.parseLong(id))));
+            }
+        }, context.serial());
     }
 
     private static Sample configSample(ResourceKind<String, Map<String, String>> kind, ConfigResource.Type type, String name, String key) {

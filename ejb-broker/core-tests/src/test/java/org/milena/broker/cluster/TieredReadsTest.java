@@ -160,6 +160,9 @@ class TieredReadsTest {
         topic.advance(5_000);
         assertThat(Errors.forCode(topic.fetch(0).errorCode())).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
         assertThat(topic.problem(1)).map(RemoteProblem::kind).contains(Kind.DAMAGE);
+        if (damage.endsWith("segment")) {
+            assertThat(topic.problem(1).orElseThrow().message()).contains("with offsets 0 to 0 of " + topic.partition());
+        }
         assertThat(topic.log().logStartOffset()).isZero();
         assertThat(topic.log().directory().online()).isTrue();
 

@@ -82,6 +82,23 @@ class TieredRetentionTest {
         assertThat(topic.bucket().objects).doesNotContainKey(key);
     }
 
+    @Test
+    void aDisablingThatEndsDuringAnUploadStillDeletesTheRemoteRecords() {
+        SimTieredTopic topic = SimTieredTopic.on(1, Map.of("remote.log.delete.on.disable", "true"));
+        topic.archive("a");
+        topic.bucket().when(Call::createsSegment, Outcome.HELD);
+        topic.write("b");
+        topic.roll(1);
+        topic.advance(2_000);
+        topic.set("remote.storage.enable", "false");
+        topic.set("remote.storage.enable", "true");
+        topic.bucket().recover();
+        topic.bucket().release();
+        topic.await("the new start in the manifest", () -> topic.manifest().logStartOffset() == 1);
+        topic.archive("c");
+        assertThat(topic.consume()).containsExactly("b", "c");
+    }
+
     /** Broker 1 goes on as a leader that nobody has told of its successor. */
     private static void replaceLeader(SimTieredTopic topic) {
         topic.cluster().isolate(1);

@@ -32,6 +32,8 @@ public final class RemoteTier {
     /** The base offset of the first segment while the log has a {@link RemoteMarker}, and 0 otherwise. It moves before any segment is removed. */
     private volatile long localFrom;
     private final AtomicLong skips = new AtomicLong();
+    /** The local start offset at the end of a time in which tiered storage was disabled, until {@link #dropIfDisabled} has applied it. */
+    private final AtomicLong disabledBelow = new AtomicLong();
 
     RemoteTier(SegmentedLog log, long localFrom) {
         this.log = log;
@@ -178,6 +180,28 @@ public final class RemoteTier {
         if (start > log.logStartOffset()) {
             log.advanceLogStart(start);
         }
+    }
+
+    /** Remembers a disabling that ends before {@link #dropIfDisabled} has noticed it. No I/O. */
+    void configChanging(LogConfig before) {
+        if (deletesRemoteRecords(before)) {
+            disabledBelow.set(localFrom);
+        }
+    }
+
+    private static boolean deletesRemoteRecords(LogConfig config) {
+        return config.remote().mode() == Mode.DELETE && !config.held();
+    }
+
+    /** After {@code remote.log.delete.on.disable}, the log begins with its local records, even if tiered storage has been enabled again since. */
+    public void dropIfDisabled() {
+        long pending = disabledBelow.get();
+        long start = deletesRemoteRecords(log.config()) ? localFrom : Math.min(pending, localFrom);
+        if (start > log.logStartOffset()) {
+            advanceLogStart(start);
+            log.directory().keepLogStarts();
+        }
+        disabledBelow.compareAndSet(pending, 0);
     }
 
     // ---- new replicas

@@ -122,6 +122,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void updateConfig(LogConfig next) {
+        tier.configChanging(config);
         config = next;
         flushes.requestCheckIfPending();
     }

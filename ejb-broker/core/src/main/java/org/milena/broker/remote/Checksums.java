@@ -17,12 +17,4 @@ final class Checksums {
         crc.update(bytes, 0, length);
         return (int) crc.getValue();
     }
-
-    /** Returns the bytes that were read from an object. */
-    static byte[] verified(byte[] bytes, int checksum, String key, long position) {
-        if (of(bytes) != checksum) {
-            throw DamagedObjectException.of(key, "is damaged: the checksum of " + bytes.length + " bytes at position " + position + " is wrong");
-        }
-        return bytes;
-    }
 }

@@ -229,16 +229,23 @@ final class Downloads {
         String key = manifests.key(segment.name());
         return environment.store().read(key, position, length).thenApply(bytes -> {
             counters.add(RemoteCounters.Event.DOWNLOAD_BYTES, length);
-            return Checksums.verified(bytes, checksum, key, position);
+            if (Checksums.of(bytes) != checksum) {
+                throw damage(segment, "is damaged: the checksum of " + length + " bytes at position " + position + " is wrong");
+            }
+            return bytes;
         });
+    }
+
+    private DamagedObjectException damage(RemoteSegment segment, String what) {
+        return DamagedObjectException.of(manifests.key(segment.name()), "with offsets " + segment.baseOffset() + " to " + (segment.endOffset() - 1)
+                + " of " + log.topicPartition() + " " + what);
     }
 
     /** A missing object is damage unless the latest manifest has dropped it. The reader then repeats its read with that manifest. */
     private CompletableFuture<Void> unlessExpired(RemoteSegment segment) {
         return manifests.load().thenAccept(latest -> {
             if (latest.overlapping(segment.baseOffset(), segment.endOffset()).stream().anyMatch(each -> each.objectId() == segment.objectId())) {
-                throw DamagedObjectException.of(manifests.key(segment.name()), "is missing, with offsets " + segment.baseOffset() + " to "
-                        + (segment.endOffset() - 1) + " of " + log.topicPartition());
+                throw damage(segment, "is missing");
             }
         });
     }

@@ -14,9 +14,14 @@ final class ProblemLog {
     private static final Logger LOG = System.getLogger(ProblemLog.class.getName());
 
     private static final long REPEAT_MS = 300_000;
+    /** Another message of the same kind may name another cause, or merely another key. */
+    private static final long CHANGED_MS = 20_000;
 
-    /** When each kind that is present was last logged. */
-    private final Map<RemoteProblem.Kind, Long> loggedMs = new EnumMap<>(RemoteProblem.Kind.class);
+    private record Line(String message, long loggedMs) {
+    }
+
+    /** The last line of each kind that is present. */
+    private final Map<RemoteProblem.Kind, Line> lines = new EnumMap<>(RemoteProblem.Kind.class);
 
     /** @param partitions the problem of each replica that has one */
     void update(Optional<RemoteProblem> broker, Map<TopicPartition, RemoteProblem> partitions, long nowMs) {
@@ -26,11 +31,11 @@ final class ProblemLog {
                     .or(() -> affected.stream().findFirst().map(first -> "Tiered storage of " + first
                             + (affected.size() > 1 ? " and " + (affected.size() - 1) + " more partition(s)" : "") + ": "
                             + partitions.get(first).message()));
-            Long lastMs = loggedMs.get(kind);
-            if (message.isPresent() && (lastMs == null || nowMs - lastMs >= REPEAT_MS)) {
-                loggedMs.put(kind, nowMs);
+            Line last = lines.get(kind);
+            if (message.isPresent() && (last == null || nowMs - last.loggedMs() >= (last.message().equals(message.get()) ? REPEAT_MS : CHANGED_MS))) {
+                lines.put(kind, new Line(message.get(), nowMs));
                 LOG.log(kind == RemoteProblem.Kind.BUCKET ? Level.WARNING : Level.ERROR, message.get());
-            } else if (message.isEmpty() && loggedMs.remove(kind) != null && loggedMs.isEmpty()) {
+            } else if (message.isEmpty() && lines.remove(kind) != null && lines.isEmpty()) {
                 LOG.log(Level.INFO, "Tiered storage has no problem any more");
             }
         }

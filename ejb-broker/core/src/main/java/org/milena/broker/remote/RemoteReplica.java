@@ -66,7 +66,7 @@ final class RemoteReplica {
         nextRollMs = mayRoll ? after(nowMs, environment.intervalMs()) : nextRollMs;
         isRunning = true;
         RemoteLeader current = leader;
-        CompletableFuture.runAsync(this::dropIfDisabled, environment.disk())
+        CompletableFuture.runAsync(remote.tier()::dropIfDisabled, environment.disk())
                 .thenCompose(done -> current != null ? current.step(mayRoll) : follow(mayRoll))
                 .whenCompleteAsync((more, error) -> finished(current, error == null && more, error), environment.scheduler());
     }
@@ -89,14 +89,6 @@ final class RemoteReplica {
             }
         }
         tick();
-    }
-
-    /** After {@code remote.log.delete.on.disable}, each replica's log begins with its local records. */
-    private void dropIfDisabled() {
-        if (log.config().remote().mode() == RemoteLogConfig.Mode.DELETE && !log.config().held() && remote.tier().hasRemoteOnlyRecords()) {
-            remote.tier().advanceLogStart(log.localStartOffset());
-            log.directory().keepLogStarts();
-        }
     }
 
     /** A follower asks the bucket only when it has something to delete, and then always reads the latest manifest. */

@@ -137,6 +137,39 @@ class BucketOwnershipTest {
         assertThat(topic.consume()).isEqualTo(commits ? List.of("a", "open", "b") : List.of("a", "b"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionWhoseMarkerWasLostKeepsItsOutcomeAndBlocksNobody(boolean commits) {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of());
+        SimTransaction.begin(original, "a").end(original, true);
+        original.awaitEmptyDisks();
+        SimCluster backup = original.cluster().backUp();
+        SimTransaction.begin(original, "aborted").end(original, false);
+        SimTransaction.uploadWithoutMarker(original, "later", commits);
+        original.cluster().node(1).kill();
+
+        SimTieredTopic topic = original.restoredIn(backup);
+        claim(topic);
+        assertThat(topic.log().firstUnstableOffset()).isGreaterThanOrEqualTo(topic.log().logEndOffset());
+        SimTransaction.begin(topic, "b").end(topic, true);
+        assertThat(topic.consume()).isEqualTo(commits ? List.of("a", "later", "b") : List.of("a", "b"));
+    }
+
+    @Test
+    void aRestoredClusterDoesNotTakeABatchForARetryOfTheOriginalsProducer() {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of());
+        original.archive("a");
+        SimCluster backup = original.cluster().backUp();
+        original.writeAs(7, "later");
+        original.awaitEmptyDisks();
+        original.cluster().node(1).kill();
+
+        SimTieredTopic topic = original.restoredIn(backup);
+        claim(topic);
+        topic.writeAs(7, "b");
+        assertThat(topic.consume()).containsExactly("a", "later", "b");
+    }
+
     @Test
     void aClusterUploadsAgainSoonAfterItHasClaimedAnEmptyBucket() {
         SimTieredTopic topic = SimTieredTopic.on(1, Map.of());

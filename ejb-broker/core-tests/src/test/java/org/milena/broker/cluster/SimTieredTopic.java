@@ -184,10 +184,20 @@ record SimTieredTopic(SimCluster cluster, String name) {
         Stream.of(values).forEach(value -> write(new SimpleRecord(Utils.utf8(value))));
     }
 
+    /** Commits the first batch of an idempotent producer. */
+    void writeAs(long producerId, String value) {
+        write(MemoryRecords.withIdempotentRecords(Compression.NONE, producerId, (short) 0, 0,
+                new SimpleRecord(cluster.world.millis(), Utils.utf8(value))));
+    }
+
     void write(SimpleRecord record) {
+        write(MemoryRecords.withRecords(Compression.NONE, record));
+    }
+
+    private void write(MemoryRecords batch) {
         await("a leader", () -> leaderNode() != null && !leaderNode().replicas.led(name, 0).awaitsRemoteLog());
         Partition leader = leaderNode().replicas.partition(name, 0);
-        leader.append(MemoryRecords.withRecords(Compression.NONE, record).buffer(), AppendOrigin.CLIENT, -1, error -> { });
+        leader.append(batch.buffer(), AppendOrigin.CLIENT, -1, error -> { });
         await("the commit", () -> leader.highWatermark() == leader.log().logEndOffset());
     }
 

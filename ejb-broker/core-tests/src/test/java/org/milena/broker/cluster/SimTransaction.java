@@ -40,6 +40,16 @@ record SimTransaction(long producerId, short epoch) {
         return new SimTransaction(init.producerId(), init.producerEpoch());
     }
 
+    /** Uploads a transaction's record, but not its marker, which stays in the active segment. */
+    static void uploadWithoutMarker(SimTieredTopic topic, String value, boolean commit) {
+        topic.set("local.retention.ms", "-2");
+        SimTransaction transaction = begin(topic, value);
+        topic.cluster().nodes.forEach(node -> topic.roll(node.id));
+        transaction.end(topic, commit);
+        topic.awaitUploaded(topic.log().logEndOffset() - 1);
+        assertThat(topic.manifest().endOffset()).isEqualTo(topic.log().logEndOffset() - 1);
+    }
+
     private static SimNode coordinator(SimTieredTopic topic) {
         return topic.cluster().node(topic.cluster().nodes.size());
     }

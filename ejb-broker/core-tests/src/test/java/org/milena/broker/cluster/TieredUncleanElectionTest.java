@@ -66,6 +66,20 @@ class TieredUncleanElectionTest {
         assertThat(topic.consume()).containsExactly("a", "b", "c");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionWhoseMarkerWasLostHasItsOutcomeAndARetryIsStillRecognized(boolean commits) {
+        SimTieredTopic topic = SimTieredTopic.on(1, Map.of());
+        topic.writeAs(7_000, "a");
+        SimTransaction.uploadWithoutMarker(topic, "b", commits);
+        topic.cluster().node(1).loseDisk();
+        topic.cluster().node(1).start();
+        assertThat(new SimAdmin(topic.cluster()).electUncleanly("t")).isEqualTo(Errors.NONE);
+        topic.writeAs(7_000, "a");
+        topic.write("c");
+        assertThat(topic.consume()).isEqualTo(commits ? List.of("a", "b", "c") : List.of("a", "c"));
+    }
+
     @Test
     void theLeaderWaitsForTheBucketAlsoAfterARestart() {
         SimTieredTopic topic = afterTheLossOfTheOnlyInSyncReplica();

@@ -60,6 +60,11 @@ final class ProducerSnapshots {
         if (array.length < ENTRIES_AT + 4 || bytes.getShort(0) != 1 || bytes.getInt(CRC_AT) != crc(array)) {
             throw new DamagedException(file);
         }
+        return decode(bytes);
+    }
+
+    /** @param bytes have been verified by a checksum */
+    static Collection<ProducerEntry> decode(ByteBuffer bytes) {
         bytes.position(ENTRIES_AT);
         int count = bytes.getInt();
         Map<Long, ProducerEntry> entries = new LinkedHashMap<>();

@@ -24,6 +24,13 @@ public record ReplicaStart(long logStartOffset, long offset, EpochHistory epochs
         return HEADER_BYTES + epochs.entries().size() * EPOCH_BYTES + producerSnapshot.remaining();
     }
 
+    /** The same, without the producers that have begun or ended a transaction. */
+    public ReplicaStart withoutTransactionalProducers() {
+        return !producerSnapshot.hasRemaining() ? this : new ReplicaStart(logStartOffset, offset, epochs,
+                ByteBuffer.wrap(ProducerSnapshots.encode(ProducerSnapshots.decode(producerSnapshot.slice()).stream()
+                        .filter(each -> each.transactionStart == ProducerEntry.NO_TRANSACTION && each.coordinatorEpoch < 0).toList())));
+    }
+
     public void addTo(PartitionData response) {
         ByteBuffer out = ByteBuffer.allocate(sizeInBytes()).putLong(logStartOffset).putLong(offset).putInt(epochs.entries().size());
         epochs.entries().forEach(entry -> out.putInt(entry.epoch()).putLong(entry.startOffset()));

@@ -129,7 +129,7 @@ final class HistoryCheck {
         boolean isShorter = logEnd < manifest.endOffset();
         if (isShorter && partition.awaitsRemoteLog()
                 && (divergence.isEmpty() || manifest.epochs().latestEpoch() > log.latestEpoch().orElse(-1))) {
-            return skipToEnd(manifest, logEnd, divergence);
+            return skipToEnd(manifest, generation, logEnd, divergence);
         }
         partition.remoteLogChecked();
         // Without a common record, nothing shows that what clients have written since a restore is older than the remote records.
@@ -139,7 +139,7 @@ final class HistoryCheck {
             return ownership.mayDelete() ? cut(manifest, generation, divergence.orElse(0)) : CompletableFuture.completedFuture(null);
         }
         if (isShorter) {
-            return skipToEnd(manifest, logEnd, divergence);
+            return skipToEnd(manifest, generation, logEnd, divergence);
         }
         leader.checked(manifest, generation);
         return CompletableFuture.completedFuture(null);
@@ -176,10 +176,16 @@ final class HistoryCheck {
         return leader.write(next, generation);
     }
 
-    /** @param divergence from where the log has records that were never committed, as those of a later epoch in the bucket show */
-    private CompletableFuture<Void> skipToEnd(Manifest manifest, long logEnd, OptionalLong divergence) {
+    /**
+     * The log forgets its transactional producers. The markers of their transactions may be lost, but the objects have recorded the outcomes, and a
+     * restored coordinator does not know their epochs. A restored cluster forgets all producers, because it issues their ids again.
+     *
+     * @param divergence from where the log has records that were never committed, as those of a later epoch in the bucket show
+     */
+    private CompletableFuture<Void> skipToEnd(Manifest manifest, long generation, long logEnd, OptionalLong divergence) {
         RemoteSegment last = manifest.segments().isEmpty() ? null : manifest.segments().get(manifest.segments().size() - 1);
-        CompletableFuture<byte[]> snapshot = last == null || last.snapshot().length() == 0 ? CompletableFuture.completedFuture(new byte[0])
+        CompletableFuture<byte[]> snapshot = last == null || last.snapshot().length() == 0 || manifest.writer().generation() != generation
+                ? CompletableFuture.completedFuture(new byte[0])
                 : remote.downloads().download(last, last.snapshotPosition(), last.snapshot().length(), last.snapshot().checksum());
         return snapshot.thenAcceptAsync(producers -> {
             long start = divergence.isPresent() ? manifest.logStartOffset() : Math.max(manifest.logStartOffset(), log.logStartOffset());
@@ -187,7 +193,7 @@ final class HistoryCheck {
                 log.truncateTo(divergence.getAsLong());
             }
             ReplicaStart end = new ReplicaStart(start, manifest.endOffset(), manifest.epochs().slice(start, manifest.endOffset()),
-                    ByteBuffer.wrap(producers));
+                    ByteBuffer.wrap(producers)).withoutTransactionalProducers();
             if (partition.skipTo(end, divergence.isPresent() ? log.logEndOffset() : logEnd)) {
                 LOG.log(Level.WARNING, "The log of {0} ended at offset {1,number,#}, before its remote records. It continues at their end, offset "
                         + "{2,number,#}", partition.topicPartition(), logEnd, manifest.endOffset());

@@ -19,6 +19,7 @@
   <Match><Class name="org.milena.broker.metrics.ReadableLag"/><Field name="previous"/><Bug pattern="IS2_INCONSISTENT_SYNC"/></Match>
   <!-- So does the lambda that reads these. -->
   <Match><Class name="org.milena.jms.source.ShareReceiver"/><Field name="~users|left|givingBack"/><Bug pattern="IS2_INCONSISTENT_SYNC"/></Match>
+  <Match><Class name="org.milena.broker.cache.RemoteCache"/><Field name="ticks"/><Bug pattern="IS2_INCONSISTENT_SYNC"/></Match>
   <!-- The container's endpoint implements the listener interface of ra.xml. -->
   <Match><Class name="org.milena.jms.ra.BeanQueue"/><Method name="deliver"/><Bug pattern="BC_UNCONFIRMED_CAST"/></Match>
   <!-- One thread at a time writes these, and others read only their volatile fields. -->
@@ -27,6 +28,8 @@
   <Match><Class name="org.milena.registry.store.Settings"/><Bug code="AT"/></Match>
   <Match><Class name="org.milena.client.WholeTopic"/><Bug code="AT"/></Match>
   <Match><Class name="org.milena.jms.source.TailReceiver"/><Bug code="AT"/></Match>
+  <Match><Class name="org.milena.broker.cache.RemoteIndex"/><Bug code="AT"/></Match>
+  <Match><Class name="org.milena.broker.remote.RemoteRetention"/><Bug code="AT"/></Match>
   <!-- Flink serializes the factory, which creates the operator on the TaskManager. -->
   <Match><Class name="org.milena.sql.engine.expression.guard.GuardedOperator"/><Bug pattern="SE_TRANSIENT_FIELD_NOT_RESTORED"/></Match>
 </FindBugsFilter>

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.Broker;
 import org.milena.broker.cache.CacheCounters;
-import org.milena.broker.cluster.Brokers;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.TopicContents;

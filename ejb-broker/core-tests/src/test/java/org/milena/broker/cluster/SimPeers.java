@@ -13,8 +13,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.milena.broker.cluster.InterBrokerSender;
-import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.log.LogRead;
 import org.milena.protocol.PrivateApiKey;
 

@@ -20,14 +20,7 @@ import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerSta
 import org.junit.jupiter.api.Test;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
-import org.milena.broker.log.AppendOrigin;
-import org.milena.broker.log.DelegatingDisk;
-import org.milena.broker.log.EpochHistory;
-import org.milena.broker.log.ProducerEntry;
-import org.milena.broker.log.ProducerSnapshots;
 import org.milena.broker.log.RemoteLogConfig.Mode;
-import org.milena.broker.log.ReplicaStart;
-import org.milena.broker.log.SegmentedLog;
 
 /** The power fails at any step while the local start offset moves. The log start offset stays, and the local records have no gap. */
 class RemoteTierCrashTest {

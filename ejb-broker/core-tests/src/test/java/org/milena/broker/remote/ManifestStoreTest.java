@@ -22,12 +22,6 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.objects.ObjectContent;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStore;
-import org.milena.broker.remote.DamagedObjectException;
-import org.milena.broker.remote.Manifest;
-import org.milena.broker.remote.ManifestStore;
-import org.milena.broker.remote.RemoteEnvironment;
-import org.milena.broker.remote.RemoteLogManager;
-import org.milena.broker.remote.RemoteSegment;
 import org.milena.broker.testing.ManualTime;
 
 /** Tests the manifests of one partition in a bucket that is a map. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.remote.ReadAhead;
 import org.milena.broker.testing.ManualTime;
 
 /** Tests how far a remote log downloads ahead of its readers. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.remote.TransferPace;
 import org.milena.broker.testing.ManualTime;
 
 /** Tests the byte rate of uploads and downloads. */

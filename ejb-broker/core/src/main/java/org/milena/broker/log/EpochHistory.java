@@ -16,6 +16,7 @@ public record EpochHistory(List<Entry> entries) {
 
     public static final EpochHistory EMPTY = new EpochHistory(List.of());
 
+    /** A leader epoch and its first offset. */
     public record Entry(int epoch, long startOffset) {
     }
 

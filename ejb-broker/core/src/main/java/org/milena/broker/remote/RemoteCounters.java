@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /** What tiered storage has done for one topic, or for all, since the broker started. Thread-safe. */
 public final class RemoteCounters {
 
+    /** What is counted. */
     public enum Event {
         /** Segments whose upload has begun. */
         COPY_REQUESTS,

@@ -15,6 +15,7 @@ import org.milena.broker.objects.ObjectStoreException;
  */
 public record RemoteProblem(Kind kind, String message, long sinceMs) {
 
+    /** The causes that alerts and metrics tell apart. */
     public enum Kind {
         /** The bucket cannot be reached, is slow, or refuses a request. */
         BUCKET,

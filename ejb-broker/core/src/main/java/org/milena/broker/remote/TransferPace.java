@@ -53,7 +53,9 @@ final class TransferPace {
     private void proceed(boolean isTimer) {
         List<Waiting> due = new ArrayList<>();
         synchronized (this) {
-            isScheduled &= !isTimer;
+            if (isTimer) {
+                isScheduled = false;
+            }
             long rate = bytesPerSecond.getAsLong();
             long nowMs = clock.monotonicMillis();
             debt = rate == Long.MAX_VALUE ? 0 : Math.max(0, debt - (nowMs - lastMs) / MILLIS_PER_SECOND * rate);

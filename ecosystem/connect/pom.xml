@@ -107,6 +107,19 @@
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- The archive's licences are read from this POM in the local repository, and unpacking fetches only the jar. -->
+            <id>pom-of-moved-classes</id>
+            <phase>process-classes</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${version.kafka.previous}</version><type>pom</type>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -76,6 +76,7 @@
     <version.h2>2.4.240</version.h2>
     <version.flyway>11.14.1</version.flyway>
     <version.postgresql>42.7.15</version.postgresql>
+    <version.mariadb>3.5.11</version.mariadb>
     <version.omnifaces>4.7.1</version.omnifaces>
     <version.nimbus.oidc>11.39</version.nimbus.oidc>
     <version.cel>0.15.0</version.cel>
@@ -121,6 +122,10 @@
       <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${version.hibernate}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${version.h2}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${version.postgresql}</version></dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${version.mariadb}</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${version.flyway}</version></dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${version.flyway}</version></dependency>
       <dependency><groupId>org.omnifaces</groupId><artifactId>omnifaces</artifactId><version>${version.omnifaces}</version></dependency>
@@ -170,6 +175,7 @@
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-spi</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-cdi</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-jdbc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-jms-provider</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-ra</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>rar</type></dependency>

@@ -10,6 +10,7 @@
     <module>api</module>
     <module>spi</module>
     <module>cdi</module>
+    <module>jdbc</module>
     <module>ra</module>
     <module>rar</module>
     <module>bom</module>

@@ -1,0 +1,24 @@
+package org.milena.jdbc;
+
+import java.sql.SQLException;
+import javax.sql.XAConnection;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.xa.PGXADataSource;
+
+/**
+ * Replaces {@link PGXADataSource}, and has the same properties. It refuses to prepare a transaction that PostgreSQL has aborted, and it completes
+ * a prepared branch on a new connection if its own connection fails. It needs PostgreSQL 10 or newer.
+ */
+public class GuardedPostgreSqlDataSource extends PGXADataSource {
+
+    /** Creates a data source whose properties are still to be set. */
+    public GuardedPostgreSqlDataSource() {
+        super();
+    }
+
+    @Override
+    public XAConnection getXAConnection(String user, String password) throws SQLException {
+        String name = "PostgreSQL database " + getDatabaseName();
+        return GuardedConnection.open(new Database(name, () -> new PostgreSqlSession((BaseConnection) getConnection(user, password))));
+    }
+}

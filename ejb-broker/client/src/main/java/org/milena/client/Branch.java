@@ -34,6 +34,8 @@ public final class Branch implements BatchOwner {
     private final ReentrantLock sending = new ReentrantLock();
     /** By group. Guarded by {@link #sending}. */
     private final Map<String, Map<TopicIdPartition, GroupOffset>> offsets = new HashMap<>();
+    /** Guarded by {@link #sending}. */
+    private final OffsetRanges written = new OffsetRanges();
     private final long begunNanos = System.nanoTime();
     /** Written under {@link #sending}. */
     private volatile long throttledNanos;
@@ -74,6 +76,7 @@ public final class Branch implements BatchOwner {
         try {
             List<RecordMetadata> sent = new Delivery(sender, this, deadline).deliver(records);
             checkUsable(); // else it was acknowledged, and is lost with the branch
+            sent.forEach(record -> written.add(record.topic(), record.partition(), record.offset()));
             return sent;
         } catch (ClientException e) {
             doom(e);
@@ -235,6 +238,16 @@ public final class Branch implements BatchOwner {
     /** Nothing is sent any more; a send that is under way fails, by itself or for the broker's fencing. */
     void cut() {
         ended = true;
+    }
+
+    /** Names the records that were sent in the branch, for an operator. */
+    public String describeRecords() {
+        sending.lock();
+        try {
+            return written.isEmpty() ? "a branch without sent records" : written.toString();
+        } finally {
+            sending.unlock();
+        }
     }
 
     /** What the broker knows it by; null when nothing was sent. */

@@ -194,7 +194,8 @@ final class Activations implements AutoCloseable {
             @Override
             public Delivering begin() {
                 DeliveryResource resource = new DeliveryResource(manager, client.cluster(), config.transactionTimeoutMs(), automatic);
-                return receiver.context().apply(new TransactedDelivering(endpoints, resource, named(resource, owner)));
+                return receiver.context().apply(new TransactedDelivering(endpoints, resource, named(resource, owner), client.completions(),
+                        new SplitReport(manager, client.cluster())));
             }
 
             @Override

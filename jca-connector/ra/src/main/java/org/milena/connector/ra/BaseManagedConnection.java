@@ -42,7 +42,7 @@ abstract class BaseManagedConnection implements ManagedConnection {
         this.client = client;
         this.signOn = signOn;
         this.userName = client.userName();
-        this.xa = manager == null ? null : new BranchResource(manager, client.cluster(), transactionTimeoutMs, client.recovery()) {
+        this.xa = manager == null ? null : new SenderResource(manager, client, transactionTimeoutMs) {
 
             @Override
             public void start(Xid xid, int flags) throws XAException {

@@ -24,6 +24,7 @@ final class Clients implements AutoCloseable {
     private final Executor threads;
     private final TransactionSynchronizationRegistry transactions;
     private final AutomaticRecovery recovery;
+    private final CompletionWatch completions;
     private final boolean createsTopics;
     private final Map<ClientSettings, Shared> open = new HashMap<>();
     private boolean closed;
@@ -37,6 +38,7 @@ final class Clients implements AutoCloseable {
         this.threads = threads;
         this.transactions = transactions;
         this.recovery = recovery;
+        this.completions = new CompletionWatch(transactions);
     }
 
     TransactionSynchronizationRegistry transactions() {
@@ -207,6 +209,10 @@ final class Clients implements AutoCloseable {
         /** Of what the branches of this leave in doubt. */
         AutomaticRecovery recovery() {
             return clients.recovery;
+        }
+
+        CompletionWatch completions() {
+            return clients.completions;
         }
 
         /** Idempotent. */

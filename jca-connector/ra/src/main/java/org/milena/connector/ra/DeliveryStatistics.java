@@ -35,7 +35,7 @@ final class DeliveryStatistics {
             Outcome outcome = delivery.get();
             switch (outcome.kind()) {
                 case DONE, NOT_COMMITTED -> {
-                    processedRecords.add(records);
+                    completed(records, outcome);
                     progressed();
                 }
                 case FAILED, UNKNOWN -> {
@@ -50,6 +50,16 @@ final class DeliveryStatistics {
         } finally {
             begunNanos.remove(Thread.currentThread());
             processingNanos.add(System.nanoTime() - begun);
+        }
+    }
+
+    private void completed(int records, Outcome outcome) {
+        boolean split = outcome.kind() == Outcome.Kind.DONE && outcome.cause() != null;
+        if (split) {
+            failedDeliveries.increment();
+            failed(outcome.cause());
+        } else {
+            processedRecords.add(records);
         }
     }
 

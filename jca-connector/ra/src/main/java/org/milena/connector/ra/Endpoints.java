@@ -82,6 +82,11 @@ final class Endpoints {
         return payara.get();
     }
 
+    /** Names the bean or listener for operators. */
+    String name() {
+        return factory instanceof MethodEndpoints ? factory.getActivationName() : factory.getEndpointClass().getName();
+    }
+
     Method method() {
         return method;
     }

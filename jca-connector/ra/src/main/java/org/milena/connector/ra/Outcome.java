@@ -3,7 +3,7 @@ package org.milena.connector.ra;
 /**
  * What became of a delivery.
  *
- * @param cause of everything but {@link Kind#DONE}
+ * @param cause with {@link Kind#DONE}, null unless another resource has failed to commit
  */
 record Outcome(Kind kind, Throwable cause) {
 

@@ -147,7 +147,7 @@ final class TopicChannel implements Channel, AutoCloseable {
         if (transaction.getResource(owner.manager()) instanceof Branch enlisted) {
             return enlisted;
         }
-        BranchResource resource = new BranchResource(owner.manager(), cluster, owner.transactionTimeoutMs(), client.recovery());
+        BranchResource resource = new SenderResource(owner.manager(), client, owner.transactionTimeoutMs());
         Branch branch = manager.getTransaction().enlistResource(activations.named(resource, owner)) ? resource.branch() : null;
         if (branch == null) {
             throw new SystemException("The transaction manager did not enlist the sender. Its log has the cause");

@@ -15,6 +15,8 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.milena.client.Branch;
 import org.milena.client.ClientException;
+import org.milena.client.OffsetRanges;
+import org.milena.client.SplitTransaction;
 
 /**
  * In a transaction of the server: the bean's work and the group's offset are committed or rolled back together. The group checks the member
@@ -28,13 +30,17 @@ final class TransactedDelivering implements Delivering {
     private final Endpoints endpoints;
     private final DeliveryResource resource;
     private final XAResource enlisted;
+    private final CompletionWatch completions;
+    private final SplitReport splits;
     private MessageEndpoint endpoint;
 
     /** @param enlisted the resource, as the transaction manager is to see it */
-    TransactedDelivering(Endpoints endpoints, DeliveryResource resource, XAResource enlisted) {
+    TransactedDelivering(Endpoints endpoints, DeliveryResource resource, XAResource enlisted, CompletionWatch completions, SplitReport splits) {
         this.endpoints = endpoints;
         this.resource = resource;
         this.enlisted = enlisted;
+        this.completions = completions;
+        this.splits = splits;
     }
 
     @Override
@@ -52,6 +58,7 @@ final class TransactedDelivering implements Delivering {
             return prevented(new IllegalStateException("The application server began the transaction without enlisting the resource that commits the "
                     + "group's offset. Its log may have the cause"));
         }
+        completions.watchDrivers();
         long begunNanos = System.nanoTime();
         PayaraInvocation payara = endpoints.payaraInvocation();
         Throwable thrown = null;
@@ -71,6 +78,15 @@ final class TransactedDelivering implements Delivering {
             atEnd = e;
             close(); // who knows in which state it is
         }
+        boolean committed = resource.end() == DeliveryResource.End.COMMITTED;
+        if (resource.end() != null && SplitReport.isSplit(atEnd, committed)) {
+            Throwable cause = commitFailure(atEnd);
+            splits.send(new SplitTransaction(branch.xid().toString(), committed, endpoints.name(), describe(records), DeadLetters.message(cause),
+                    System.currentTimeMillis()));
+            if (committed) {
+                return new Outcome(Outcome.Kind.DONE, cause);
+            }
+        }
         Outcome outcome = outcome(branch, thrown, refused, commitFailure(atEnd));
         boolean failed = outcome.kind() == Outcome.Kind.FAILED || outcome.kind() == Outcome.Kind.UNKNOWN;
         if (failed && (resource.timedOut() || payara != null && payara.timedOut())) {
@@ -78,6 +94,12 @@ final class TransactedDelivering implements Delivering {
             return new Outcome(outcome.kind(), new TransactionTimeoutException(deliveryMs, thrown));
         }
         return outcome;
+    }
+
+    private static String describe(List<DeliveredRecord> records) {
+        OffsetRanges offsets = new OffsetRanges();
+        records.forEach(record -> offsets.add(record.topic(), record.partition(), record.offset()));
+        return "the delivery of " + offsets;
     }
 
     /** Why a commit has failed, without the exceptions that the server wraps around it. Narayana attaches a resource's vote as suppressed. */

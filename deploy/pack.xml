@@ -68,6 +68,9 @@
     <ship module="jca-connector/rar" archive="milena-connector.rar"/>
     <ship module="jms/rar" archive="milena-jms.rar"/>
     <ship module="jms/jar" archive="milena-jms.jar"/>
+    <ship module="jca-connector/jdbc" archive="milena-postgresql.jar"/>
+    <copy file="${stage}/archives/milena-postgresql.jar" todir="${stage}/wildfly/modules/org/milena/postgresql/main"/>
+    <copy file="${deploy}/distribution/postgresql-module.xml" tofile="${stage}/wildfly/modules/org/milena/postgresql/main/module.xml"/>
     <ship module="ejb-broker/tools" archive="milena-transactions.jar" to="lib"/>
     <ship module="deploy/setup" archive="milena-secure.jar" to="lib"/>
     <ship module="deploy/jms-setup" archive="milena-jms-setup.jar" to="lib"/>
@@ -75,6 +78,7 @@
     <copy file="${root}/jca-connector/api/target/milena-connector-api-${project.version}.jar" todir="${stage}/archives"/>
     <copy file="${root}/jca-connector/spi/target/milena-connector-spi-${project.version}.jar" todir="${stage}/archives"/>
     <copy file="${root}/jca-connector/cdi/target/milena-cdi-${project.version}.jar" todir="${stage}/archives"/>
+    <copy file="${root}/jca-connector/jdbc/target/milena-jdbc-${project.version}.jar" todir="${stage}/archives"/>
 
     <loadproperties prefix="ear"><zipentry zipfile="${stage}/archives/milena.ear" name="META-INF/MANIFEST.MF"/></loadproperties>
     <echo file="${stage}/VERSION" message="Milena ${project.version} (commit ${ear.Implementation-Build}) on WildFly ${version.wildfly}&#10;"/>

@@ -38,6 +38,10 @@
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
         <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-jdbc</artifactId><version>${project.version}</version><type>pom</type>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
           <groupId>org.milena</groupId><artifactId>milena-jms-connector</artifactId><version>${project.version}</version><type>pom</type>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>

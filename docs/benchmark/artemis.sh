@@ -28,7 +28,7 @@ say() { echo "$*" >&2; }
 
 # mvn_run ARGUMENTS: offline if all that is needed is there
 mvn_run() { if [ -n "${MVN:-}" ]; then (cd "$REPO" && $MVN "$@"); else (cd "$REPO" && { mvn -o "$@" > "$WORK/maven.out" 2>&1 || mvn "$@"; }); fi; }
-PROJECTS=ear,arquillian-tests/benchmark/ear
+PROJECTS=ear,jca-connector/jdbc,arquillian-tests/benchmark/ear
 [ "${BUILD:-yes}" = no ] || { say "Building"; mvn_run -q -B -ntp -DskipTests package -pl $PROJECTS -am; }
 if [ -n "${WILDFLY_HOME:-}" ]; then cp -r "$WILDFLY_HOME" "$WORK/server"; else
   mvn_run -q -B -ntp -N dependency:unpack -Dartifact="org.wildfly:wildfly-dist:$VERSION:zip" -DoutputDirectory="$WORK/unzipped" -DmarkersDirectory="$WORK/markers"
@@ -56,10 +56,8 @@ postgresql)
   owner "$PG/pg_ctl" -D "$WORK/pg/data" -w -l "$WORK/pg/log" \
     -o "-p $PG_PORT -c max_prepared_transactions=100 -c listen_addresses=127.0.0.1 -c unix_socket_directories=$WORK/pg" start > /dev/null
   SOURCE="$SOURCE,driver-name=postgresql,user-name=benchmark,password=x)" URL="jdbc:postgresql://127.0.0.1:$PG_PORT/postgres"
-  PGV=$(sed -n 's|.*<version.postgresql>\(.*\)</version.postgresql>|\1|p' "$REPO/pom.xml")
-  mvn_run -q -B -ntp -N dependency:copy -Dartifact="org.postgresql:postgresql:$PGV" -DoutputDirectory="$WORK/driver"
-  DRIVER="module add --name=org.postgresql.driver --resources=$WORK/driver/postgresql-$PGV.jar --dependencies=java.se,jakarta.transaction.api
-/subsystem=datasources/jdbc-driver=postgresql:add(driver-name=postgresql,driver-module-name=org.postgresql.driver,driver-xa-datasource-class-name=org.postgresql.xa.PGXADataSource)" ;;
+  DRIVER="module add --name=org.postgresql.driver --resources=$REPO/jca-connector/jdbc/target/milena-postgresql.jar --dependencies=java.se,jakarta.transaction.api
+/subsystem=datasources/jdbc-driver=postgresql:add(driver-name=postgresql,driver-module-name=org.postgresql.driver,driver-xa-datasource-class-name=org.milena.jdbc.GuardedPostgreSqlDataSource)" ;;
 *) say "DATABASE is h2 or postgresql"; exit 2 ;;
 esac
 JOURNAL=; [ "$TX_STORE" = file ] || JOURNAL='/subsystem=transactions:write-attribute(name=use-journal-store,value=true)'

@@ -43,6 +43,7 @@ prepare_start() {
     find_java
     claim_base
     link_archives
+    warn_of_unguarded_data_sources
     read_tx_node_id
     modular=$(module_options)
     choose_class_archive

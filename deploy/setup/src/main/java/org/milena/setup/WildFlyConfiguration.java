@@ -33,12 +33,16 @@ final class WildFlyConfiguration {
     WildFlyConfiguration(Path file, ServerEnvironment environment) {
         this.file = file;
         this.environment = environment;
+        this.document = parse(file);
+    }
+
+    static Document parse(Path file) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             DocumentBuilder parser = factory.newDocumentBuilder();
             parser.setErrorHandler(new DefaultHandler());
-            document = parser.parse(new ByteArrayInputStream(InputFiles.bytes(file)));
+            return parser.parse(new ByteArrayInputStream(InputFiles.bytes(file)));
         } catch (ParserConfigurationException | SAXException | IOException e) {
             throw new SetupException(file + " is not valid XML: " + e.getMessage());
         }
@@ -144,7 +148,7 @@ final class WildFlyConfiguration {
         return within(document.getDocumentElement(), tag);
     }
 
-    private static Stream<Element> within(Element parent, String tag) {
+    static Stream<Element> within(Element parent, String tag) {
         NodeList nodes = parent.getElementsByTagName(tag);
         return IntStream.range(0, nodes.getLength()).mapToObj(index -> (Element) nodes.item(index));
     }

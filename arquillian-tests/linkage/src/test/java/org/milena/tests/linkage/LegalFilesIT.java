@@ -39,6 +39,7 @@ class LegalFilesIT {
         RAR("jca-connector/rar/target/milena-connector.rar", "LoggerFactory"),
         JMS_RAR("jms/rar/target/milena-jms.rar"),
         JMS_JAR("jms/jar/target/milena-jms.jar"),
+        POSTGRESQL("jca-connector/jdbc/target/milena-postgresql.jar"),
         CONNECT("ecosystem/connect/target/milena-connect.war", "AppInfoParser", "DeadLetterQueueReporter", "RestServer", "LocalRestClient"),
         SQL("ecosystem/sql/target/milena-sql.war"),
         TOOLS("ejb-broker/tools/target/milena-transactions.jar"),

@@ -31,6 +31,7 @@ class LinkageIT {
         "rar,     true,  .*,                    jca-connector/rar/target/milena-connector.rar",
         "jms-rar, true,  .*,                    " + JMS_RAR,
         "jms-jar, true,  .*,                    jms/jar/target/milena-jms.jar",
+        "jdbc,    false, .*,                    jca-connector/jdbc/target/milena-postgresql.jar",
         "connect, true,  .*,                    " + CONNECT,
         "sql,     true,  (?!WEB-INF/engine/).*, ecosystem/sql/target/milena-sql.war",
         "engine,  false, WEB-INF/(engine|lib)/(?!milena-service-support).*, ecosystem/sql/target/milena-sql.war",

@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -53,7 +52,6 @@ public final class XaBeanStep extends Step {
 
     @Override
     public void install(Server server) throws Exception {
-        server.deploy(Installation.jarOf("org.postgresql.Driver"), "postgresql.jar");
         server.setVariable("MILENA_CONNECTOR_CLIENT_CONFIG_FILE", server.write(CLIENT_CONFIG, ""));
     }
 
@@ -84,9 +82,8 @@ public final class XaBeanStep extends Step {
 
     private static void defineDataSource(Server server, Database orders) throws IOException {
         if (!Files.readString(server.base().resolve("wildfly/configuration/standalone.xml")).contains("java:/jdbc/orders")) {
-            String script = Files.readString(SAMPLE.resolve("server/wildfly-postgresql.cli"))
-                    .replaceFirst("jdbc:postgresql:[^\"]+", Matcher.quoteReplacement(orders.url() + "&ApplicationName=" + server.id()));
-            server.run("milena", "cli", "--timeout=" + Cluster.TIMEOUT_MS, "--file=" + server.write("orders.cli", script));
+            server.run("milena", "data-source", "orders", "--url", orders.url() + "&ApplicationName=" + server.id(), "--user", "orders",
+                    "--password-file", server.write("orders-password", "orders").toString());
         }
     }
 

@@ -23,6 +23,7 @@ class TutorialIT {
         Path war = Path.of("target", "shop.war");
         try (MavenProject project = new MavenProject(scratch)) {
             project.write("pom.xml", page.in("xml").get(0));
+            project.write("src/main/resources/META-INF/persistence.xml", page.in("xml").get(1));
             for (String source : page.in("java")) {
                 project.addSource(source);
             }
@@ -34,6 +35,7 @@ class TutorialIT {
         try (ZipFile archive = new ZipFile(war.toFile())) {
             List<String> files = archive.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName).toList();
             assertThat(files).filteredOn(name -> name.startsWith("WEB-INF/") && !name.endsWith(".class")).containsExactlyInAnyOrder(
+                    "WEB-INF/classes/META-INF/persistence.xml",
                     "WEB-INF/lib/milena-cdi-" + MavenProject.VERSION + ".jar", "WEB-INF/lib/milena-connector-spi-" + MavenProject.VERSION + ".jar");
         }
     }

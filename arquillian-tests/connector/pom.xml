@@ -26,6 +26,8 @@
       <groupId>org.milena</groupId><artifactId>milena-kafka-libs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-jdbc</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
@@ -84,6 +86,8 @@
           <systemPropertyVariables>
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
             <milena.test.rar>${project.basedir}/../../jca-connector/rar/target/milena-connector.rar</milena.test.rar>
+            <milena.test.postgresql.driver>${project.basedir}/../../jca-connector/jdbc/target/milena-postgresql.jar</milena.test.postgresql.driver>
+            <milena.test.jdbc>${project.basedir}/../../jca-connector/jdbc/target/milena-jdbc-${project.version}.jar</milena.test.jdbc>
             <milena.test.jms.rar>${project.basedir}/../../jms/rar/target/milena-jms.rar</milena.test.jms.rar>
             <milena.test.jms.setup>${project.basedir}/../../deploy/jms-setup/target/milena-jms-setup.jar</milena.test.jms.setup>
             <milena.test.cdi>${project.basedir}/../../jca-connector/cdi/target/milena-cdi-${project.version}.jar,

@@ -93,9 +93,14 @@ public final class PostgreSql implements AutoCloseable {
         run(asOwner("pg_ctl", "-D", data(), "-w", "-m", "fast", "stop"));
     }
 
+    /** Like a crash, until {@link #restart}. */
+    public void stopAtOnce() throws IOException, InterruptedException {
+        run(asOwner("pg_ctl", "-D", data(), "-w", "-m", "immediate", "stop"));
+    }
+
     @Override
     public void close() throws IOException, InterruptedException {
-        run(asOwner("pg_ctl", "-D", data(), "-w", "-m", "immediate", "stop"));
+        stopAtOnce();
         try (Stream<Path> files = Files.walk(dir)) {
             for (Path path : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);

@@ -15,7 +15,7 @@ import org.milena.tests.jms.warehouse.Destinations;
 import org.milena.tests.server.Servers;
 
 /** Makes Milena the default provider of a running stock server, with the command that ships, and binds the warehouse's destinations. */
-final class ProviderSetup {
+public final class ProviderSetup {
 
     private static final Path RAR = Path.of(System.getProperty("milena.test.jms.rar")).normalize();
     private static final Path STOCK_HOME = Path.of(System.getProperty("milena.test.server.home")).toAbsolutePath();
@@ -25,8 +25,8 @@ final class ProviderSetup {
     private ProviderSetup() {
     }
 
-    /** A server for the command, which is not started yet. */
-    static AppServer newServer(String label) throws IOException {
+    /** A server that is not started yet, and in which modules may be installed. */
+    public static AppServer newServer(String label) throws IOException {
         if (AppServer.isWildFly()) {
             linkWildFly();
             return Servers.dedicated(new WildFly(HOME, HOME.resolveSibling(label)));

@@ -47,7 +47,7 @@ final class Warehouse implements AutoCloseable {
         this.server = server;
         postgreSql = PostgreSql.startOrSkip();
         database = Database.of(postgreSql);
-        server.addDriver(database.driver(), "postgresql.jar");
+        server.addDriver(database.driver(), database.driver().getFileName().toString());
         sql(Rows.CREATE_TABLE);
     }
 

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Servers;
 
 /**
  * A database for the sample.
@@ -29,7 +30,7 @@ public record Database(String name, int port, Path driver) {
             statement.execute("CREATE ROLE orders LOGIN PASSWORD 'orders'");
             statement.execute("CREATE DATABASE orders OWNER orders");
         }
-        return new Database("postgresql", server.port(), Sample.jar(org.postgresql.Driver.class));
+        return new Database("postgresql", server.port(), Servers.POSTGRESQL_DRIVER);
     }
 
     /** The script for the server under test, with the port put in. */

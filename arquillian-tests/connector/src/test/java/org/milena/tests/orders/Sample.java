@@ -45,7 +45,7 @@ final class Sample {
     /** Starts the server for the first time, and tells it of the database; returns when the sample answers. */
     static void install(AppServer server, Database database, Remote remote) throws Exception {
         if (database.driver() != null) {
-            server.addDriver(database.driver(), "postgresql.jar");
+            server.addDriver(database.driver(), database.driver().getFileName().toString());
         }
         server.start();
         server.administer(database.script(server.directory()));

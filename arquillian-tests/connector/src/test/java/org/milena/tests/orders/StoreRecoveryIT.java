@@ -62,7 +62,7 @@ class StoreRecoveryIT {
         server = Servers.dedicated("store-recovery");
         Byteman.install(server);
         server.jvmOptions().addAll(List.of("-Djboss.tx.node.id=store", "-Dmilena.connector.server.name=store"));
-        server.addDriver(database.driver(), "postgresql.jar");
+        server.addDriver(database.driver(), database.driver().getFileName().toString());
         server.start();
         server.administer(database.script(server.directory()));
         server.deploy(Servers.RAR);

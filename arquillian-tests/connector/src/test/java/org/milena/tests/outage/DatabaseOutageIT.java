@@ -3,7 +3,6 @@ package org.milena.tests.outage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -107,14 +106,14 @@ class DatabaseOutageIT {
                         </persistence>
                         """), "persistence.xml");
         return ShrinkWrap.create(EnterpriseArchive.class, "payments.ear").addAsModule(Servers.RAR.toFile(), "milena-connector.rar").addAsModule(beans)
-                .addAsLibrary(Path.of(org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toFile())
+                .addAsLibrary(Servers.POSTGRESQL_DRIVER.toFile())
                 .setApplicationXML(new StringAsset("""
                         <application xmlns="https://jakarta.ee/xml/ns/jakartaee" version="10">
                             <module><connector>milena-connector.rar</connector></module>
                             <module><ejb>payments-ejb.jar</ejb></module>
                             <data-source>
                                 <name>java:app/payments</name>
-                                <class-name>org.postgresql.xa.PGXADataSource</class-name>
+                                <class-name>org.milena.jdbc.GuardedPostgreSqlDataSource</class-name>
                                 <server-name>127.0.0.1</server-name>
                                 <port-number>%d</port-number>
                                 <database-name>postgres</database-name>

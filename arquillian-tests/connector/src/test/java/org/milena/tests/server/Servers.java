@@ -12,6 +12,8 @@ public final class Servers {
 
     /** The resource adapter as it was built. */
     public static final Path RAR = Path.of(System.getProperty("milena.test.rar"));
+    /** The guard with PostgreSQL's driver, as it was built. */
+    public static final Path POSTGRESQL_DRIVER = Path.of(System.getProperty("milena.test.postgresql.driver")).normalize();
     /** The shared broker's ports are fixed, because an annotation of a test application names them. */
     public static final int WILDFLY_KAFKA_PORT = 28700;
     public static final int PAYARA_KAFKA_PORT = 28800;

@@ -25,7 +25,7 @@ public final class StoreArchive {
         return jars;
     }
 
-    static WebArchive war(String name, Class<?>... classes) {
+    public static WebArchive war(String name, Class<?>... classes) {
         WebArchive war = ShrinkWrap.create(WebArchive.class, name + ".war").addClasses(classes);
         libraries().forEach(jar -> war.addAsLibrary(jar.toFile()));
         return war;

@@ -1,0 +1,168 @@
+package org.milena.tests.matrix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.milena.testing.LongRun;
+import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.matrix.FaultProxy.Step;
+import org.milena.tests.matrix.app.Journal;
+import org.milena.tests.matrix.app.JournalServlet;
+
+/**
+ * Each fault of a database meets a sender, a listener, a queue and a JMS bean at each step of their transactions. Afterwards the rows equal the
+ * committed records, and no branch stays prepared. {@code -Dmatrix.unguarded=true} runs the matrix on the driver's own data source, where it fails.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class FaultMatrix {
+
+    static final String SPLIT = " is split: ";
+    static final String SPLITS = "milena_transaction_splits_total";
+    static final int TRANSACTIONS = 4;
+    private static final String UNGUARDED_WARNING = "An unguarded XA data source";
+
+    /** What happens to the database. */
+    enum Fault { STOPS_CLEANLY, STOPS_AT_ONCE, ENDS_SESSION, LOSES_CONNECTION }
+
+    DatabaseServer database;
+    JournalDeployment journal;
+    private FaultProxy proxy;
+
+    void deployOn(DatabaseServer started) throws Exception {
+        database = started;
+        proxy = new FaultProxy(database.port());
+        journal = new JournalDeployment("matrix-" + database.name());
+        journal.start(database, proxy.port());
+        assertAgreement("warm-", journal.beginAll("warm-").get());
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        try (DatabaseServer stoppedDatabase = database; FaultProxy stoppedProxy = proxy; JournalDeployment stoppedServer = journal) {
+            // Closes those that were started.
+        }
+    }
+
+    Stream<Arguments> cells() {
+        return Stream.of(Fault.values()).flatMap(fault -> Stream.of(Step.values()).map(step -> Arguments.of(fault, step)));
+    }
+
+    @Order(1)
+    @ParameterizedTest
+    @MethodSource("cells")
+    void rowsEqualRecords(Fault fault, Step step) throws Exception {
+        String source = Boolean.getBoolean("matrix.unguarded") ? Journal.UNGUARDED : "guarded";
+        String order = (fault.ordinal() + step.ordinal()) % 2 == 0 ? Journal.ROW_FIRST : "recordfirst";
+        String prefix = String.join("-", fault.name(), step.name(), source, order) + "-";
+
+        FaultProxy.Trap trap = proxy.holdAt(step, TRANSACTIONS);
+        Future<String> response = journal.beginAll(prefix);
+        trap.whenAllAreHeld(() -> cause(fault));
+        if (fault == Fault.STOPS_CLEANLY || fault == Fault.STOPS_AT_ONCE) {
+            database.start();
+        }
+
+        boolean decided = step == Step.BETWEEN_PHASES || step == Step.DURING_COMMIT;
+        assertThat(response.get().equals(JournalServlet.COMMITTED)).as(response.get()).isEqualTo(decided);
+        assertAgreement(prefix, response.get());
+        assertThat(journal.logged(SPLIT)).isEmpty();
+    }
+
+    private void cause(Fault fault) throws Exception {
+        switch (fault) {
+            case STOPS_CLEANLY -> database.stopCleanly();
+            case STOPS_AT_ONCE -> database.stopAtOnce();
+            case ENDS_SESSION -> database.endSessions();
+            case LOSES_CONNECTION -> proxy.disconnect();
+        }
+    }
+
+    /** Each receiver has processed its record once, and the sender has both its row and its record, or neither. */
+    void assertAgreement(String prefix, String response) {
+        List<String> expected = response.equals(JournalServlet.COMMITTED) ? JournalDeployment.all(prefix) : JournalDeployment.received(prefix);
+        Wait.untilAsserted("the rows of " + prefix, Wait.TIMEOUT.multipliedBy(2), () -> {
+            assertThat(database.rows(prefix)).containsAll(expected);
+            assertThat(database.preparedBranches()).as("prepared branches").isZero();
+        });
+        assertThat(journal.records(Journal.OUTPUT, prefix)).containsExactlyInAnyOrderElementsOf(expected);
+        Wait.untilAsserted("equal rows", () -> assertThat(database.rows(prefix)).containsExactlyInAnyOrderElementsOf(expected));
+    }
+
+    /** WildFly's transactions continue after 30 s, and Payara's wait. */
+    @Test
+    @Order(2)
+    @LongRun
+    void aCommitOutlastsALongOutage() throws Exception {
+        String stillWaiting = "has failed, and is repeated until";
+        int warnings = journal.logged(stillWaiting).size();
+        FaultProxy.Trap trap = proxy.holdAt(Step.BETWEEN_PHASES, TRANSACTIONS);
+        Future<String> response = journal.beginAll("outage-");
+        trap.whenAllAreHeld(database::stopCleanly);
+        journal.server().await("a minute of attempts", () -> journal.logged(stillWaiting).size() >= warnings + 2 * TRANSACTIONS);
+        assertThat(response.isDone()).isEqualTo(AppServer.isWildFly());
+        database.start();
+
+        assertThat(response.get()).isEqualTo(JournalServlet.COMMITTED);
+        assertAgreement("outage-", response.get());
+    }
+
+    @Test
+    @Order(3)
+    @LongRun
+    void aDecisionSurvivesAServerThatRestartsBeforeItsDatabase() throws Exception {
+        AppServer server = journal.server();
+        FaultProxy.Trap trap = proxy.holdAt(Step.BETWEEN_PHASES, TRANSACTIONS);
+        journal.beginAll("both-");
+        trap.whenAllAreHeld(() -> {
+            database.stopAtOnce();
+            server.kill();
+        });
+        server.launch();
+        server.awaitLog(AppServer.isWildFly() ? "IJ000906" : "Payara's transaction recovery waits");
+        database.start();
+        server.awaitStarted();
+
+        assertAgreement("both-", JournalServlet.COMMITTED);
+    }
+
+    @Test
+    @Order(4)
+    void anUnguardedSplitIsReportedAndTheManualsRemedyWorks() throws Exception {
+        assertThat(journal.logged(UNGUARDED_WARNING)).isEmpty();
+        String prefix = Journal.UNGUARDED + "-split-";
+        assertAgreement(Journal.UNGUARDED + "-first-", journal.beginAll(Journal.UNGUARDED + "-first-").get());
+        FaultProxy.Trap trap = proxy.holdAt(Step.BETWEEN_PHASES, TRANSACTIONS);
+        Future<String> response = journal.beginAll(prefix);
+        trap.whenAllAreHeld(database::endSessions);
+
+        assertThat(response.get()).isNotEqualTo(JournalServlet.COMMITTED);
+        List<String> reports = Wait.forValue("the reports", () -> journal.logged("by hand before this server restarts"),
+                lines -> lines.size() >= TRANSACTIONS);
+        assertThat(journal.records(Journal.OUTPUT, prefix)).containsExactlyInAnyOrderElementsOf(JournalDeployment.all(prefix));
+        assertThat(database.rows(prefix)).isEmpty();
+        for (String records : List.of("listener-0 at offset", "queue-0 at offset", "jms-0 at offset", "committed entries-0 at offset")) {
+            assertThat(reports).anyMatch(line -> line.contains(records));
+        }
+        Wait.forValue("the broker's count", () -> journal.metric(SPLITS), count -> count == TRANSACTIONS);
+
+        for (String report : reports) {
+            database.commitByHand(report.replaceFirst(".*Transaction \\d+:(\\p{XDigit}+):.*", "$1"));
+        }
+        assertAgreement(prefix, JournalServlet.COMMITTED);
+        journal.server().await("the warning of the unguarded driver",
+                () -> !journal.send(Journal.UNGUARDED + "-probe-").get().isEmpty() && !journal.logged(UNGUARDED_WARNING).isEmpty());
+    }
+}

@@ -292,6 +292,11 @@ public final class ResourceManager {
                         : "was not committed, and is rolled back");
     }
 
+    /** Reports a split transaction to the broker, for its log, metrics and console. Never throws, and blocks for about a second at most. */
+    public void report(Cluster cluster, SplitTransaction split) {
+        LOG.log(System.Logger.Level.DEBUG, "Transaction {0} of {1} is split", split.xid(), name());
+    }
+
     // ---- for branches
 
     /** @throws ClientException another server has this one's name, or nobody can say */

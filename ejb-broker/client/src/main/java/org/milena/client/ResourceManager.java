@@ -32,6 +32,7 @@ public final class ResourceManager {
     private final ServerProcess process;
     private final TransactionalIds ids;
     private final AccessFailureLog accessFailures;
+    private final SplitReports splits;
     private final Map<BranchXid, Entry> branches = new ConcurrentHashMap<>();
     /** Not every transaction manager asks again. */
     private final Map<BranchXid, Unheard> unsettled = new ConcurrentHashMap<>();
@@ -65,6 +66,7 @@ public final class ResourceManager {
     ResourceManager(ServerProcess process, String incarnation, LongSupplier nanoTime) {
         this.process = process;
         this.accessFailures = new AccessFailureLog(process.server());
+        this.splits = new SplitReports(process.server(), nanoTime);
         this.ids = new TransactionalIds(process.prefix() + incarnation + SEPARATOR, nanoTime);
     }
 
@@ -265,6 +267,7 @@ public final class ResourceManager {
             List<Unheard> all = new ArrayList<>(unsettled.values());
             Collections.shuffle(all); // one whose coordinator hangs, and takes all the time, is not always the first
             all.forEach(each -> settle(cluster, each, deadline));
+            splits.repeat(cluster, deadline);
         } finally {
             settling.unlock();
         }
@@ -292,9 +295,12 @@ public final class ResourceManager {
                         : "was not committed, and is rolled back");
     }
 
-    /** Reports a split transaction to the broker, for its log, metrics and console. Never throws, and blocks for about a second at most. */
+    /**
+     * Reports a split transaction to the broker, for its log, metrics and console. Never throws, and blocks for about a second at most.
+     * A report that does not arrive is repeated by {@link #settle}, {@link #recover} and new branches.
+     */
     public void report(Cluster cluster, SplitTransaction split) {
-        LOG.log(System.Logger.Level.DEBUG, "Transaction {0} of {1} is split", split.xid(), name());
+        splits.report(cluster, split, Deadline.fixed(SETTLE_MS));
     }
 
     // ---- for branches

@@ -277,6 +277,13 @@ groups:
         annotations:
           summary: "Listener {{ $labels.listener }} of {{ $labels.application }} on {{ $labels.server }} is stuck or in an outage."
           runbook: docs/operate/troubleshooting.md#a-listener-is-blocked
+      - alert: MilenaTransactionSplit
+        expr: sum by (job) (increase(milena_transaction_splits_total{job=~"milena.*"}[1h])) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "Another resource failed to complete a transaction as {{ $labels.job }} did. Topics and a database may disagree."
+          runbook: docs/operate/troubleshooting.md#a-transaction-is-split
       - alert: MilenaXaBranchInDoubt
         expr: milena_transaction_oldest_branch_in_doubt_seconds{job=~"milena.*"} > 600
         labels:

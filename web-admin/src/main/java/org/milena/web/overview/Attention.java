@@ -17,6 +17,8 @@ import org.milena.broker.api.CheckNames;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Disk;
 import org.milena.broker.api.Monitoring.Totals;
+import org.milena.broker.api.access.SplitTransactions;
+import org.milena.broker.api.access.SplitTransactions.Split;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.ClusterTransactions;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
@@ -58,6 +60,8 @@ public class Attention {
     private static final Duration LONG_TRANSACTION_AGE = Duration.ofMinutes(1);
     /** Only the oldest unfinished transactions are examined. */
     private static final ListQuery OLDEST_TRANSACTIONS = new ListQuery("", 0, 20);
+    /** A split transaction is listed for this long after its report. */
+    private static final Duration RECENT_SPLIT_AGE = Duration.ofDays(1);
     /** The maximum number of entries of one kind. */
     private static final int MAX_ENTRIES = 3;
 
@@ -86,6 +90,8 @@ public class Attention {
 
     @EJB
     private TopicOperations topics;
+    @EJB
+    private SplitTransactions splits;
     @Inject
     private CurrentUser me;
 
@@ -151,6 +157,8 @@ public class Attention {
         });
         if (getDatabaseFailure() != null) {
             problems.add(new Point(Texts.of("Health", "database.unavailable", getDatabaseFailure()), CurrentUrl.ofPath("status"), true));
+        } else {
+            runCheck(problems, () -> addSplitTransactions(problems));
         }
         ReplicationPoints replication = new ReplicationPoints(CurrentUrl.ofPath("brokers"), topic -> CurrentUrl.of("topic", "name", topic));
         runCheck(problems, () -> problems.addAll(replication.of(cluster.replication())));
@@ -210,6 +218,17 @@ public class Attention {
         if (!hanging.isEmpty()) {
             problems.add(new Point(Texts.of("Overview", hanging.size() == 1 ? "open" : "open.several", hanging.get(0).transactionalId(),
                     Format.age(hanging.get(0).since()), hanging.size()), transactionUrl(hanging), false));
+        }
+    }
+
+    private void addSplitTransactions(List<Point> problems) {
+        Instant since = Instant.now().minus(RECENT_SPLIT_AGE);
+        List<Split> recent = splits.list(me.caller(), new ListQuery("", 0, ListQuery.MAX_SIZE)).entries().stream()
+                .filter(split -> split.reportedAt().isAfter(since)).toList();
+        if (!recent.isEmpty()) {
+            String count = Format.count(recent.size()) + (recent.size() == ListQuery.MAX_SIZE ? "+" : "");
+            problems.add(new Point(Texts.of("Overview", "split", count, recent.get(0).source(), recent.get(0).server()),
+                    CurrentUrl.ofPath("transactions") + "#splits", true));
         }
     }
 

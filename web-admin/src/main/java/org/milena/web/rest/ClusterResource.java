@@ -11,6 +11,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.milena.broker.api.access.SplitTransactions;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
 import org.milena.broker.api.operation.Page;
@@ -20,6 +21,7 @@ import org.milena.web.rest.view.ClusterActivityView;
 import org.milena.web.rest.view.ClusterConnectionPageView;
 import org.milena.web.rest.view.ConnectionView;
 import org.milena.web.rest.view.Listed;
+import org.milena.web.rest.view.SplitTransactionView;
 import org.milena.web.rest.view.TieredStorageView;
 import org.milena.web.rest.view.UnfinishedTransactionPageView;
 import org.milena.web.rest.view.UnfinishedTransactionView;
@@ -35,6 +37,8 @@ public class ClusterResource {
     private ClusterMonitoring cluster;
     @EJB
     private TopicOperations topics;
+    @EJB
+    private SplitTransactions splits;
     @Inject
     private CurrentUser me;
     @Inject
@@ -67,5 +71,12 @@ public class ClusterResource {
         Function<Page<CoordinatedTransaction>, Listed<UnfinishedTransactionView>> listed = paging.toResponse(UnfinishedTransactionView::of);
         return replies.respond(cluster.transactions(me.caller(), paging.query(search)),
                 found -> UnfinishedTransactionPageView.of(listed.apply(found.page()), found.missing()));
+    }
+
+    /** Reads the metadata database, so no broker can be missing. */
+    @GET
+    @Path("split-transactions")
+    public Listed<SplitTransactionView> splitTransactions(@QueryParam("q") String search, @BeanParam Paging paging) {
+        return paging.toResponse(SplitTransactionView::of).apply(splits.list(me.caller(), paging.query(search)));
     }
 }

@@ -82,6 +82,7 @@ public final class PageTests {
         tests.put("Connect: the pages explain how to deploy it", ConnectPages::explainHowToAddConnect);
         tests.put("SQL: the pages explain how to deploy it", SqlPages::thePagesExplainHowToDeployIt);
         tests.put("transactions that block consumers are ended", TransactionPages::blockingTransactionsAreEnded);
+        tests.put("a split transaction is listed", TransactionPages::aSplitTransactionIsListed);
         tests.put("dead letters are replayed", TransactionPages::deadLettersAreReplayed);
         tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);
         tests.put("security: a shadow denial warns before enforcing, and is granted", SecurityPages::aShadowDenialIsGranted);

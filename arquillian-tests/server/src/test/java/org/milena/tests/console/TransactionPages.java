@@ -22,6 +22,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.milena.client.SplitTransaction;
 
 /** Browser tests of the pages for unfinished transactions, which block {@code read_committed} consumers, and for dead letters. */
 final class TransactionPages {
@@ -80,6 +81,29 @@ final class TransactionPages {
             assertThat(page.locator(".notice")).containsText("was forgotten");
         }
         page.context().close();
+    }
+
+    /** The overview leads to a reported split transaction. Its cause stays text, and is hidden from a viewer. */
+    static void aSplitTransactionIsListed(Console console) throws Exception {
+        String server = "split-" + Uuid.randomUuid();
+        String xid = "131077:00000000000000000000ffff7f000001a3c1b2d46a5e0f210000002b31:00000000000000000000ffff7f000001a3c1b2d46a5e0f2100000031";
+        String cause = "org.postgresql.xa.PGXAException: Error committing prepared transaction. FATAL: terminating connection " + MARKUP;
+        String path = "/cluster/split-transactions?q=" + server;
+        RestClient admin = RestClient.byPassword(console, "admin", console.password());
+        SplitTransaction split = new SplitTransaction(xid, true, "OrderListener.paid", "orders-3 at offset 17", cause, System.currentTimeMillis());
+        XaBranches.reportSplit(console.bootstrap(), server, split, () -> !admin.call("GET", path, null, 200).getAsJsonArray("items").isEmpty());
+
+        Page page = console.admin();
+        page.navigate(console.url() + "/overview");
+        page.click("#attention p:has-text('OrderListener.paid on " + server + "') a");
+        Locator row = page.locator("#splits tbody tr:has-text('" + server + "')");
+        assertThat(row.locator("td")).containsText(new String[] {xid, "Committed", "OrderListener.paid", "orders-3 at offset 17", cause});
+        console.assertAccessible(page);
+        page.context().close();
+
+        RestClient viewer = RestClient.byPassword(console, server, admin.createUser(server, "viewer"));
+        assertThat(admin.call("GET", path, null, 200).toString()).contains(xid, "PGXAException");
+        assertThat(viewer.call("GET", path, null, 200).toString()).contains(xid).doesNotContain("PGXAException");
     }
 
     /**

@@ -2,6 +2,7 @@ package org.milena.tests.console;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.transaction.xa.Xid;
@@ -15,6 +16,7 @@ import org.milena.client.ServerProcess;
 import org.milena.client.ShareConsumer;
 import org.milena.client.ShareGroupConfigs;
 import org.milena.client.SocketIo;
+import org.milena.client.SplitTransaction;
 import org.milena.connector.OutboundRecord;
 import org.milena.testing.Wait;
 
@@ -46,6 +48,22 @@ final class XaBranches {
             TestXid xid = new TestXid(server.getBytes(StandardCharsets.US_ASCII));
             manager.begin(cluster, xid, 60_000).send(List.of(OutboundRecord.to(topic).value("booked")));
             manager.prepare(cluster, xid);
+        } finally {
+            thread.shutdown();
+        }
+    }
+
+    /** Reports a split transaction as a resource adapter does, and repeats the report until the condition holds. */
+    static void reportSplit(String bootstrap, String server, SplitTransaction split, Callable<Boolean> arrived) throws Exception {
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        try (SocketIo sockets = new SocketIo(Endpoint.parse(bootstrap), thread);
+             Cluster cluster = new Cluster(sockets, ClientConfig.DEFAULT)) {
+            ResourceManager manager = new ResourceManager(new ServerProcess(server, "first"), "i");
+            manager.report(cluster, split);
+            Wait.until("the report has arrived", () -> {
+                manager.settle(cluster);
+                return arrived.call();
+            });
         } finally {
             thread.shutdown();
         }

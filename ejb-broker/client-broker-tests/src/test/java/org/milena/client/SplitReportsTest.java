@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -112,17 +111,11 @@ class SplitReportsTest {
         });
     }
 
-    /** The client has nothing pending once a repeat looks up no coordinator. */
     private void repeatUntilAccepted(Dialer dialer) {
+        Cluster cluster = connect(dialer);
         Wait.until("no report is pending", () -> {
-            AtomicBoolean used = new AtomicBoolean();
-            try (Cluster cluster = connect(dialer, (frame, broker) -> {
-                used.set(true);
-                return broker.send(frame);
-            })) {
-                repeat(cluster);
-            }
-            return !used.get();
+            repeat(cluster);
+            return !manager.hasPendingReports();
         });
     }
 
@@ -176,8 +169,11 @@ class SplitReportsTest {
         EmbeddedBroker first = start();
         Cluster losing = losingResponses(first);
         manager.report(losing, SPLIT);
+        Wait.until("the report is counted", () -> {
+            repeat(losing);
+            return counted(first) > 0;
+        });
         repeatUntilSent(losing);
-        Wait.until("the report is counted", () -> counted(first) > 0);
         assertThat(counted(first)).isOne();
         brokers.remove(0).close();
 

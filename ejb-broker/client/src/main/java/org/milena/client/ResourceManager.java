@@ -303,6 +303,10 @@ public final class ResourceManager {
         splits.report(cluster, split, Deadline.fixed(SETTLE_MS));
     }
 
+    boolean hasPendingReports() {
+        return splits.hasPending();
+    }
+
     // ---- for branches
 
     /** @throws ClientException another server has this one's name, or nobody can say */

@@ -44,7 +44,7 @@ final class SplitReports {
 
     /** Repeats each pending report once, unless the broker is unavailable or refuses one. */
     void repeat(Cluster cluster, Deadline deadline) {
-        if (pending.isEmpty() || nanoTime.getAsLong() - nextRepeatNanos < 0) {
+        if (!hasPending() || nanoTime.getAsLong() - nextRepeatNanos < 0) {
             return;
         }
         for (int left = pending.size(); left > 0 && !deadline.over(); left--) {
@@ -53,6 +53,10 @@ final class SplitReports {
                 return;
             }
         }
+    }
+
+    boolean hasPending() {
+        return !pending.isEmpty();
     }
 
     /** Returns whether the broker accepts reports now. */

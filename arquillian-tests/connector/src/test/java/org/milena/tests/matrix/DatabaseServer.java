@@ -1,6 +1,7 @@
 package org.milena.tests.matrix;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,6 +12,8 @@ import org.milena.testing.server.AppServer;
 
 /** A database server with the database and the user "orders", which a test stops and starts. */
 interface DatabaseServer extends AutoCloseable {
+
+    Path MANUAL = Path.of("../../docs/operate/data-sources.md");
 
     /** The name in the sample's scripts and in JDBC URLs. */
     String name();

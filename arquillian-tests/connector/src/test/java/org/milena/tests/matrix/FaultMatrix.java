@@ -2,10 +2,13 @@ package org.milena.tests.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -20,6 +23,7 @@ import org.milena.testing.server.AppServer;
 import org.milena.tests.matrix.FaultProxy.Step;
 import org.milena.tests.matrix.app.Journal;
 import org.milena.tests.matrix.app.JournalServlet;
+import org.milena.tests.server.Recovery;
 
 /**
  * Each fault of a database meets a sender, a listener, a queue and a JMS bean at each step of their transactions. Afterwards the rows equal the
@@ -32,6 +36,8 @@ abstract class FaultMatrix {
     static final String SPLIT = " is split: ";
     static final String SPLITS = "milena_transaction_splits_total";
     static final int TRANSACTIONS = 4;
+    /** The JMS bean's transaction has a branch in each of the two adapters, and both report it. */
+    static final int REPORTS = TRANSACTIONS + 1;
     private static final String UNGUARDED_WARNING = "An unguarded XA data source";
 
     /** What happens to the database. */
@@ -150,13 +156,13 @@ abstract class FaultMatrix {
 
         assertThat(response.get()).isNotEqualTo(JournalServlet.COMMITTED);
         List<String> reports = Wait.forValue("the reports", () -> journal.logged("by hand before this server restarts"),
-                lines -> lines.size() >= TRANSACTIONS);
+                lines -> lines.size() >= REPORTS);
         assertThat(journal.records(Journal.OUTPUT, prefix)).containsExactlyInAnyOrderElementsOf(JournalDeployment.all(prefix));
         assertThat(database.rows(prefix)).isEmpty();
         for (String records : List.of("listener-0 at offset", "queue-0 at offset", "jms-0 at offset", "committed entries-0 at offset")) {
             assertThat(reports).anyMatch(line -> line.contains(records));
         }
-        Wait.forValue("the broker's count", () -> journal.metric(SPLITS), count -> count == TRANSACTIONS);
+        Wait.forValue("the broker's count", () -> journal.metric(SPLITS), count -> count == REPORTS);
 
         for (String report : reports) {
             database.commitByHand(report.replaceFirst(".*Transaction \\d+:(\\p{XDigit}+):.*", "$1"));
@@ -164,5 +170,21 @@ abstract class FaultMatrix {
         assertAgreement(prefix, JournalServlet.COMMITTED);
         journal.server().await("the warning of the unguarded driver",
                 () -> !journal.send(Journal.UNGUARDED + "-probe-").get().isEmpty() && !journal.logged(UNGUARDED_WARNING).isEmpty());
+    }
+
+    @Test
+    @Order(6)
+    @LongRun
+    void theManualsCommandsDeleteWildFlysHeuristicEntries() throws Exception {
+        Assumptions.assumeTrue(AppServer.isWildFly(), "Payara keeps no entry");
+        AppServer server = journal.server();
+        List<String> manual = Files.readAllLines(DatabaseServer.MANUAL).stream().map(String::strip).filter(line -> line.contains("log-store")).toList();
+        List<String> script = new ArrayList<>(manual.subList(0, 2));
+        Recovery.decisions(server).forEach(entry -> script.add(manual.get(2).replace("ID", entry.getFileName().toString().replace('_', ':'))));
+        assertThat(script).hasSizeGreaterThan(2);
+
+        server.administer(Files.write(server.directory().resolve("delete.cli"), script));
+
+        assertThat(Recovery.decisions(server)).isEmpty();
     }
 }

@@ -42,7 +42,7 @@ class FaultMatrixOnPostgreSqlIT extends FaultMatrix {
 
         assertThat(journal.beginAll(prefix).get()).isNotEqualTo(JournalServlet.COMMITTED);
 
-        Wait.forValue("the broker's count", () -> journal.metric(SPLITS), count -> count == splits + TRANSACTIONS);
+        Wait.forValue("the broker's count", () -> journal.metric(SPLITS), count -> count == splits + REPORTS);
         assertThat(journal.records(Journal.OUTPUT, prefix)).hasSize(TRANSACTIONS);
         assertThat(database.rows(prefix)).isEmpty();
     }

@@ -2,7 +2,6 @@ package org.milena.tests.matrix;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -13,8 +12,6 @@ import org.milena.tests.server.Servers;
 
 /** PostgreSQL in the fault matrix. */
 record PostgreSqlServer(PostgreSql server) implements DatabaseServer {
-
-    private static final Path MANUAL = Path.of("../../docs/operate/data-sources.md");
 
     static PostgreSqlServer startOrSkip() throws Exception {
         PostgreSqlServer started = new PostgreSqlServer(PostgreSql.startOrSkip());

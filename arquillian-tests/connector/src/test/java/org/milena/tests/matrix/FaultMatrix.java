@@ -27,7 +27,7 @@ import org.milena.tests.server.Recovery;
 
 /**
  * Each fault of a database meets a sender, a listener, a queue and a JMS bean at each step of their transactions. Afterwards the rows equal the
- * committed records, and no branch stays prepared. {@code -Dmatrix.unguarded=true} runs the matrix on the driver's own data source, where it fails.
+ * committed records, and no branch stays prepared. On the driver's own data source, the same fault splits all four, and is reported.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -70,9 +70,8 @@ abstract class FaultMatrix {
     @ParameterizedTest
     @MethodSource("cells")
     void rowsEqualRecords(Fault fault, Step step) throws Exception {
-        String source = Boolean.getBoolean("matrix.unguarded") ? Journal.UNGUARDED : "guarded";
         String order = (fault.ordinal() + step.ordinal()) % 2 == 0 ? Journal.ROW_FIRST : "recordfirst";
-        String prefix = String.join("-", fault.name(), step.name(), source, order) + "-";
+        String prefix = String.join("-", fault.name(), step.name(), order) + "-";
 
         FaultProxy.Trap trap = proxy.holdAt(step, TRANSACTIONS);
         Future<String> response = journal.beginAll(prefix);

@@ -27,7 +27,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.SchemaRegistryKeys;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -120,8 +120,8 @@ class StorageTest {
     @Test
     void whatAnEarlierReleaseWouldDropWaitsForTheUpgrade() {
         api.ok("PUT /mode/imported", "{'mode':'IMPORT'}");
-        ((RegisteredBrokers) broker.broker().topics().securityLevel())
-                .update(new ClusterView(1, 1, 1, LevelGate.RELEASE_0_4 - 1, List.of()), Map.of());
+        ((RegisteredBrokers) broker.broker().topics().features())
+                .update(new ClusterView(1, 1, 1, Feature.SCHEMA_CONTEXTS.level() - 1, List.of()), Map.of());
 
         assertThat(List.of(api.fails(42205, "POST /subjects/:.eu:s/versions", avro("A")),
                 api.fails(42205, "POST /subjects/s/versions", with(avro("A"), "metadata", "{'properties':{'a':'b'}}")),

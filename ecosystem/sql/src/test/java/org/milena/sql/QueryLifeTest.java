@@ -18,7 +18,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.service.ServiceStatus;
 import org.milena.testing.SecondTier;
@@ -65,7 +65,7 @@ class QueryLifeTest extends ServiceTestBase {
 
     @Test
     void aNewPlanIsWithheldFromOlderServersAndTheirFaultyPlansAreFlagged() throws Exception {
-        ((RegisteredBrokers) broker.broker().topics().securityLevel()).update(new ClusterView(1, 1, 1, LevelGate.RELEASE_0_4 - 1, List.of()),
+        ((RegisteredBrokers) broker.broker().topics().features()).update(new ClusterView(1, 1, 1, Feature.JOB_LOGINS.level() - 1, List.of()),
                 Map.of());
         TestServer server = server();
         server.olderBroker = true;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
@@ -24,18 +24,18 @@ class QueryLoginsTest extends ServiceTestBase {
     }
 
     private void setFeatureLevel(int level) {
-        ((RegisteredBrokers) broker.broker().topics().securityLevel()).update(new ClusterView(1, 1, 1, level, List.of()), Map.of());
+        ((RegisteredBrokers) broker.broker().topics().features()).update(new ClusterView(1, 1, 1, level, List.of()), Map.of());
     }
 
     /** A new cluster reaches the level half a minute after its start, when the first statements are under way. */
     @Test
     void aRequestThatIsUnderWayKeepsItsLogin() throws Exception {
-        setFeatureLevel(LevelGate.RELEASE_0_4 - 1);
+        setFeatureLevel(Feature.JOB_LOGINS.level() - 1);
         TestServer server = server();
         server.run(ADMIN, "SELECT * FROM a");
         JsonNode unbound = server.awaitRequest("query", 1);
 
-        setFeatureLevel(LevelGate.RELEASE_0_4);
+        setFeatureLevel(Feature.JOB_LOGINS.level());
         for (int number = 2; number <= 3; number++) { // the second login ends after a whole round of maintenance
             String result = server.run(ADMIN, "SELECT * FROM a").json().get("id").asText();
             JsonNode bound = server.awaitRequest("query", number);
@@ -47,13 +47,13 @@ class QueryLoginsTest extends ServiceTestBase {
 
     @Test
     void aRunningQuerySwitchesToALoginThatEndsWithIt() throws Exception {
-        setFeatureLevel(LevelGate.RELEASE_0_4 - 1);
+        setFeatureLevel(Feature.JOB_LOGINS.level() - 1);
         TestServer server = server();
         server.run(ADMIN, "INSERT INTO b SELECT * FROM a").expect(201);
         JsonNode unbound = server.awaitRequest("start", 1);
         assertThat(accepts(unbound)).isTrue();
 
-        setFeatureLevel(LevelGate.RELEASE_0_4);
+        setFeatureLevel(Feature.JOB_LOGINS.level());
         JsonNode bound = server.awaitRequest("start", 2);
         assertThat(bound.get("resume").asBoolean()).isTrue();
         assertThat(server.requests("pause")).hasSize(1);

@@ -37,7 +37,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
@@ -67,8 +67,8 @@ final class JmsFixture implements AutoCloseable {
         }
         if (size > 1) {
             everywhere("all brokers", image -> image.brokers().size() == size);
-            store.raiseLevel(LevelGate.RELEASE_0_4, Set.of()); // the brokers would take 30 s
-            Wait.until("the feature level", () -> brokers.stream().allMatch(b -> b.broker().topics().levelGate(LevelGate.RELEASE_0_4).isFinal()));
+            store.raiseLevel(Feature.JMS.level(), Set.of()); // the brokers would take 30 s
+            Wait.until("the feature level", () -> brokers.stream().allMatch(b -> b.broker().topics().features().isFinal(Feature.JMS)));
         }
         admin = admin("root");
         for (String user : List.of("shop", "bank")) {

@@ -8,7 +8,6 @@ import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.authorizer.Service;
-import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.handler.audit.PreviousState;
@@ -24,8 +23,8 @@ record AccessStage(AccessControl control) {
         PreviousState former = new PreviousState(context.metadata()::image, group -> groups.coordinator().fetchOffsets(internal, group, false),
                 partition -> logStartOffset(partitions.replicas(), partition));
         AccessControl control = context.resources().add(new AccessControl(store, context.config().get(), context.clock(),
-                context.threads().factory("access"), former, consolePath, partitions.topics().securityLevel(),
-                partitions.topics().levelGate(LevelGate.RELEASE_0_4), context.environment().platform().passwordIterations()));
+                context.threads().factory("access"), former, consolePath, partitions.topics().features(),
+                context.environment().platform().passwordIterations()));
         enforceAcls(context, control.authorizer());
         context.observe((before, after) -> protectReservedNames(control.authorizer(), before, after));
         control.start();

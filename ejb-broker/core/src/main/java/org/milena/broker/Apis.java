@@ -3,7 +3,6 @@ package org.milena.broker;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.milena.broker.access.AccessControl;
-import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.group.GroupCoordinator;
@@ -64,7 +63,7 @@ final class Apis {
                 context.metadata()::image).api());
         GroupApis.register(registry, groups, context.metadata()::image, transactions.admission());
         GroupStage.registerShareGroupApis(registry, context, partitions, groups);
-        StreamsGroupApis.register(registry, groups.streamsGroups(), partitions.topics().levelGate(LevelGate.RELEASE_0_4), context.clock());
+        StreamsGroupApis.register(registry, groups.streamsGroups(), partitions.topics().features(), context.clock());
         TransactionApis.register(registry, transactions.coordinator(), context.metadata()::image, groups::partitionFor,
                 transactions.markers(), topology.nameClaims(transactions.names()), context.clock(),
                 context.metrics());

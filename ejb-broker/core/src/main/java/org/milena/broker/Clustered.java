@@ -14,12 +14,12 @@ import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.cache.store.CacheLink;
 import org.milena.broker.cache.store.CachedChunkApi;
 import org.milena.broker.cache.store.PeerCaches;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.Membership.MemberStatus;
-import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.InterBrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
@@ -149,8 +149,9 @@ final class Clustered implements Topology {
 
     /** A broker that requires TLS accepts plaintext only from a broker that may run an earlier release; a new one may not have been seen yet. */
     private boolean acceptsPlaintextFrom(int broker) {
-        return !security.requiresTls() || !topics.securityLevel().isFinal()
-                && members().stream().map(MemberStatus::member).noneMatch(member -> member.id() == broker && member.level() >= SecurityLevel.LEVEL);
+        return !security.requiresTls() || !topics.features().isFinal(Feature.SECURITY)
+                && members().stream().map(MemberStatus::member)
+                        .noneMatch(member -> member.id() == broker && member.level() >= Feature.SECURITY.level());
     }
 
     private void wakeHeartbeats() {

@@ -48,7 +48,7 @@ record GroupStage(GroupCoordinator coordinator, Executor threads) {
 
     /** Registers the membership and admin APIs of share groups. */
     static void registerShareGroupApis(ApiRegistry registry, BrokerContext context, PartitionStage partitions, GroupCoordinator groups) {
-        ShareGroupApis.register(registry, groups.shareGroups(), context.metadata()::image, partitions.topics().featureLevel(),
+        ShareGroupApis.register(registry, groups.shareGroups(), context.metadata()::image, partitions.topics().features(),
                 new PartitionBounds(partitions.replicas(), partitions.topology().leaderOffsets()));
     }
 }

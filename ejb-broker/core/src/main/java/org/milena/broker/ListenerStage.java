@@ -62,7 +62,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         RemoteLogManager remoteLogs = housekeeping.remoteLogs();
         metrics.observe(remoteLogs, context.clock());
         StatisticsSources numbers = new StatisticsSources(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
-                quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel(), groupListeners, activity);
+                quotas::throttled, shares.partitions()::statistics, partitions.topics().features(), groupListeners, activity);
         metrics.observeShares(shares.partitions()::statistics, shares.sessions()::count);
         Operations operations = context.resources()
                 .add(new Operations(apis, context.metadata()::image, access.control()::nameLimits, context.config(),

@@ -1,6 +1,6 @@
 package org.milena.broker;
 
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.group.share.state.RoutedShareStateStore;
 import org.milena.broker.handler.ApiRegistry;
@@ -23,17 +23,16 @@ record ShareDelivery(SharePartitions partitions, ShareSessions sessions, QueueBr
 
     static ShareDelivery start(BrokerContext context, LogStage logs, PartitionStage stage, TransactionStage transactions) {
         Topology topology = stage.topology();
-        LevelGate level = stage.topics().levelGate(LevelGate.RELEASE_0_4);
+        FeatureGate features = stage.topics().features();
         ShareEnvironment environment = new ShareEnvironment(
-                new RoutedShareStateStore(context.nodeId(), context.metadata()::image, topology.peers(), transactions.shareStates(),
-                        () -> level.olderBrokers().isEmpty()),
+                new RoutedShareStateStore(context.nodeId(), context.metadata()::image, topology.peers(), transactions.shareStates(), features),
                 new DeadLetterTopicCreation(new RoutedDeadLetterProducer(stage.replicas(), topology.peers(), context.metrics()), context.config(),
                         context.metadata()::image, request -> stage.topics().createAtController(() -> request)),
                 context.config(), context.metadata()::image, new CoalescedCall(topology::catchUp), logs.network().timer(), context.clock(),
-                level::isFinal);
+                features);
         SharePartitions partitions = context.resources().add(new SharePartitions(environment));
         return new ShareDelivery(partitions, new ShareSessions(partitions, () -> context.config().get().intValue(ShareKeys.MAX_SHARE_SESSIONS),
-                stage.topics().featureLevel()), new QueueBrowsers(stage.replicas(), partitions, environment.store(), level));
+                features), new QueueBrowsers(stage.replicas(), partitions, environment.store(), features));
     }
 
     void register(ApiRegistry registry, BrokerContext context, ReplicaManager replicas, CopyBudget copies) {

@@ -1,7 +1,7 @@
 package org.milena.broker;
 
 import java.util.concurrent.Executor;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.controller.TopicAdministration;
@@ -28,12 +28,11 @@ final class TieredStorageSetup {
         ObjectStore store = config.flag(RemoteStorageKeys.SYSTEM_ENABLE)
                 ? context.environment().platform().openObjectStore(config, context.resources()) : new DisabledStore();
         TopicAdministration topics = partitions.topics();
-        LevelGate level = topics.levelGate(LevelGate.RELEASE_0_4);
         RemoteLogManager manager = context.resources().add(new RemoteLogManager(
                 new RemoteLogManager.Parts(context.config(), context.metadata(), logs.manager(), partitions.replicas(), store,
                         logs.caching().cache()::remoteChunks, scheduler, disk, context.clock()),
                 new ControllerMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),
-                        () -> topics.controller().isLocalController() && level.olderBrokers().isEmpty())));
+                        () -> topics.controller().isLocalController() && topics.features().isSupported(Feature.TIERED_STORAGE))));
         context.observe(manager);
         return manager;
     }

@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -55,8 +55,8 @@ final class TestCluster implements AutoCloseable {
         }
         if (size > 1) {
             Wait.until("all brokers", () -> brokers.stream().allMatch(each -> each.broker().metadata().image().brokers().size() == size));
-            store.raiseLevel(LevelGate.RELEASE_0_4, Set.of()); // the brokers would take 30 s
-            Wait.until("the feature level", () -> brokers.stream().allMatch(b -> b.broker().topics().levelGate(LevelGate.RELEASE_0_4).isFinal()));
+            store.raiseLevel(Feature.JMS.level(), Set.of()); // the brokers would take 30 s
+            Wait.until("the feature level", () -> brokers.stream().allMatch(b -> b.broker().topics().features().isFinal(Feature.JMS)));
         }
         admin = Admin.create(kafkaConfig("root"));
         List<AclBinding> acls = new ArrayList<>();

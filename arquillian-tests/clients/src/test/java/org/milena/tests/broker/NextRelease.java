@@ -44,16 +44,14 @@ public final class NextRelease {
         for (Path jar : files(ear.getPath("/"), ".jar")) {
             Files.copy(jar, workDir.resolve(jar.getFileName().toString()));
         }
-        // The feature level is a compile-time constant, so every class that uses it must be recompiled.
-        recompile("ejb-broker/core", "lib/milena-broker-core.jar", "final int LEVEL = |Membership\\.LEVEL");
-        recompile("ejb-broker/ejb", "milena-ejb-broker.jar", "Membership\\.LEVEL");
+        recompile("ejb-broker/core", "lib/milena-broker-core.jar", "final int LEVEL = ");
         Path migrations = Files.createDirectories(workDir.resolve("persistence/org/milena/persistence/migration"));
         Files.writeString(migrations.resolve(MIGRATION), "create table milena_next (id int primary key);");
         recompile("persistence", "lib/milena-persistence.jar", "SCRIPTS = ");
     }
 
     private static String patchSource(String source) {
-        return source.replaceFirst("final int LEVEL = \\d+", "final int LEVEL = " + LEVEL)
+        return source.replaceFirst("final int LEVEL = [^;]+", "final int LEVEL = " + LEVEL)
                 .replace("SCRIPTS = List.of(", "SCRIPTS = List.of(\"" + MIGRATION + "\", ");
     }
 

@@ -34,7 +34,7 @@ class AdministratorPasswordTest {
 
     private UserDirectory users(AdministratorPassword administrator) {
         return new UserDirectory(store, new ManualClock(), new AuditLog(), SingleSignOnRules.of(BrokerConfig.of(Map.of())), new Passwords(2),
-                new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run,
+                new RegisteredBrokers(0), Runnable::run,
                 administrator::onPasswordChanged);
     }
 

@@ -44,7 +44,7 @@ class CredentialsTest {
 
     private UserDirectory open() {
         return new UserDirectory(store, clock, new AuditLog(PreviousState.UNKNOWN, audit::addAll), COMPANY, new Passwords(2),
-                new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run, name -> { });
+                new RegisteredBrokers(0), Runnable::run, name -> { });
     }
 
     private void create(String name, String password) {

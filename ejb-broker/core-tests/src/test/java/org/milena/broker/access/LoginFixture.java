@@ -19,12 +19,12 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.authentication.Login;
 import org.milena.broker.authentication.Mechanism;
 import org.milena.broker.authentication.Step;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.audit.AuditLog;
 
 /** One broker's users and mechanisms without a network. Everything runs on the calling thread. */
-final class LoginFixture implements SecurityLevel {
+final class LoginFixture {
 
     static final Caller ADMIN = new Caller("admin", Caller.Origin.REST, null);
     static final String HERE = "192.0.2.1";
@@ -37,14 +37,14 @@ final class LoginFixture implements SecurityLevel {
     final ScramCredentials credentials;
     /** The tasks that were given to the hashing pool. */
     int hashes;
-    volatile List<Integer> olderBrokers = List.of();
+    final TestGate features = new TestGate();
     private final PasswordMechanisms mechanisms;
 
     LoginFixture(FaultyAccessStore store) {
         this.store = store;
         Passwords passwords = new Passwords(Passwords.GENERATED_ITERATIONS + 1);
         users = new UserDirectory(store, clock, new AuditLog(), SingleSignOnRules.of(BrokerConfig.of(Map.of("milena.login.roles", "ops:operator"))),
-                passwords, this, this, Runnable::run, name -> { });
+                passwords, features, Runnable::run, name -> { });
         credentials = new ScramCredentials(users.accounts(), users.changes(), name -> { });
         mechanisms = new PasswordMechanisms(store, users, passwords, task -> {
             hashes++;
@@ -54,16 +54,6 @@ final class LoginFixture implements SecurityLevel {
 
     LoginFixture() {
         this(FaultyAccessStore.withAdministrator("admin"));
-    }
-
-    @Override
-    public List<Integer> olderBrokers() {
-        return olderBrokers;
-    }
-
-    @Override
-    public boolean isFinal() {
-        return olderBrokers.isEmpty();
     }
 
     void create(String name, Role role, String password) {

@@ -18,6 +18,7 @@ import org.milena.broker.access.AccessStore.StoredUser;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.authentication.Login;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.testing.Logged;
 
 /** Passwords during and after a rolling upgrade from release 0.2, whose broker is played by its hash function and its way of saving. */
@@ -29,7 +30,7 @@ class PasswordUpgradeTest {
     private final LoginFixture broker = new LoginFixture();
 
     PasswordUpgradeTest() throws Exception {
-        broker.olderBrokers = List.of(2);
+        broker.features.lacking(Feature.SECURITY, List.of(2));
         broker.create("anna", Role.VIEWER, null);
         setAtOldBroker(PASSWORD);
         broker.users.accounts().reload();
@@ -71,7 +72,7 @@ class PasswordUpgradeTest {
         try (Logged log = new Logged(PasswordChanges.class.getName())) {
             broker.create("ben", Role.VIEWER, "set at a new broker");
             broker.users.accounts().reload();
-            broker.olderBrokers = List.of();
+            broker.features.finishUpgrade();
             broker.users.passwordChanges().convertLegacyHashes();
             assertThat(broker.store.users()).allMatch(user -> user.legacyPasswordHash() == null);
             assertThat(log.messages()).singleElement().asString().startsWith("Converted the passwords of 1 users");
@@ -104,7 +105,7 @@ class PasswordUpgradeTest {
         Instant changedAt = broker.users.passwordChangedAt("anna");
         String[] old = stored().legacyPasswordHash().split(":");
         broker.clock.advance(Duration.ofSeconds(1));
-        broker.olderBrokers = List.of();
+        broker.features.finishUpgrade();
 
         broker.users.passwordChanges().convertLegacyHashes();
         assertThat(stored().legacyPasswordHash()).isNull();

@@ -25,7 +25,7 @@ class SharedUserStoreTest {
 
     private AccessControl open() {
         return new AccessControl(store, BrokerConfig.of(Map.of("milena.data.dir", dir.toString())), BrokerClock.SYSTEM, Thread::new,
-                PreviousState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
+                PreviousState.UNKNOWN, "/milena/", new RegisteredBrokers(0),
                 EmbeddedBroker.PASSWORD_ITERATIONS);
     }
 

@@ -18,6 +18,8 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.AuditedChange;
@@ -32,15 +34,14 @@ class SingleSignOnTest {
     private final FaultyAccessStore store = FaultyAccessStore.withAdministrator("admin");
     private final ManualClock clock = new ManualClock();
     private final List<AuditedChange> audit = new ArrayList<>();
-    private final LoginFixture securityLevel = new LoginFixture();
-    private final LoginFixture bindingLevel = new LoginFixture();
+    private final TestGate features = new TestGate();
     private final UserDirectory users = broker();
 
     private UserDirectory broker() {
         SingleSignOnRules company =
                 SingleSignOnRules.of(BrokerConfig.of(Map.of("milena.login.roles", "viewers:viewer,readers:reader,admins:administrator")));
-        return new UserDirectory(store, clock, new AuditLog(PreviousState.UNKNOWN, audit::addAll), company, new Passwords(2), securityLevel,
-                bindingLevel, Runnable::run, name -> { });
+        return new UserDirectory(store, clock, new AuditLog(PreviousState.UNKNOWN, audit::addAll), company, new Passwords(2), features,
+                Runnable::run, name -> { });
     }
 
     private User login(OidcIdentity identity, String name, String... groups) throws LoginRefusedException {
@@ -142,7 +143,7 @@ class SingleSignOnTest {
     @Test
     void aLoginWithoutARoleBindsNobodyAndStoresOnlyRolesThatAllBrokersKnow() throws Exception {
         String old = unboundReader();
-        securityLevel.olderBrokers = List.of(2);
+        features.lacking(Feature.SECURITY, List.of(2));
         assertThatThrownBy(() -> login(ONE, "sam")).isInstanceOf(LoginRefusedException.class);
         assertRevoked(old);
         assertThat(users.find("sam")).map(User::role).contains(Role.VIEWER);
@@ -152,12 +153,12 @@ class SingleSignOnTest {
     @Test
     void bindingWaitsForTheEndOfARollingUpgrade() throws Exception {
         String old = unboundReader();
-        bindingLevel.olderBrokers = List.of(2);
+        features.lacking(Feature.IDENTITY_BINDING, List.of(2));
         login(ONE, "sam", "admins");
         assertRevoked(old);
         assertThatThrownBy(() -> users.setOidcIdentity(ADMIN, "sam", ONE, null)).hasMessageContaining("Binding a user");
         assertThat(users.oidcIdentity(ADMIN, "sam")).isEmpty();
-        bindingLevel.olderBrokers = List.of();
+        features.finishUpgrade();
         login(ONE, "sam", "admins");
         assertThat(users.oidcIdentity(ADMIN, "sam")).contains(ONE);
     }

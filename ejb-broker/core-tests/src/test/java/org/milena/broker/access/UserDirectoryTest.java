@@ -46,7 +46,7 @@ class UserDirectoryTest {
 
     private UserDirectory open() {
         return new UserDirectory(store, clock, new AuditLog(org.milena.broker.handler.audit.PreviousState.UNKNOWN, audit::addAll), SINGLE_SIGN_ON,
-                new Passwords(2), new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run, name -> { });
+                new Passwords(2), new RegisteredBrokers(0), Runnable::run, name -> { });
     }
 
     private static User user(String name, Role role, String... topics) {

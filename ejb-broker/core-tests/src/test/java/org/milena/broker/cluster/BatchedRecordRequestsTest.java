@@ -199,6 +199,6 @@ class BatchedRecordRequestsTest {
                 .map(wrapper).toList();
         IntFunction<RequestTarget> byId = id -> targets.get(id - 1);
         return new RecordRequests(new RequestRouter(broker(1).apis(), broker(1).metadata()::image, caller -> NameLimits.NONE, 1, byId.apply(1), byId,
-                () -> olderBrokers), broker(1).environment().clock());
+                new TestGate().lacking(Feature.SHARE_GROUPS, olderBrokers)), broker(1).environment().clock());
     }
 }

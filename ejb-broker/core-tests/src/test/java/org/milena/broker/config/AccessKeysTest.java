@@ -34,7 +34,7 @@ class AccessKeysTest {
         allConfigs.put("milena.data.dir", dir.toString());
         AccessControl access = new AccessControl(store, BrokerConfig.of(allConfigs), BrokerClock.SYSTEM, Thread::new, PreviousState.UNKNOWN,
                 "/milena/",
-                new RegisteredBrokers(0), new RegisteredBrokers(0),
+                new RegisteredBrokers(0),
                 EmbeddedBroker.PASSWORD_ITERATIONS);
         access.start();
         return access;

@@ -40,6 +40,7 @@ import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.cluster.NoPeers;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.audit.AuditLog;
@@ -85,7 +86,7 @@ class AccessTest {
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
                 loops::controlExecutor, responseExecutor, loops.timer(), BrokerClock.SYSTEM,
-                new StatisticsSources(null, null, null, null, null, null, null, List::of, null, null), new NoPeers(),
+                new StatisticsSources(null, null, null, null, null, null, null, new TestGate(), null, null), new NoPeers(),
                 broker.broker().access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()), () -> BrokerShare.UNUSED);
     }
 

@@ -38,6 +38,7 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.cluster.InterBrokerSender;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.operation.group.GroupListeners;
 import org.milena.broker.operation.routing.CoordinatorClient;
@@ -170,7 +171,7 @@ class GroupListenersTest {
         LocalBrokerTarget node = new LocalBrokerTarget(broker.broker().apis(), () -> Runnable::run, Runnable::run, (delayMs, task) -> () -> { });
         RequestRouter addresses = new RequestRouter(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, coordinator,
                 node,
-                null, List::of);
+                null, new TestGate());
         return new GroupListeners(addresses, new CoordinatorClient(addresses, node::delay), coordinator + 1, null, peers, Authorizer.ALLOW_ALL,
                 Runnable::run).of(ANNA, "g", null);
     }

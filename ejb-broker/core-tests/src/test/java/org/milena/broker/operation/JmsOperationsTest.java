@@ -39,7 +39,7 @@ import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.QueueOptions;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -196,8 +196,8 @@ class JmsOperationsTest {
         try (EmbeddedBroker one = member(dir, store, 1); EmbeddedBroker two = member(dir, store, 2)) {
             List<EmbeddedBroker> both = List.of(one, two);
             Wait.until("both brokers", () -> both.stream().allMatch(each -> each.broker().metadata().image().brokers().size() == 2));
-            store.raiseLevel(LevelGate.RELEASE_0_4, Set.of());
-            Wait.until("the level", () -> both.stream().allMatch(each -> each.broker().topics().levelGate(LevelGate.RELEASE_0_4).isFinal()));
+            store.raiseLevel(Feature.JMS.level(), Set.of());
+            Wait.until("the level", () -> both.stream().allMatch(each -> each.broker().topics().features().isFinal(Feature.JMS)));
             Operations first = one.broker().operations();
             String topic = get(first.jms().create(ANNA, true, new NewTopic("a/b", 2, 1, Map.of()))).topic();
             send(first, topic, 0);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.operation.group.GroupRequests;
 import org.milena.broker.operation.routing.CoordinatorClient;
 import org.milena.broker.operation.routing.RequestRouter;
@@ -50,7 +51,7 @@ class LoadingCoordinatorsTest extends OperationsFixture {
                 return response.isInstance(loadingResponse) && remainingFailures.getAndDecrement() > 0
                         ? CompletableFuture.completedFuture(response.cast(loadingResponse)) : real.send(caller, request, response);
             }
-        }, null, List::of);
+        }, null, new TestGate());
     }
 
     private static CoordinatorClient coordinators(RequestRouter router) {

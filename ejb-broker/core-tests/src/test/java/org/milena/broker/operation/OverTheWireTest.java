@@ -32,6 +32,7 @@ import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TransactionOperations;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.operation.broker.BrokerRequests;
 import org.milena.broker.operation.group.GroupRequests;
@@ -93,7 +94,7 @@ class OverTheWireTest extends OperationsFixture {
     void operationsWorkOverSerializedRequests() throws Exception {
         int id = broker.broker().config().get().nodeId();
         RequestRouter router = new RequestRouter(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
-                new SerializingTarget(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { })), null, List::of);
+                new SerializingTarget(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { })), null, new TestGate());
         CoordinatorClient coordinators = new CoordinatorClient(router,
                 delayMs -> CompletableFuture.runAsync(() -> { },
                         CompletableFuture.delayedExecutor(delayMs, java.util.concurrent.TimeUnit.MILLISECONDS)));

@@ -38,6 +38,7 @@ import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.api.operation.UnfinishedTransaction.HeldPartition;
 import org.milena.broker.cluster.InterBrokerSender;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.group.GroupSummary.Readable;
@@ -86,7 +87,7 @@ class RemoteBrokersTest extends OperationsFixture {
         };
         Broker local = broker.broker();
         clustered = new Operations(local.apis(), this::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run, Runnable::run, time,
-                time, new StatisticsSources(local.replicas(), local.groups(), null, null, null, null, null, List::of, null, null), peers,
+                time, new StatisticsSources(local.replicas(), local.groups(), null, null, null, null, null, new TestGate(), null, null), peers,
                 local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()), () -> BrokerShare.UNUSED);
     }
 

@@ -31,6 +31,7 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.TransactionOperations.Transaction;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.operation.routing.CoordinatorClient;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.RequestTarget;
@@ -134,7 +135,7 @@ class TransactionRequestsTest extends OperationsFixture {
                         }
                         return real.send(caller, request, response);
                     }
-                }, null, List::of);
+                }, null, new TestGate());
         return new TransactionRequests(router, new CoordinatorClient(router, delayMs -> CompletableFuture.completedFuture(null)));
     }
 

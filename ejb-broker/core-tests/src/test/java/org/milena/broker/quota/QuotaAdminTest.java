@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.security.QuotaType;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.controller.config.QuotaAlteration;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.handler.audit.AuditLog;
@@ -154,17 +155,7 @@ class QuotaAdminTest {
 
     @Test
     void quotasCannotBeSetDuringARollingUpgrade() {
-        SecurityLevel upgrading = new SecurityLevel() {
-            @Override
-            public List<Integer> olderBrokers() {
-                return List.of(3);
-            }
-
-            @Override
-            public boolean isFinal() {
-                return false;
-            }
-        };
+        TestGate upgrading = new TestGate().lacking(Feature.SECURITY, List.of(3));
         AdminContext context = new AdminContext(null, null, broker.broker().metadata(), null, null, null, null, null);
         var request = new AlterClientQuotasRequest.Builder(List.of(change(entity("user", "anna"), RATE, 1.0)), false).build().data();
         assertThat(new QuotaAlteration(context, null, upgrading).alter(request).entries().get(0).errorMessage()).contains("brokers [3]");

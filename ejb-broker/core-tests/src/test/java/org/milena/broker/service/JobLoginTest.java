@@ -15,7 +15,7 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.metadata.InMemoryMetadataStore;
@@ -79,8 +79,8 @@ class JobLoginTest {
     @Test
     void loginsStayUnboundWhileAnEarlierReleaseCanJoin() {
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir)) {
-            ((RegisteredBrokers) broker.broker().topics().securityLevel())
-                    .update(new ClusterView(1, 1, 1, LevelGate.RELEASE_0_4 - 1, List.of()), Map.of());
+            ((RegisteredBrokers) broker.broker().topics().features())
+                    .update(new ClusterView(1, 1, 1, Feature.JOB_LOGINS.level() - 1, List.of()), Map.of());
             assertThat(new ServiceFixture(broker).call("sql/bind-logins")).containsEntry("stage", "UNBOUND");
         }
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.Broker;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.config.QueueOptions;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.log.AppendOrigin;
@@ -98,7 +99,7 @@ class PassedTransactionsTest {
         unload();
         Broker broker = embedded.broker();
         partitions = new SharePartitions(new ShareEnvironment(store, null, broker.config(), broker.metadata()::image,
-                () -> CompletableFuture.completedFuture(null), time, time, () -> true));
+                () -> CompletableFuture.completedFuture(null), time, time, new TestGate()));
         share = partitions.open(name, partition);
     }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.Broker;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.group.share.state.ShareState;
 import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.log.AppendOrigin;
@@ -51,7 +52,7 @@ class SharePartitionTest {
         }
         Wait.until("the records are committed", () -> partition.highWatermark() == 10);
         partitions = new SharePartitions(new ShareEnvironment(store, null, broker.config(), broker.metadata()::image, () -> caughtUp, time,
-                time, () -> true));
+                time, new TestGate()));
     }
 
     @AfterEach

@@ -22,8 +22,7 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Principal;
-import org.milena.broker.cluster.LevelGate;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.audit.AuditLog;
@@ -80,13 +79,11 @@ public final class AccessControl implements AutoCloseable {
      *
      * @param previousState provides the values that a change replaces, for the audit trail
      * @param consolePath   the path of the console on the application server's HTTP port
-     * @param securityLevel tells whether all brokers run a release that supports ACLs, quotas and SCRAM credentials
-     * @param release04Gate tells whether all brokers run release 0.4 or later
      * @param passwordIterations the PBKDF2 iterations for a password that a person chose; normally {@link #PASSWORD_ITERATIONS}
      * @throws org.apache.kafka.common.config.ConfigException if a config is invalid; the message names the key, the value and the allowed values
      */
     public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, PreviousState previousState,
-                         String consolePath, SecurityLevel securityLevel, LevelGate release04Gate, int passwordIterations) {
+                         String consolePath, FeatureGate features, int passwordIterations) {
         this.store = store;
         this.config = config;
         this.clock = clock;
@@ -102,7 +99,7 @@ public final class AccessControl implements AutoCloseable {
         trail = new StoredAudit(store, authorizer, scheduler);
         audit = new AuditLog(previousState, trail::add);
         Passwords passwords = new Passwords(passwordIterations);
-        users = new UserDirectory(store, clock, audit, companyLogin, passwords, securityLevel, release04Gate, credentialChanges,
+        users = new UserDirectory(store, clock, audit, companyLogin, passwords, features, credentialChanges,
                 adminPassword::onPasswordChanged);
         passwordMechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }

@@ -11,7 +11,8 @@ import org.milena.broker.access.AccessStore.StoredUser;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 
 /** Sets passwords, and brings those of earlier releases up to date. Thread-safe. Passwords are hashed before any lock is taken. */
 final class PasswordChanges {
@@ -25,20 +26,20 @@ final class PasswordChanges {
     private final Accounts accounts;
     private final UserChanges changes;
     private final Passwords passwords;
-    private final SecurityLevel level;
+    private final FeatureGate features;
     private final Consumer<String> passwordChanged;
 
     /** @param passwordChanged receives the name of each user whose password was changed */
-    PasswordChanges(Accounts accounts, UserChanges changes, Passwords passwords, SecurityLevel level, Consumer<String> passwordChanged) {
+    PasswordChanges(Accounts accounts, UserChanges changes, Passwords passwords, FeatureGate features, Consumer<String> passwordChanged) {
         this.accounts = accounts;
         this.changes = changes;
         this.passwords = passwords;
-        this.level = level;
+        this.features = features;
         this.passwordChanged = passwordChanged;
     }
 
     private Password derive(String text, Password.Origin origin) {
-        return passwords.derive(text, origin, !level.isFinal());
+        return passwords.derive(text, origin, !features.isFinal(Feature.SECURITY));
     }
 
     static void checkLogin(Instant loginExpiry) {
@@ -117,7 +118,7 @@ final class PasswordChanges {
 
     /** Replaces the legacy hashes by SCRAM keys, once no broker that needs them can join. */
     void convertLegacyHashes() {
-        if (!level.isFinal()) {
+        if (!features.isFinal(Feature.SECURITY)) {
             return;
         }
         List<Account> due = accounts.all().filter(account -> account.stored().legacyPasswordHash() != null && account.password() != null).toList();

@@ -12,6 +12,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.milena.broker.access.AccessStore.StoredUser;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
+import org.milena.broker.cluster.Feature;
 
 /** The passwords of stored users as Kafka's SCRAM credentials: validates and applies one change at a time. The changes block on the store. */
 final class ScramCredentials {
@@ -68,7 +69,7 @@ final class ScramCredentials {
     }
 
     private void alter(String name, boolean byAdministrator, UnaryOperator<StoredUser> change) {
-        changes.checkLevel("Altering SCRAM credentials");
+        changes.require(Feature.SECURITY, "Altering SCRAM credentials");
         changes.unaudited("Altering the SCRAM credentials of " + name, () -> accounts.update(name, stored -> {
             if (stored != null && stored.user().role() != Role.NONE && !byAdministrator) {
                 throw AccessErrors.refused(Errors.CLUSTER_AUTHORIZATION_FAILED, "User " + name

@@ -16,8 +16,8 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
-import org.milena.broker.cluster.LevelGate;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 
 /**
  * Maps the people whom an OpenID Connect provider has authenticated to stored users, by issuer and subject (decision 52). A name counts only until
@@ -34,17 +34,14 @@ final class SingleSignOn {
     private final UserChanges changes;
     private final CatchUp catchUp;
     private final SingleSignOnRules company;
-    private final SecurityLevel securityLevel;
-    private final LevelGate bindingLevel;
+    private final FeatureGate features;
 
-    SingleSignOn(Accounts accounts, UserChanges changes, CatchUp catchUp, SingleSignOnRules company, SecurityLevel securityLevel,
-                 LevelGate bindingLevel) {
+    SingleSignOn(Accounts accounts, UserChanges changes, CatchUp catchUp, SingleSignOnRules company, FeatureGate features) {
         this.accounts = accounts;
         this.changes = changes;
         this.catchUp = catchUp;
         this.company = company;
-        this.securityLevel = securityLevel;
-        this.bindingLevel = bindingLevel;
+        this.features = features;
     }
 
     User login(OidcIdentity identity, String name, Set<String> groups, String address) throws LoginRefusedException {
@@ -93,7 +90,7 @@ final class SingleSignOn {
 
     /** An older broker would admit anybody of the same name, so a binding would not prove whose later tokens are. */
     private boolean needsBinding(StoredUser user) {
-        return user.binding() == null && bindingLevel.olderBrokers().isEmpty();
+        return user.binding() == null && features.isSupported(Feature.IDENTITY_BINDING);
     }
 
     private User admit(OidcIdentity identity, String claimedName, Role role, String address) {
@@ -137,7 +134,7 @@ final class SingleSignOn {
         Caller caller = new Caller(known.user().name(), Caller.Origin.CONSOLE, address);
         revokeTokens(caller, "no group of the user is mapped to a role"); // without a role they would still log in on the Kafka port
         if (known.user().role() != Role.NONE) {
-            Role lowest = securityLevel.isFinal() ? Role.NONE : Role.VIEWER; // release 0.2 cannot read NONE
+            Role lowest = features.isFinal(Feature.SECURITY) ? Role.NONE : Role.VIEWER; // release 0.2 cannot read NONE
             StoredUser next = known.withUser(UserChanges.companyUser(caller.name(), lowest, known.user())).withSessionsEnded(changes.now())
                     .withBinding(known.binding() == null ? null : new Binding(identity, null));
             changes.run(caller, "AlterUser", caller.name(), describe(known), describe(next), () -> replace(known, next));
@@ -181,7 +178,7 @@ final class SingleSignOn {
             }
             if (identity != null) {
                 checkClaims(identity);
-                UserChanges.checkLevel(bindingLevel, "Binding a user to a single sign-on identity");
+                changes.require(Feature.IDENTITY_BINDING, "Binding a user to a single sign-on identity");
             }
             changes.unaudited("Reading the users", accounts::reload);
         });

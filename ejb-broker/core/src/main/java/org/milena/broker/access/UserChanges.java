@@ -15,8 +15,8 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
-import org.milena.broker.cluster.LevelGate;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.time.BrokerClock;
 
@@ -42,13 +42,13 @@ final class UserChanges {
 
     private final Accounts accounts;
     private final AuditLog audit;
-    private final SecurityLevel level;
+    private final FeatureGate features;
     private final BrokerClock clock;
 
-    UserChanges(Accounts accounts, AuditLog audit, SecurityLevel level, BrokerClock clock) {
+    UserChanges(Accounts accounts, AuditLog audit, FeatureGate features, BrokerClock clock) {
         this.accounts = accounts;
         this.audit = audit;
-        this.level = level;
+        this.features = features;
         this.clock = clock;
     }
 
@@ -143,14 +143,10 @@ final class UserChanges {
         }
     }
 
-    /** See {@link SecurityLevel#require}. */
-    void checkLevel(String action) {
-        checkLevel(level, action);
-    }
-
-    static void checkLevel(LevelGate gate, String action) {
+    /** See {@link FeatureGate#require}. */
+    void require(Feature feature, String action) {
         try {
-            gate.require(action);
+            features.require(feature, action);
         } catch (ApiException e) {
             throw AccessErrors.refused(Errors.forException(e), e.getMessage());
         }
@@ -158,7 +154,7 @@ final class UserChanges {
 
     void checkRole(Role role) {
         if (role == Role.NONE) {
-            checkLevel("A user without a role");
+            require(Feature.SECURITY, "A user without a role");
         }
     }
 
@@ -168,7 +164,7 @@ final class UserChanges {
         }
         if (!AccessStore.isNameValidInRelease02(name)) {
             try {
-                checkLevel("A user name with a colon or more than " + AccessStore.MAX_SIMPLE_NAME_LENGTH + " characters");
+                require(Feature.SECURITY, "A user name with a colon or more than " + AccessStore.MAX_SIMPLE_NAME_LENGTH + " characters");
             } catch (OperationException e) {
                 throw new InvalidUserNameException(e);
             }

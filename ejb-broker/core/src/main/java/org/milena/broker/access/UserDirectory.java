@@ -23,8 +23,8 @@ import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.authorizer.Principal;
-import org.milena.broker.cluster.LevelGate;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.text.Utf8;
 import org.milena.broker.time.BrokerClock;
@@ -54,20 +54,18 @@ final class UserDirectory implements Users {
     private volatile Consumer<String> userDeleted = user -> { };
 
     /**
-     * @param release04Gate   tells whether all brokers run release 0.4 or later
      * @param background      derives new SCRAM keys after a login, if the stored ones are outdated; may block on the store
      * @param passwordChanged receives the name of each user whose password was changed
      */
     UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, SingleSignOnRules companyLogin, Passwords passwords,
-                  SecurityLevel securityLevel,
-                  LevelGate release04Gate, Executor background, Consumer<String> passwordChanged) {
+                  FeatureGate features, Executor background, Consumer<String> passwordChanged) {
         this.companyLogin = companyLogin;
         accounts = new Accounts(store, new ServiceJobs(store, background), passwordChanged);
-        changes = new UserChanges(accounts, audit, securityLevel, clock);
+        changes = new UserChanges(accounts, audit, features, clock);
         catchUp = new CatchUp(accounts);
         tokens = new Tokens(accounts, changes);
-        singleSignOn = new SingleSignOn(accounts, changes, catchUp, companyLogin, securityLevel, release04Gate);
-        passwordChanges = new PasswordChanges(accounts, changes, passwords, securityLevel, passwordChanged);
+        singleSignOn = new SingleSignOn(accounts, changes, catchUp, companyLogin, features);
+        passwordChanges = new PasswordChanges(accounts, changes, passwords, features, passwordChanged);
         LoginThrottle throttle = new LoginThrottle(clock);
         logins = new PasswordLogins(accounts, passwords, throttle, catchUp, (account, plaintext) -> {
             try {
@@ -301,7 +299,7 @@ final class UserDirectory implements Users {
         changes.run(caller, "AlterUser", user, existing == null ? null : "linked=" + existing.stored().linked(), "linked=" + linked, () -> {
             changes.checkAdministrator(caller);
             if (linked) {
-                changes.checkLevel("Linking a user to external logins"); // throws unless all brokers support it
+                changes.require(Feature.SECURITY, "Linking a user to external logins"); // throws unless all brokers support it
             }
             accounts.reloadIfChanged();
             UserChanges.existing(user, accounts.get(user)); // throws if there is no such user

@@ -26,14 +26,10 @@ import org.milena.broker.time.BrokerClock;
 public final class Membership {
 
     /**
-     * The feature level of this build, which covers what it sends to other brokers and what it writes to the metadata store and the logs. It is
-     * raised when an older build would misread any of that. The features of a level may be used once {@link ClusterView#level} has reached it.
-     *
-     * <p>Level 1 is release 0.2. Level 2 stores all of Kafka's topic configs. Level 3 adds {@link SecurityLevel security}. Level 4 adds
-     * {@link FeatureLevel share groups and the schema registry}, and is release 0.3. Level 5 adds
-     * {@link LevelGate#RELEASE_0_4 everything that release 0.3 would misread}.
+     * The feature level of this build, which covers what it sends to other brokers and what it writes to the metadata store and the logs. It is the
+     * level of the latest {@link Feature}.
      */
-    public static final int LEVEL = 5;
+    public static final int LEVEL = Feature.latestLevel();
 
     public static final long HEARTBEAT_INTERVAL_MS = 500;
 

@@ -9,7 +9,7 @@ import static org.milena.common.config.ConfigKey.Unit.MINUTES;
 
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.log.LogConfig;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
@@ -111,11 +111,11 @@ public final class BrokerKeys {
         list("log.dir", null).high()
                 .add("The directory that stores partition logs if log.dirs is not set. Default: the directory logs in milena.data.dir (in Kafka, "
                         + "/tmp/kafka-logs).");
-        list(CordonedLogDirs.KEY, "").perBroker().sinceLevel(LevelGate.RELEASE_0_4)
+        list(CordonedLogDirs.KEY, "").perBroker().sinceLevel(Feature.CONFIGS_OF_0_4.level())
                 .add("A comma-separated list of the log directories that get no new replicas, or * for all. Their replicas keep working. "
                         + "A broker whose log directories are all cordoned is assigned no new partitions.");
         number("replica.alter.log.dirs.io.max.bytes.per.second", MAX_LONG).atLeast(0).in(BYTES_PER_SECOND).clusterWide()
-                .sinceLevel(LevelGate.RELEASE_0_4)
+                .sinceLevel(Feature.CONFIGS_OF_0_4.level())
                 .add("The maximum total rate at which a broker copies replicas between its log directories. 0 pauses the copying. "
                         + "kafka-reassign-partitions sets it with --replica-alter-log-dirs-throttle, and removes it with --verify.");
         flag("milena.adopt.without.remote.records", false)
@@ -261,7 +261,7 @@ public final class BrokerKeys {
         flag("auto.leader.rebalance.enable", true).high()
                 .add("In a cluster, whether the controller moves leadership back to the preferred replicas. It checks every 5 seconds (Kafka: every "
                         + "5 minutes), and pauses for 30 seconds after a broker has joined or left.");
-        flag("unclean.leader.election.enable", false).high().clusterWide().sinceLevel(LevelGate.KAFKA_TOPIC_CONFIGS)
+        flag("unclean.leader.election.enable", false).high().clusterWide().sinceLevel(Feature.KAFKA_TOPIC_CONFIGS.level())
                 .add("In a cluster, whether a replica outside the ISR may be elected leader as a last resort, which can lose committed records. "
                         + "Only the controller's value is used, and it does not apply to __transaction_state. Topics can override it.");
     }
@@ -347,7 +347,7 @@ public final class BrokerKeys {
         integer("message.max.bytes", "1048588").atLeast(0).in(BYTES).high().clusterWide()
                 .add("The maximum size of a record batch after compression. Topics can override it with max.message.bytes.");
         integer("max.decompressed.message.bytes", String.valueOf(LogConfig.UNLIMITED_RECORD_BYTES)).atLeast(1).in(BYTES).clusterWide()
-                .sinceLevel(LevelGate.RELEASE_0_4)
+                .sinceLevel(Feature.CONFIGS_OF_0_4.level())
                 .add("The maximum size of one record of a compressed batch, when it is decompressed. Topics can override it.");
         text("compression.type", "producer").oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer").high().clusterWide()
                 .add("The compression codec of record batches in the log. producer retains the codec that the producer used. "

@@ -6,7 +6,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.TopicConfig;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 
@@ -27,7 +27,7 @@ public final class InactiveTopicKeys {
     }
 
     private static ConfigKeys.Definition key(ConfigKeys keys, String name, Type type, String defaultValue) {
-        return keys.key(name, type, defaultValue, Scope.TOPIC).low().sinceLevel(LevelGate.KAFKA_TOPIC_CONFIGS);
+        return keys.key(name, type, defaultValue, Scope.TOPIC).low().sinceLevel(Feature.KAFKA_TOPIC_CONFIGS.level());
     }
 
     private static void onlyFalse(ConfigKeys keys, String name, String cause) {

@@ -2,7 +2,7 @@ package org.milena.broker.config;
 
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 import org.milena.protocol.jms.DestinationKind;
@@ -23,18 +23,18 @@ public final class JmsKeys {
     }
 
     static void defineBrokerKeys(ConfigKeys keys) {
-        keys.key(AUTO_CREATE, Type.BOOLEAN, "true", Scope.BROKER).clusterWide().sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(AUTO_CREATE, Type.BOOLEAN, "true", Scope.BROKER).clusterWide().sinceLevel(Feature.JMS.level())
                 .add("Whether the broker creates a JMS queue or topic on its first use by a client that has CREATE on the topic. It does not "
                         + "depend on auto.create.topics.enable. Dead-letter queues and reply topics are always created.");
     }
 
     static void defineTopicKeys(ConfigKeys keys) {
-        keys.key(DestinationKind.CONFIG, Type.STRING, "", Scope.TOPIC).oneOf("", "queue", "topic").sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(DestinationKind.CONFIG, Type.STRING, "", Scope.TOPIC).oneOf("", "queue", "topic").sinceLevel(Feature.JMS.level())
                 .add("Whether JMS clients use this topic as a queue or as a topic. If it is empty, they can use it as a topic. The retention of a "
                         + "queue always waits for the share group with the topic's name, and a queue cannot be compacted.");
-        keys.key(BODY_TYPE, Type.STRING, "bytes", Scope.TOPIC).oneOf("bytes", "text").sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(BODY_TYPE, Type.STRING, "bytes", Scope.TOPIC).oneOf("bytes", "text").sinceLevel(Feature.JMS.level())
                 .add("Whether JMS consumers receive the record of a Kafka producer as a BytesMessage or as a TextMessage.");
-        keys.key(EXPIRY_TOPIC, Type.STRING, "", Scope.TOPIC).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(EXPIRY_TOPIC, Type.STRING, "", Scope.TOPIC).sinceLevel(Feature.JMS.level())
                 .check(ConfigDef.LambdaValidator.with((name, value) -> ShareKeys.checkTargetTopic(name, (String) value),
                         () -> "a topic name, or empty"))
                 .add("The topic to which JMS consumers move expired messages, with their own rights. If it is empty, they drop them.");
@@ -50,6 +50,6 @@ public final class JmsKeys {
     }
 
     private static void groupKey(ConfigKeys keys, String name, Type type, String defaultValue, String documentation) {
-        keys.key(name, type, defaultValue, Scope.GROUP).low().sinceLevel(LevelGate.RELEASE_0_4).add(documentation + " The broker sets it.");
+        keys.key(name, type, defaultValue, Scope.GROUP).low().sinceLevel(Feature.JMS.level()).add(documentation + " The broker sets it.");
     }
 }

@@ -7,7 +7,7 @@ import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 import org.milena.protocol.DeliveryTime;
@@ -59,27 +59,27 @@ public record QueueOptions(boolean delayed, boolean ordered, boolean passing, lo
     }
 
     static void defineBrokerKeys(ConfigKeys keys) {
-        keys.key(MAX_WAITING_BYTES, Type.LONG, "268435456", Scope.BROKER).atLeast(0).in(BYTES).clusterWide().sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(MAX_WAITING_BYTES, Type.LONG, "268435456", Scope.BROKER).atLeast(0).in(BYTES).clusterWide().sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("The heap in which this broker indexes the records that share groups have passed over. While it is used up, only 10,000 "
                         + "records of each partition and group can wait without a lock.");
     }
 
     static void defineGroupKeys(ConfigKeys keys) {
-        keys.key(DELAYED_DELIVERY, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(DELAYED_DELIVERY, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether a share group delivers a record only from the time in its header " + DeliveryTime.HEADER + " on.");
-        keys.key(KEY_ORDER, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(KEY_ORDER, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether a share group delivers a record only when all earlier records with its key in its partition are finished.");
-        keys.key(PASS_OPEN_TRANSACTIONS, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(PASS_OPEN_TRANSACTIONS, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether a read_committed share group delivers the records behind an open transaction, after about a second. The records of "
                         + "the transaction wait without a lock until it ends.");
-        keys.key(ALL_PARTITIONS, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(ALL_PARTITIONS, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether every member of a share group is assigned all partitions of its topics. Members with selectors need that, because "
                         + "a record could otherwise be in a partition that no matching member has.");
-        keys.key(BACKOFF_MS, Type.INT, "0", Scope.GROUP).atLeast(0).in(MILLISECONDS).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(BACKOFF_MS, Type.INT, "0", Scope.GROUP).atLeast(0).in(MILLISECONDS).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("How long a record of a share group waits after a release, a lock timeout or a rollback. It doubles with each delivery.");
-        keys.key(MAX_BACKOFF_MS, Type.INT, "3600000", Scope.GROUP).atLeast(0).in(MILLISECONDS).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(MAX_BACKOFF_MS, Type.INT, "3600000", Scope.GROUP).atLeast(0).in(MILLISECONDS).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("The pause up to which " + BACKOFF_MS + " doubles.");
-        keys.key(MAX_WAITING_RECORDS, Type.INT, "2000000", Scope.GROUP).between(0, 10_000_000).in(COUNT).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(MAX_WAITING_RECORDS, Type.INT, "2000000", Scope.GROUP).between(0, 10_000_000).in(COUNT).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("How many records of one partition may wait without a lock: for their time, their key, the end of their transaction, or a "
                         + "member whose selector matches. Further ones take locks, and the partition delivers no new records when those are "
                         + "used up.");

@@ -5,7 +5,7 @@ import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.TopicConfig;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 
@@ -56,12 +56,12 @@ public final class RemoteStorageKeys {
     }
 
     private static ConfigKeys.Definition dynamic(ConfigKeys keys, String name, Type type, String defaultValue) {
-        return keys.key(name, type, defaultValue, Scope.BROKER).clusterWide().sinceLevel(LevelGate.RELEASE_0_4);
+        return keys.key(name, type, defaultValue, Scope.BROKER).clusterWide().sinceLevel(Feature.TIERED_STORAGE.level());
     }
 
     static void defineTopicKeys(ConfigKeys keys) {
         topic(keys, TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG, Type.BOOLEAN, "false")
-                .sinceLevel(value -> Boolean.parseBoolean(value.trim()) ? LevelGate.RELEASE_0_4 : LevelGate.KAFKA_TOPIC_CONFIGS)
+                .sinceLevel(value -> Boolean.parseBoolean(value.trim()) ? Feature.TIERED_STORAGE.level() : Feature.KAFKA_TOPIC_CONFIGS.level())
                 .add("Whether closed segments are uploaded to the bucket. retention.ms and retention.bytes then apply to the whole log, local and "
                         + "remote. It cannot be combined with compaction.");
         topic(keys, TopicConfig.LOCAL_LOG_RETENTION_MS_CONFIG, Type.LONG, "-2").atLeast(-2).in(MILLISECONDS).or("log.local.retention.ms")
@@ -82,6 +82,6 @@ public final class RemoteStorageKeys {
     }
 
     private static ConfigKeys.Definition topic(ConfigKeys keys, String name, Type type, String defaultValue) {
-        return keys.key(name, type, defaultValue, Scope.TOPIC).sinceLevel(LevelGate.KAFKA_TOPIC_CONFIGS);
+        return keys.key(name, type, defaultValue, Scope.TOPIC).sinceLevel(Feature.KAFKA_TOPIC_CONFIGS.level());
     }
 }

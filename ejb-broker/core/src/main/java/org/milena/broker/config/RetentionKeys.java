@@ -5,7 +5,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.log.RetentionGroups;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -26,11 +26,11 @@ public final class RetentionKeys {
     }
 
     static void define(ConfigKeys keys) {
-        keys.key(GROUPS, Type.LIST, "", Scope.TOPIC).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(GROUPS, Type.LIST, "", Scope.TOPIC).sinceLevel(Feature.RETENTION_GROUPS.level())
                 .check(ConfigDef.LambdaValidator.with(RetentionKeys::checkGroups, () -> "up to " + MAX_GROUPS + " group ids"))
                 .add("The consumer groups, Streams groups and share groups that retention waits for. retention.ms and retention.bytes delete only "
                         + "records that all of them have consumed, and nothing while one has no offset. It cannot be combined with compaction.");
-        keys.key(MAX_HELD_BYTES, Type.LONG, "-1", Scope.TOPIC).in(ConfigKey.Unit.BYTES).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(MAX_HELD_BYTES, Type.LONG, "-1", Scope.TOPIC).in(ConfigKey.Unit.BYTES).sinceLevel(Feature.RETENTION_GROUPS.level())
                 .check(ConfigDef.LambdaValidator.with(RetentionKeys::checkLimit, () -> "-1, or at least 1"))
                 .add("The bytes of a partition that a group in " + GROUPS + " may hold, from its oldest unfinished record on. At this size, "
                         + "producers are refused with POLICY_VIOLATION. With -1, only milena.log.dir.min.free limits them.");

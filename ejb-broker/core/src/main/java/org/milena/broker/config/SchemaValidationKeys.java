@@ -4,8 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.milena.broker.api.registry.SchemaUse.Strategy;
-import org.milena.broker.cluster.FeatureLevel;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 
@@ -44,20 +43,20 @@ public final class SchemaValidationKeys {
         define(keys, VALUE, "value");
         defineStrategy(keys, KEY_STRATEGY, "key");
         defineStrategy(keys, VALUE_STRATEGY, "value");
-        keys.key(CONTEXT, Type.STRING, DEFAULT_CONTEXT, Scope.TOPIC).low().sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(CONTEXT, Type.STRING, DEFAULT_CONTEXT, Scope.TOPIC).low().sinceLevel(Feature.SCHEMA_CONTEXTS.level())
                 .require("default, or a context such as .eu", name -> name.matches("[^:*\\s]+"))
                 .add("The context of the schema registry in which schema validation looks for the topic's subjects.");
     }
 
     private static void defineStrategy(ConfigKeys keys, String name, String part) {
         keys.key(name, Type.STRING, DEFAULT_STRATEGY, Scope.TOPIC).low().oneOf(STRATEGIES.keySet().stream().sorted().toArray(String[]::new))
-                .sinceLevel(LevelGate.RELEASE_0_4)
+                .sinceLevel(Feature.SCHEMA_CONTEXTS.level())
                 .add("How schema validation finds the subject of a record's " + part + ": from the topic's name, the record's name, or both. "
                         + "Set it to the strategy of the producers' serializers.");
     }
 
     private static void define(ConfigKeys keys, String name, String part) {
-        keys.key(name, Type.STRING, "none", Scope.TOPIC).oneOf("none", "id", "payload").sinceLevel(FeatureLevel.LEVEL)
+        keys.key(name, Type.STRING, "none", Scope.TOPIC).oneOf("none", "id", "payload").sinceLevel(Feature.SCHEMA_REGISTRY.level())
                 .add("How the broker checks each record's " + part + " against the built-in schema registry. id requires a schema id that is "
                         + "registered under the topic's " + part + " subject; payload also requires the data to match that schema. A null " + part
                         + " is accepted.");

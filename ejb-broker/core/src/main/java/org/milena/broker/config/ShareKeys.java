@@ -12,8 +12,7 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.milena.broker.authorizer.Service;
-import org.milena.broker.cluster.FeatureLevel;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.group.GroupConfig;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKey.Unit;
@@ -108,9 +107,9 @@ public final class ShareKeys {
                 .add("The maximum number of share sessions on this broker. A share consumer has one session on each broker that it fetches from.");
         keys.key("group.share.assignors", Type.LIST, "simple", Scope.BROKER).check(Validators.listOf(false, "simple")).low()
                 .add("The assignor of share groups. Unlike Kafka, Milena does not load custom assignor classes.");
-        keys.key(AUTO_CREATE_DEAD_LETTER_TOPICS, Type.BOOLEAN, "false", Scope.BROKER).clusterWide().sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(AUTO_CREATE_DEAD_LETTER_TOPICS, Type.BOOLEAN, "false", Scope.BROKER).clusterWide().sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether the broker creates a share group's dead-letter topic if it is missing when a record fails.");
-        keys.key(DEAD_LETTER_TOPIC_PREFIX, Type.STRING, "", Scope.BROKER).clusterWide().sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(DEAD_LETTER_TOPIC_PREFIX, Type.STRING, "", Scope.BROKER).clusterWide().sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("The prefix that a topic name must have when it is set as a share group's dead-letter topic. Kafka's default is dlq.");
         QueueOptions.defineBrokerKeys(keys);
     }
@@ -118,31 +117,31 @@ public final class ShareKeys {
     static void defineForTopics(ConfigKeys keys) {
         keys.key(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG, Type.BOOLEAN, "false", Scope.TOPIC).low()
                 // Earlier releases accept only false.
-                .sinceLevel(value -> Boolean.parseBoolean(value.trim()) ? LevelGate.RELEASE_0_4 : LevelGate.KAFKA_TOPIC_CONFIGS)
+                .sinceLevel(value -> Boolean.parseBoolean(value.trim()) ? Feature.QUEUE_OPTIONS.level() : Feature.KAFKA_TOPIC_CONFIGS.level())
                 .add("Whether the dead letters that share groups write to this topic also have Kafka's __dlq.errors.* headers. Unlike in Kafka, "
                         + "a dead-letter topic does not need this config.");
     }
 
     static void defineGroupKeys(ConfigKeys keys) {
         for (Bounded key : BOUNDED) {
-            key.define(keys, key.name, key.standard, Scope.GROUP).or(key.defaultKey()).sinceLevel(FeatureLevel.LEVEL)
+            key.define(keys, key.name, key.standard, Scope.GROUP).or(key.defaultKey()).sinceLevel(Feature.SHARE_GROUPS.level())
                     .add(key.documentation + " It must be between " + key.minKey() + " and " + key.maxKey() + ".");
         }
-        keys.key(AUTO_OFFSET_RESET, Type.STRING, "latest", Scope.GROUP).sinceLevel(FeatureLevel.LEVEL)
+        keys.key(AUTO_OFFSET_RESET, Type.STRING, "latest", Scope.GROUP).sinceLevel(Feature.SHARE_GROUPS.level())
                 .check(ConfigDef.LambdaValidator.with((name, value) -> ShareGroupConfig.AutoOffsetReset.parse((String) value),
                         () -> "[latest, earliest, by_duration:PnDTnHnMn.nS]"))
                 .add("Where a share group starts in a partition for which it has no start offset: at the log end offset, at the log start "
                         + "offset, or at the first record that is not older than an ISO 8601 duration.");
         keys.key(ISOLATION_LEVEL, Type.STRING, "read_uncommitted", Scope.GROUP).oneOf("read_committed", "read_uncommitted")
-                .sinceLevel(FeatureLevel.LEVEL)
+                .sinceLevel(Feature.SHARE_GROUPS.level())
                 .add("With read_committed, a share group receives no records of aborted transactions and waits for open ones.");
-        keys.key(RENEW_ACKNOWLEDGE_ENABLE, Type.BOOLEAN, "true", Scope.GROUP).sinceLevel(FeatureLevel.LEVEL)
+        keys.key(RENEW_ACKNOWLEDGE_ENABLE, Type.BOOLEAN, "true", Scope.GROUP).sinceLevel(Feature.SHARE_GROUPS.level())
                 .add("Whether the members of a share group may renew the locks of their records.");
-        keys.key(DEAD_LETTER_TOPIC, Type.STRING, "", Scope.GROUP).sinceLevel(FeatureLevel.LEVEL)
+        keys.key(DEAD_LETTER_TOPIC, Type.STRING, "", Scope.GROUP).sinceLevel(Feature.SHARE_GROUPS.level())
                 .check(ConfigDef.LambdaValidator.with((name, value) -> checkTargetTopic(name, (String) value), () -> "a topic name, or empty"))
                 .add("The topic to which a share group writes the records that were rejected or have reached the delivery count limit. If it is "
                         + "empty, they are skipped. Setting it needs WRITE on that topic.");
-        keys.key(COPY_DEAD_LETTER_RECORD, Type.BOOLEAN, "true", Scope.GROUP).sinceLevel(LevelGate.RELEASE_0_4)
+        keys.key(COPY_DEAD_LETTER_RECORD, Type.BOOLEAN, "true", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether a dead letter has the key, value and headers of its record. If not, it has only Kafka's __dlq.errors.* headers, "
                         + "and cannot be replayed. Kafka's default is false.");
         QueueOptions.defineGroupKeys(keys);

@@ -6,7 +6,7 @@ import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.group.GroupConfig.Streams;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKey.Unit;
@@ -93,10 +93,10 @@ public final class StreamsKeys {
         for (Numeric key : NUMERIC) {
             String bounds = key.maxKey() == null ? "" : key.minKey() == null ? " It must not exceed " + key.maxKey() + "."
                     : " It must be between " + key.minKey() + " and " + key.maxKey() + ".";
-            key.define(keys, key.name, key.standard, Scope.GROUP).or("group." + key.name).sinceLevel(LevelGate.RELEASE_0_4)
+            key.define(keys, key.name, key.standard, Scope.GROUP).or("group." + key.name).sinceLevel(Feature.STREAMS_GROUPS.level())
                     .add(key.documentation + bounds);
         }
         keys.key(Streams.RACK_AWARE_ASSIGNMENT_TAGS, Type.LIST, "", Scope.GROUP).or("group." + Streams.RACK_AWARE_ASSIGNMENT_TAGS)
-                .sinceLevel(LevelGate.RELEASE_0_4).add(TAGS);
+                .sinceLevel(Feature.STREAMS_GROUPS.level()).add(TAGS);
     }
 }

@@ -6,7 +6,7 @@ import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.TopicConfig;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.log.LogConfig;
 import org.milena.common.config.ConfigKey;
 import org.milena.common.config.ConfigKey.Scope;
@@ -103,8 +103,8 @@ public final class TopicKeys {
                 .add("The maximum size of a record batch after compression. Larger batches are rejected.");
         key(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG, Type.INT, "max.decompressed.message.bytes")
                 // Earlier releases accept the values that limit nothing, so they stay valid although Kafka refuses those above the default.
-                .sinceLevel(value -> Integer.parseInt(value.trim()) < LogConfig.UNLIMITED_RECORD_BYTES ? LevelGate.RELEASE_0_4
-                        : LevelGate.KAFKA_TOPIC_CONFIGS)
+                .sinceLevel(value -> Integer.parseInt(value.trim()) < LogConfig.UNLIMITED_RECORD_BYTES ? Feature.CONFIGS_OF_0_4.level()
+                        : Feature.KAFKA_TOPIC_CONFIGS.level())
                 .add("The maximum size of one record of a compressed batch, when it is decompressed. A batch with a larger record is rejected with "
                         + "INVALID_RECORD. Records that are already in the log are not affected.");
         key(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, Type.INT, "min.insync.replicas")
@@ -130,7 +130,7 @@ public final class TopicKeys {
 
     private static void replication() {
         key(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, Type.BOOLEAN, "unclean.leader.election.enable")
-                .sinceLevel(LevelGate.KAFKA_TOPIC_CONFIGS)
+                .sinceLevel(Feature.KAFKA_TOPIC_CONFIGS.level())
                 .add("In a cluster, whether a replica outside the ISR, even an empty one, may be elected leader if no in-sync replica is available. "
                         + "This can lose committed records.");
         throttledReplicas("leader")

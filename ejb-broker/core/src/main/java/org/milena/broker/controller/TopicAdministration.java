@@ -46,11 +46,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.cluster.InterBrokerSender;
-import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.Member;
-import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.controller.acl.AclAdministration;
@@ -268,26 +266,8 @@ public final class TopicAdministration {
         return acls;
     }
 
-    public SecurityLevel securityLevel() {
+    public FeatureGate features() {
         return registered;
-    }
-
-    public FeatureLevel featureLevel() {
-        return new FeatureLevel() {
-            @Override
-            public List<Integer> olderBrokers() {
-                return registered.olderThan(FeatureLevel.LEVEL);
-            }
-
-            @Override
-            public boolean hasStreamsGroups() {
-                return registered.olderThan(LevelGate.RELEASE_0_4).isEmpty();
-            }
-        };
-    }
-
-    public LevelGate levelGate(int level) {
-        return registered.gate(level);
     }
 
     /** Forwards requests to the active controller; final after {@link #start} or {@link #join}. */

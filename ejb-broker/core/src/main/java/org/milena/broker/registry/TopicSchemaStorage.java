@@ -27,8 +27,8 @@ import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.authorizer.Decision;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.InterBrokerSender;
-import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.SchemaRegistryKeys;
 import org.milena.broker.controller.TopicAdministration;
@@ -94,13 +94,13 @@ public final class TopicSchemaStorage implements SchemaStorage {
 
     @Override
     public boolean isUpgradeFinished() {
-        return topics.levelGate(LevelGate.RELEASE_0_4).isFinal();
+        return topics.features().isFinal(Feature.SCHEMA_CONTEXTS);
     }
 
     @Override
     public CompletionStage<Void> create() {
         return run("Topic " + TOPIC + " cannot be created", () -> {
-            topics.featureLevel().require("Writing to the schema registry");
+            topics.features().require(Feature.SCHEMA_REGISTRY, "Writing to the schema registry");
             int replicas = new Placement(topics.image(), topics.registeredBrokers(), broker -> 0)
                     .replicationFactor(config.get(), "offsets.topic.replication.factor");
             CreatableTopic topic = new CreatableTopic().setName(TOPIC).setNumPartitions(1).setReplicationFactor((short) replicas);
@@ -134,7 +134,7 @@ public final class TopicSchemaStorage implements SchemaStorage {
     @Override
     public CompletionStage<Void> takeOver(Caller caller) {
         return run("Topic " + TOPIC + " cannot be taken over", () -> {
-            topics.featureLevel().require("Writing to the schema registry");
+            topics.features().require(Feature.SCHEMA_REGISTRY, "Writing to the schema registry");
             return operations.topics().alterSettings(caller, TOPIC, ownedConfigs()).toCompletableFuture();
         });
     }

@@ -30,7 +30,7 @@ import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.authorizer.Service;
 import org.milena.broker.authorizer.ServiceUse;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.ListenerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.placement.Placement;
@@ -107,7 +107,7 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
     }
 
     private Map<String, Object> client(Service service, Arguments arguments) {
-        topics.featureLevel().require("Using milena-" + service.key());
+        topics.features().require(Feature.SERVICES, "Using milena-" + service.key());
         Grant grant = arguments.optional("grant") == null ? null : arguments.grant();
         if (grant != null) {
             user(grant);
@@ -124,12 +124,12 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
     private Map<String, Object> jobs(Service service) {
         ServiceJobs jobs = logins.jobs();
         return Map.of("stage", jobs.stage(service).name(), "jobs", jobs.names(service),
-                "olderBrokers", topics.levelGate(LevelGate.RELEASE_0_4).olderBrokers());
+                "olderBrokers", topics.features().olderBrokers(Feature.JOB_LOGINS));
     }
 
     /** Changes nothing while a broker can join that would refuse bound logins and accept unbound ones. */
     private Map<String, Object> advance(Service service, ServiceJobs.Stage stage) {
-        if (topics.levelGate(LevelGate.RELEASE_0_4).isFinal()) {
+        if (topics.features().isFinal(Feature.JOB_LOGINS)) {
             logins.jobs().advance(service, stage);
         }
         return jobs(service);

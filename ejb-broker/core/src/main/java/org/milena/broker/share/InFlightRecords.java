@@ -457,11 +457,11 @@ final class InFlightRecords {
     /**
      * Returns what has changed since the last call. It must be passed to {@link #written} or {@link #notWritten} before the next call.
      *
-     * @param upgraded whether every coordinator knows pages
+     * @param mayUsePages whether every coordinator knows pages
      */
-    StateUpdate takeUpdate(boolean upgraded) {
+    StateUpdate takeUpdate(boolean mayUsePages) {
         long startOffset = startOffset();
-        return new StateUpdate(startOffset, records.changes.take(startOffset), skipped, upgraded && records.waiting.size() > 0);
+        return new StateUpdate(startOffset, records.changes.take(startOffset), skipped, mayUsePages && records.waiting.size() > 0);
     }
 
     void written(StateUpdate update) {

@@ -1,8 +1,8 @@
 package org.milena.broker.share;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.group.share.state.ShareStateStore;
 import org.milena.broker.metadata.MetadataImage;
@@ -12,9 +12,8 @@ import org.milena.broker.time.Timer;
 /**
  * What the share-partitions of a broker depend on.
  *
- * @param upgraded whether no broker of release 0.3 can join the cluster any more
- * @param catchUp  completes when {@code metadata} has every change that was made before the call
+ * @param catchUp completes when {@code metadata} has every change that was made before the call
  */
 public record ShareEnvironment(ShareStateStore store, DeadLetterProducer deadLetters, Supplier<BrokerConfig> config, Supplier<MetadataImage> metadata,
-                               Supplier<CompletableFuture<Void>> catchUp, Timer timer, BrokerClock clock, BooleanSupplier upgraded) {
+                               Supplier<CompletableFuture<Void>> catchUp, Timer timer, BrokerClock clock, FeatureGate features) {
 }

@@ -18,6 +18,7 @@ import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.group.share.state.ShareKey;
 import org.milena.broker.group.share.state.ShareState;
@@ -422,7 +423,7 @@ public final class SharePartition {
             awaited.begin();
             lastWriteMs = nowMs;
             long epoch = stateEpoch;
-            StateUpdate update = records.takeUpdate(environment.upgraded().getAsBoolean());
+            StateUpdate update = records.takeUpdate(environment.features().isFinal(Feature.QUEUE_OPTIONS));
             work.add(() -> call(() -> environment.store().write(key, partition.leaderEpoch(), epoch, update))
                     .whenComplete((done, error) -> written(update, error)));
         }

@@ -1,6 +1,7 @@
 package org.milena.broker.share;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.QueueOptions;
 
 /** Bounds the heap that the waiting records of all share-partitions of a broker take. Thread-safe. */
@@ -22,7 +23,7 @@ final class WaitingBudget {
 
     /** How many records of a share-partition may wait without a lock now. None may while a coordinator could be unable to store them. */
     int limit(QueueOptions options) {
-        if (!environment.upgraded().getAsBoolean()) {
+        if (!environment.features().isFinal(Feature.QUEUE_OPTIONS)) {
             return 0;
         }
         long used = usedBytes.get();

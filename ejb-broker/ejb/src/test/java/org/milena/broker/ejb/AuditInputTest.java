@@ -78,7 +78,7 @@ class AuditInputTest {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             store.save(new StoredUser(new User("admin", Role.ADMINISTRATOR, List.of(), List.of(), false), null, Instant.EPOCH));
             try (AccessControl access = new AccessControl(store, BrokerConfig.of(Map.of("milena.data.dir", directory.toString())),
-                BrokerClock.SYSTEM, Thread::new, PreviousState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
+                BrokerClock.SYSTEM, Thread::new, PreviousState.UNKNOWN, "/milena/", new RegisteredBrokers(0),
                 EmbeddedBroker.PASSWORD_ITERATIONS)) {
                 access.start();
                 List.of("Köln", "서울", "Zürich").forEach(name -> access.audit().record(ADMIN, "CreateUser", name, null, null, "done"));

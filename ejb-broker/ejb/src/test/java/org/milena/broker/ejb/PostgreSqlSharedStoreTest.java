@@ -106,7 +106,7 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
     private static AccessControl accessControl(Path directory, int database) throws IOException {
         return new AccessControl(new DatabaseAccessStore(DATABASES.get(database)),
                 BrokerConfig.of(Map.of("milena.data.dir", Files.createDirectories(directory).toString())), BrokerClock.SYSTEM, Thread::new,
-                PreviousState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
+                PreviousState.UNKNOWN, "/milena/", new RegisteredBrokers(0),
                 EmbeddedBroker.PASSWORD_ITERATIONS);
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -78,9 +78,9 @@ class QueueUpgradeTest {
     @Test
     void aBeanWaitsUntilTheRollingUpgradeIsFinished() throws Exception {
         InMemoryMetadataStore store = new InMemoryMetadataStore();
-        store.raiseLevel(LevelGate.RELEASE_0_4 - 1, Set.of());
+        store.raiseLevel(Feature.QUEUE_OPTIONS.level() - 1, Set.of());
         long incarnation = store.newIncarnation(2, 0);
-        store.register(new Member(2, incarnation, 0, Member.State.STOPPED, List.of(), null, LevelGate.RELEASE_0_4 - 1));
+        store.register(new Member(2, incarnation, 0, Member.State.STOPPED, List.of(), null, Feature.QUEUE_OPTIONS.level() - 1));
         Map<String, String> config = QueueFixture.brokerConfig();
         config.putAll(Map.of("node.id", "1", "offsets.topic.replication.factor", "1", "milena.segment.cache.bytes", "0"));
         try (EmbeddedBroker broker = EmbeddedBroker.startMember(dir, store.forAnother(), config);

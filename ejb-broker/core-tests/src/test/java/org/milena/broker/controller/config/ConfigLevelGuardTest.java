@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.GroupKeys;
@@ -31,7 +31,7 @@ class ConfigLevelGuardTest {
     private static RegisteredBrokers brokers(int clusterLevel, int levelOfOther) {
         RegisteredBrokers brokers = new RegisteredBrokers(1);
         brokers.update(new ClusterView(1, 1, 0, clusterLevel, List.of(
-                new Member(1, 1, 0, Member.State.ACTIVE, List.of(), null, LevelGate.RELEASE_0_4),
+                new Member(1, 1, 0, Member.State.ACTIVE, List.of(), null, Feature.CONFIGS_OF_0_4.level()),
                 new Member(2, 2, 0, Member.State.STOPPED, List.of(), null, levelOfOther))), Map.of());
         return brokers;
     }
@@ -60,7 +60,7 @@ class ConfigLevelGuardTest {
         Map<String, String> tiered = Map.of("remote.storage.enable", "True");
         assertThatThrownBy(() -> checkTopic(tiered, brokers(4, 4))).hasMessageContaining("run an earlier release");
         assertThatCode(() -> {
-            checkTopic(tiered, brokers(LevelGate.RELEASE_0_4, LevelGate.RELEASE_0_4));
+            checkTopic(tiered, brokers(Feature.CONFIGS_OF_0_4.level(), Feature.CONFIGS_OF_0_4.level()));
             checkTopic(Map.of("remote.storage.enable", "false", "local.retention.ms", "1", "remote.log.copy.disable", "true"), brokers(4, 4));
         }).doesNotThrowAnyException();
     }
@@ -69,7 +69,7 @@ class ConfigLevelGuardTest {
     void theChoiceOfSubjectsIsRefusedWhileABrokerWouldIgnoreIt() {
         Map<String, String> context = Map.of("confluent.schema.validation.context.name", ".eu");
         assertThatThrownBy(() -> checkTopic(context, brokers(4, 4))).hasMessageContaining("run an earlier release");
-        assertThatCode(() -> checkTopic(context, brokers(LevelGate.RELEASE_0_4, LevelGate.RELEASE_0_4))).doesNotThrowAnyException();
+        assertThatCode(() -> checkTopic(context, brokers(Feature.CONFIGS_OF_0_4.level(), Feature.CONFIGS_OF_0_4.level()))).doesNotThrowAnyException();
     }
 
     @Test
@@ -79,7 +79,7 @@ class ConfigLevelGuardTest {
         assertThatCode(() -> {
             checkTopic(Map.of(name, "2147483639"), brokers(4, 4));
             checkTopic(Map.of(name, " 2147483647"), brokers(4, 4));
-            checkTopic(Map.of(name, "1000"), brokers(LevelGate.RELEASE_0_4, LevelGate.RELEASE_0_4));
+            checkTopic(Map.of(name, "1000"), brokers(Feature.CONFIGS_OF_0_4.level(), Feature.CONFIGS_OF_0_4.level()));
         }).doesNotThrowAnyException();
     }
 
@@ -102,7 +102,7 @@ class ConfigLevelGuardTest {
         List<ConfigKey> added = Stream.of(BrokerKeys.KEYS, TopicKeys.KEYS, GroupKeys.KEYS).flatMap(keys -> keys.all().values().stream())
                 .filter(ConfigKey::actsWithoutRestart)
                 .filter(key -> !released.contains(key.scope().name().toLowerCase(Locale.ROOT) + " " + key.name() + " is dynamic")).toList();
-        assertThat(added).isNotEmpty().filteredOn(key -> key.level().applyAsInt(key.defaultValue()) != LevelGate.RELEASE_0_4)
+        assertThat(added).isNotEmpty().filteredOn(key -> key.level().applyAsInt(key.defaultValue()) != Feature.CONFIGS_OF_0_4.level())
                 .extracting(ConfigKey::name).isEmpty();
     }
 

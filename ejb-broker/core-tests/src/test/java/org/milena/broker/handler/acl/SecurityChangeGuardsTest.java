@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.cluster.ClusterView;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.Member;
-import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.controller.context.RegisteredBrokers;
@@ -37,8 +37,8 @@ class SecurityChangeGuardsTest {
     @Test
     void aclsAndTheModeAreRefusedDuringARollingUpgrade(@TempDir Path dir) {
         AdminFixture broker = new AdminFixture(dir);
-        ((RegisteredBrokers) broker.admin.securityLevel()).update(new ClusterView(1, 1, 1, SecurityLevel.LEVEL - 1,
-                List.of(member(1, SecurityLevel.LEVEL), member(2, SecurityLevel.LEVEL - 1))), Map.of());
+        ((RegisteredBrokers) broker.admin.features()).update(new ClusterView(1, 1, 1, Feature.SECURITY.level() - 1,
+                List.of(member(1, Feature.SECURITY.level()), member(2, Feature.SECURITY.level() - 1))), Map.of());
         ApiRegistry registry = new ApiRegistry();
         AclApis.register(registry, broker.cache, broker.admin);
 

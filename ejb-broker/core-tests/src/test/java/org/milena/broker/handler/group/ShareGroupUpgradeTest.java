@@ -13,9 +13,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.FeatureLevel;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.Member;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.group.GroupFixture;
@@ -34,7 +34,8 @@ class ShareGroupUpgradeTest {
     void noGroupIsCreated() throws Exception {
         GroupFixture groups = new GroupFixture();
         ApiRegistry registry = new ApiRegistry();
-        ShareGroupApis.register(registry, groups.coordinator.shareGroups(), () -> groups.image, () -> List.of(2), null);
+        ShareGroupApis.register(registry, groups.coordinator.shareGroups(), () -> groups.image,
+                new TestGate().lacking(Feature.SHARE_GROUPS, List.of(2)), null);
         for (ApiMessage request : List.of(new AlterShareGroupOffsetsRequestData().setGroupId("g"),
                 new ShareGroupHeartbeatRequestData().setGroupId("g").setMemberId("m").setSubscribedTopicNames(List.of("t")))) {
             TestRequest context = new TestRequest(registry.of(request).spec(), registry.of(request).spec().maxVersion(),
@@ -49,8 +50,8 @@ class ShareGroupUpgradeTest {
     @Test
     void noShareConfigIsStored(@TempDir Path dir) {
         AdminFixture broker = new AdminFixture(dir);
-        ((RegisteredBrokers) broker.admin.securityLevel()).update(new ClusterView(1, 1, 1, FeatureLevel.LEVEL - 1,
-                List.of(member(1, FeatureLevel.LEVEL), member(2, FeatureLevel.LEVEL - 1))), Map.of());
+        ((RegisteredBrokers) broker.admin.features()).update(new ClusterView(1, 1, 1, Feature.SHARE_GROUPS.level() - 1,
+                List.of(member(1, Feature.SHARE_GROUPS.level()), member(2, Feature.SHARE_GROUPS.level() - 1))), Map.of());
         assertThat(alter(broker, "share.auto.offset.reset", "earliest")).contains(REFUSAL);
         assertThat(alter(broker, "errors.deadletterqueue.topic.name", "failed")).contains(REFUSAL);
         assertThat(alter(broker, "consumer.session.timeout.ms", "50000")).isNull();
@@ -59,11 +60,11 @@ class ShareGroupUpgradeTest {
     @Test
     void streamsGroupsWaitForTheNextLevel(@TempDir Path dir) throws Exception {
         AdminFixture broker = new AdminFixture(dir);
-        ((RegisteredBrokers) broker.admin.securityLevel()).update(new ClusterView(1, 1, 1, FeatureLevel.LEVEL,
-                List.of(member(1, LevelGate.RELEASE_0_4), member(2, FeatureLevel.LEVEL))), Map.of());
+        ((RegisteredBrokers) broker.admin.features()).update(new ClusterView(1, 1, 1, Feature.SHARE_GROUPS.level(),
+                List.of(member(1, Feature.STREAMS_GROUPS.level()), member(2, Feature.SHARE_GROUPS.level()))), Map.of());
         GroupFixture groups = new GroupFixture();
         ApiRegistry registry = new ApiRegistry();
-        StreamsGroupApis.register(registry, groups.coordinator.streamsGroups(), broker.admin.levelGate(LevelGate.RELEASE_0_4), groups.world);
+        StreamsGroupApis.register(registry, groups.coordinator.streamsGroups(), broker.admin.features(), groups.world);
         ApiMessage join = Topologies.join("g", "m", Topologies.reading("0", "t"));
         TestRequest context = new TestRequest(registry.of(join).spec(), (short) 1, TestAuthorizers.UNRESTRICTED, -1);
 
@@ -71,7 +72,7 @@ class ShareGroupUpgradeTest {
 
         assertThat(context.await().toString()).contains(REFUSAL);
         assertThat(alter(broker, "streams.num.standby.replicas", "1")).contains(REFUSAL);
-        assertThat(broker.admin.featureLevel().hasStreamsGroups()).isFalse();
+        assertThat(broker.admin.features().isSupported(Feature.STREAMS_GROUPS)).isFalse();
     }
 
     private static Member member(int id, int level) {

@@ -35,7 +35,8 @@ import org.milena.broker.api.operation.UnfinishedRecord.KeyWait;
 import org.milena.broker.api.operation.UnfinishedRecord.State;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.AclMode;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.TestRequest;
@@ -88,14 +89,14 @@ class QueueBrowsingClusterTest {
              Admin admin = Admin.create(first.properties())) {
             List<EmbeddedBroker> brokers = List.of(first, leader, third);
             Wait.until("all brokers", () -> brokers.stream().allMatch(each -> each.broker().metadata().image().brokers().size() == 3));
-            store.raiseLevel(LevelGate.RELEASE_0_4, Set.of()); // the brokers would take 30 s
+            store.raiseLevel(Feature.QUEUE_OPTIONS.level(), Set.of()); // the brokers would take 30 s
             admin.createTopics(List.of(new NewTopic("dead", 1, (short) 1))).all().get();
             ShareQueue queue = new ShareQueue(leader, admin, DELAYED_DELIVERY, "true", DEAD_LETTER_TOPIC, "dead");
             queue.append(Compression.NONE, IntStream.range(0, 7).mapToObj(i -> record("k", i < 6 ? FAR : null)).toArray(SimpleRecord[]::new));
             admin.deleteRecords(Map.of(queue.partition, RecordsToDelete.beforeOffset(1))).all().get();
             Wait.until("every broker has the configs and the feature level", () -> brokers.stream().map(EmbeddedBroker::broker).allMatch(each ->
                     each.metadata().image().groupConfigs().getOrDefault(queue.name, Map.of()).size() == 2
-                            && each.topics().levelGate(LevelGate.RELEASE_0_4).isFinal()));
+                            && each.topics().features().isFinal(Feature.QUEUE_OPTIONS)));
             try (ShareWire member = queue.member()) {
                 assertThat(member.take(1)).isEqualTo("6-6x1");
                 for (EmbeddedBroker each : brokers) {
@@ -147,14 +148,14 @@ class QueueBrowsingClusterTest {
         TopicPartition partition = new TopicPartition("t", 0);
         for (List<Integer> older : List.of(List.of(2), List.<Integer>of())) {
             ApiRegistry registry = new ApiRegistry();
-            ShareRecordApis.register(registry, new QueueBrowsers(null, null, null, new LevelGate() {
+            ShareRecordApis.register(registry, new QueueBrowsers(null, null, null, new FeatureGate() {
                 @Override
-                public List<Integer> olderBrokers() {
+                public List<Integer> olderBrokers(Feature feature) {
                     return older;
                 }
 
                 @Override
-                public boolean isFinal() {
+                public boolean isFinal(Feature feature) {
                     return false;
                 }
             }));

@@ -63,6 +63,7 @@ import org.milena.broker.cluster.Brokers;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership.MemberStatus;
+import org.milena.broker.cluster.TestGate;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.TestRequest;
 import org.milena.broker.metadata.BrokerSecurity;
@@ -367,8 +368,8 @@ class ClusterActivityTest {
             }
         };
         Broker local = broker(1);
-        StatisticsSources sources = new StatisticsSources(local.replicas(), local.groups(), null, () -> members, null, null, null, List::of, null,
-                new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()));
+        StatisticsSources sources = new StatisticsSources(local.replicas(), local.groups(), null, () -> members, null, null, null,
+                new TestGate(), null, new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()));
         Operations operations = new Operations(local.apis(), local.metadata()::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run,
                 Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()),
                 () -> BrokerShare.UNUSED);

@@ -19,7 +19,8 @@ import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaOperations.Quota;
 import org.milena.broker.api.security.QuotaType;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataKinds;
@@ -34,12 +35,12 @@ public final class QuotaAlteration {
 
     private final AdminContext context;
     private final SettingsBesideLogs backup;
-    private final SecurityLevel level;
+    private final FeatureGate features;
 
-    public QuotaAlteration(AdminContext context, SettingsBesideLogs backup, SecurityLevel level) {
+    public QuotaAlteration(AdminContext context, SettingsBesideLogs backup, FeatureGate features) {
         this.context = context;
         this.backup = backup;
-        this.level = level;
+        this.features = features;
     }
 
     /** The name under which an entity is stored: each spelling of an IP address has the same one. */
@@ -97,7 +98,7 @@ public final class QuotaAlteration {
             } else {
                 QuotaType type = checkedType(entity, op.key());
                 limits.put(type, checkedLimit(type, op.value()));
-                level.require("Setting quotas");
+                features.require(Feature.SECURITY, "Setting quotas");
             }
         }
         if (validateOnly) {

@@ -7,7 +7,7 @@ import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.SchemaRegistryKeys;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.metadata.MetadataImage;
@@ -23,8 +23,7 @@ public final class SchemaTopicGuard {
     /** Checks the configs that a topic is about to have. */
     public static void checkConfigs(String name, int partitions, Map<String, String> configs, MetadataImage image, RegisteredBrokers brokers) {
         if (configs.containsKey(SchemaRegistryKeys.OWNER)) {
-            FeatureLevel level = () -> brokers.olderThan(FeatureLevel.LEVEL);
-            level.require("Writing to the schema registry");
+            brokers.require(Feature.SCHEMA_REGISTRY, "Writing to the schema registry");
         }
         if (!SchemaTopic.isOwned(name, configs, image)) {
             return;

@@ -7,7 +7,8 @@ import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.config.BrokerKeys;
 
@@ -26,7 +27,7 @@ final class SecurityConfigGuard {
      * @return whether a security key is among the changes
      * @throws org.apache.kafka.common.errors.ApiException if that change is refused
      */
-    static boolean check(String broker, Map<String, String> changes, Authorization sender, SecurityLevel level) {
+    static boolean check(String broker, Map<String, String> changes, Authorization sender, FeatureGate features) {
         List<String> keys = changes.keySet().stream().filter(BrokerKeys.KEYS::isSecurity).sorted().toList();
         if (keys.isEmpty()) {
             return false;
@@ -35,7 +36,7 @@ final class SecurityConfigGuard {
         if (!decision.isAllowed()) {
             throw decision.error().exception("The request would change or remove " + keys + ". " + decision.reason());
         }
-        level.require("Changing " + keys);
+        features.require(Feature.SECURITY, "Changing " + keys);
         if (!broker.isEmpty() && changes.get(AuthorizerKeys.MODE) != null) {
             throw new InvalidRequestException(AuthorizerKeys.MODE + " applies to the whole cluster. Set it as the default of all brokers");
         }

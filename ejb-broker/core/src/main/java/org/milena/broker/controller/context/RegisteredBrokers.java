@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership;
-import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 
@@ -18,7 +18,7 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
  *
  * <p>Updated on the serial executor, read by any thread.
  */
-public final class RegisteredBrokers implements SecurityLevel {
+public final class RegisteredBrokers implements FeatureGate {
 
     private static final System.Logger LOG = System.getLogger(RegisteredBrokers.class.getName());
 
@@ -56,32 +56,14 @@ public final class RegisteredBrokers implements SecurityLevel {
     }
 
     @Override
-    public List<Integer> olderBrokers() {
-        return olderThan(LEVEL);
+    public List<Integer> olderBrokers(Feature feature) {
+        return olderThan(feature.level());
     }
 
     @Override
-    public boolean isFinal() {
-        return hasReached(LEVEL);
-    }
-
-    public LevelGate gate(int level) {
-        return new LevelGate() {
-            @Override
-            public List<Integer> olderBrokers() {
-                return olderThan(level);
-            }
-
-            @Override
-            public boolean isFinal() {
-                return hasReached(level);
-            }
-        };
-    }
-
-    private boolean hasReached(int level) {
+    public boolean isFinal(Feature feature) {
         ClusterView now = view;
-        return now == null ? !clustered : now.level() >= level;
+        return now == null ? !clustered : now.level() >= feature.level();
     }
 
     /** The broker joins a cluster, whose level is unknown until the first heartbeat. */

@@ -6,7 +6,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.handler.AccessRule;
@@ -35,13 +36,13 @@ public final class AclApis {
      * While ACLs are not enforced, a client without the permission gets SECURITY_DISABLED, which is what tools expect of an unsecured Kafka. The
      * level is checked before the request is routed, because a controller of an earlier release does not serve these APIs.
      */
-    static <Q, R> AccessRule<Q, R> rule(Operation operation, SecurityLevel level, String action) {
+    static <Q, R> AccessRule<Q, R> rule(Operation operation, FeatureGate features, String action) {
         return AccessRule.guardingSecurity((request, check) -> {
             if (!check.isEnforced() && !check.allows(operation, Resource.CLUSTER)) {
                 throw new SecurityDisabledException("ACLs are not enforced. To prepare them, log in as an administrator or use the console");
             }
             check.require(operation, Resource.CLUSTER);
-            level.require(action);
+            features.require(Feature.SECURITY, action);
         });
     }
 

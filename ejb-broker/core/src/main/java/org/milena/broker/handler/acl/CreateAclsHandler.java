@@ -46,7 +46,7 @@ final class CreateAclsHandler implements RequestHandler<CreateAclsRequestData> {
     Api<CreateAclsRequestData, CreateAclsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.CREATE_ACLS),
                 AclApis.toController(administration),
-                AclApis.rule(Operation.ALTER_SECURITY, administration.securityLevel(), "Creating ACLs"),
+                AclApis.rule(Operation.ALTER_SECURITY, administration.features(), "Creating ACLs"),
                 ResponseFilter.none(),
                 Audit.always(CreateAclsHandler::audited),
                 Throttling.REQUEST,

@@ -44,7 +44,7 @@ final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequestData> {
     Api<DeleteAclsRequestData, DeleteAclsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.DELETE_ACLS),
                 AclApis.toController(administration),
-                AclApis.rule(Operation.ALTER_SECURITY, administration.securityLevel(), "Deleting ACLs"),
+                AclApis.rule(Operation.ALTER_SECURITY, administration.features(), "Deleting ACLs"),
                 ResponseFilter.none(),
                 Audit.always(DeleteAclsHandler::audited),
                 Throttling.REQUEST,

@@ -43,7 +43,7 @@ final class DescribeAclsHandler implements RequestHandler<DescribeAclsRequestDat
     Api<DescribeAclsRequestData, DescribeAclsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.DESCRIBE_ACLS),
                 AclApis.toController(administration),
-                AclApis.rule(Operation.DESCRIBE, administration.securityLevel(), "Listing ACLs"),
+                AclApis.rule(Operation.DESCRIBE, administration.features(), "Listing ACLs"),
                 ResponseFilter.none(),
                 Audit.none(),
                 Throttling.REQUEST,

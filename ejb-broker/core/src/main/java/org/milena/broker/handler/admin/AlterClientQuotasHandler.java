@@ -14,6 +14,7 @@ import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaOperations.Quota;
 import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.authorizer.Operation;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.controller.config.QuotaAlteration;
@@ -45,7 +46,7 @@ final class AlterClientQuotasHandler implements RequestHandler<AlterClientQuotas
     Api<AlterClientQuotasRequestData, AlterClientQuotasResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.ALTER_CLIENT_QUOTAS, 0, 1),
                 Routing.controller(administration.controller(), request -> ControllerRequests.MAX_WAIT_MS,
-                        request -> administration.securityLevel().require("Setting quotas")),
+                        request -> administration.features().require(Feature.SECURITY, "Setting quotas")),
                 AccessRule.onCluster(Operation.ALTER_SECURITY_CONFIGS),
                 ResponseFilter.none(),
                 Audit.always(AlterClientQuotasHandler::changes, AlterClientQuotasHandler::results),

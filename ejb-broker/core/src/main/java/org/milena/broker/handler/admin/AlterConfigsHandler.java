@@ -11,6 +11,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.channel.ControllerRequests;
@@ -49,7 +50,7 @@ final class AlterConfigsHandler implements RequestHandler<AlterConfigsRequestDat
     private void requireSecurityLevel(AlterConfigsRequestData request) {
         request.resources().stream().filter(resource -> resource.resourceType() == ConfigResource.Type.BROKER.id())
                 .flatMap(resource -> resource.configs().stream()).map(config -> config.name()).filter(BrokerKeys.KEYS::isSecurity).findFirst()
-                .ifPresent(key -> administration.securityLevel().require("Changing " + key));
+                .ifPresent(key -> administration.features().require(Feature.SECURITY, "Changing " + key));
     }
 
     private static void authorize(AlterConfigsRequestData request, AccessCheck<AlterConfigsResponseData> check) {

@@ -21,6 +21,7 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.channel.ControllerRequests;
@@ -67,7 +68,7 @@ final class IncrementalAlterConfigsHandler implements RequestHandler<Incremental
     private void requireSecurityLevel(IncrementalAlterConfigsRequestData request) {
         request.resources().stream().filter(resource -> resource.resourceType() == ConfigResource.Type.BROKER.id())
                 .flatMap(resource -> resource.configs().stream()).map(config -> config.name()).filter(BrokerKeys.KEYS::isSecurity).findFirst()
-                .ifPresent(key -> administration.securityLevel().require("Changing " + key));
+                .ifPresent(key -> administration.features().require(Feature.SECURITY, "Changing " + key));
     }
 
     private static void authorize(IncrementalAlterConfigsRequestData request, AccessCheck<IncrementalAlterConfigsResponseData> check) {

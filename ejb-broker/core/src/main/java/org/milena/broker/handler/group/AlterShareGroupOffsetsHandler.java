@@ -9,7 +9,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.group.ShareGroupService;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
@@ -29,11 +29,11 @@ import org.milena.broker.handler.audit.Results;
 final class AlterShareGroupOffsetsHandler implements RequestHandler<AlterShareGroupOffsetsRequestData> {
 
     private final ShareGroupService groups;
-    private final FeatureLevel level;
+    private final FeatureGate features;
 
-    AlterShareGroupOffsetsHandler(ShareGroupService groups, FeatureLevel level) {
+    AlterShareGroupOffsetsHandler(ShareGroupService groups, FeatureGate features) {
         this.groups = groups;
-        this.level = level;
+        this.features = features;
     }
 
     Api<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> api() {
@@ -70,7 +70,7 @@ final class AlterShareGroupOffsetsHandler implements RequestHandler<AlterShareGr
 
     @Override
     public void handle(RequestContext context, AlterShareGroupOffsetsRequestData request) {
-        Replies.reply(context, ShareGroupApis.ifUpgraded(level, () -> groups.alterOffsets(request)).exceptionally(failure -> {
+        Replies.reply(context, ShareGroupApis.ifSupported(features, () -> groups.alterOffsets(request)).exceptionally(failure -> {
             ApiError error = ShareGroupApis.error(failure);
             return new AlterShareGroupOffsetsResponseData().setErrorCode(error.error().code()).setErrorMessage(error.message());
         }));

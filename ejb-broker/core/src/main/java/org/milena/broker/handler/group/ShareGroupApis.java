@@ -11,7 +11,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.group.ShareGroupService;
 import org.milena.broker.handler.ApiRegistry;
@@ -33,19 +34,19 @@ public final class ShareGroupApis {
     private ShareGroupApis() {
     }
 
-    public static void register(ApiRegistry registry, ShareGroupService groups, Supplier<MetadataImage> metadata, FeatureLevel level,
+    public static void register(ApiRegistry registry, ShareGroupService groups, Supplier<MetadataImage> metadata, FeatureGate features,
                                 LogBounds logBounds) {
-        registry.register(new ShareGroupHeartbeatHandler(groups, level).api())
+        registry.register(new ShareGroupHeartbeatHandler(groups, features).api())
                 .register(new ShareGroupDescribeHandler(groups).api())
                 .register(new DescribeShareGroupOffsetsHandler(groups, metadata, logBounds).api())
-                .register(new AlterShareGroupOffsetsHandler(groups, level).api())
+                .register(new AlterShareGroupOffsetsHandler(groups, features).api())
                 .register(new DeleteShareGroupOffsetsHandler(groups).api());
     }
 
     /** For the requests that create a share group. A broker of an earlier release would lose the group when it became its coordinator. */
-    static <T> CompletableFuture<T> ifUpgraded(FeatureLevel level, Supplier<CompletableFuture<T>> operation) {
+    static <T> CompletableFuture<T> ifSupported(FeatureGate features, Supplier<CompletableFuture<T>> operation) {
         try {
-            level.require("Using share groups");
+            features.require(Feature.SHARE_GROUPS, "Using share groups");
         } catch (ApiException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -6,7 +6,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.group.ShareGroupService;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
@@ -23,11 +23,11 @@ import org.milena.broker.handler.audit.Audit;
 final class ShareGroupHeartbeatHandler implements RequestHandler<ShareGroupHeartbeatRequestData> {
 
     private final ShareGroupService groups;
-    private final FeatureLevel level;
+    private final FeatureGate features;
 
-    ShareGroupHeartbeatHandler(ShareGroupService groups, FeatureLevel level) {
+    ShareGroupHeartbeatHandler(ShareGroupService groups, FeatureGate features) {
         this.groups = groups;
-        this.level = level;
+        this.features = features;
     }
 
     Api<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> api() {
@@ -49,7 +49,7 @@ final class ShareGroupHeartbeatHandler implements RequestHandler<ShareGroupHeart
 
     @Override
     public void handle(RequestContext context, ShareGroupHeartbeatRequestData request) {
-        Replies.reply(context, ShareGroupApis.ifUpgraded(level, () -> groups.heartbeat(Replies.info(context), request)).exceptionally(failure -> {
+        Replies.reply(context, ShareGroupApis.ifSupported(features, () -> groups.heartbeat(Replies.info(context), request)).exceptionally(failure -> {
             ApiError error = ShareGroupApis.error(failure);
             return new ShareGroupHeartbeatResponseData().setErrorCode(error.error().code()).setErrorMessage(error.message());
         }));

@@ -14,7 +14,8 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.group.StreamsGroupService;
 import org.milena.broker.group.streams.HeartbeatOutcome;
 import org.milena.broker.handler.AccessCheck;
@@ -32,12 +33,12 @@ import org.milena.broker.handler.audit.Audit;
 final class StreamsGroupHeartbeatHandler implements RequestHandler<StreamsGroupHeartbeatRequestData> {
 
     private final StreamsGroupService groups;
-    private final LevelGate level;
+    private final FeatureGate features;
     private final InternalTopicCreation creation;
 
-    StreamsGroupHeartbeatHandler(StreamsGroupService groups, LevelGate level, InternalTopicCreation creation) {
+    StreamsGroupHeartbeatHandler(StreamsGroupService groups, FeatureGate features, InternalTopicCreation creation) {
         this.groups = groups;
-        this.level = level;
+        this.features = features;
         this.creation = creation;
     }
 
@@ -71,7 +72,7 @@ final class StreamsGroupHeartbeatHandler implements RequestHandler<StreamsGroupH
 
     private CompletableFuture<HeartbeatOutcome> heartbeat(RequestContext context, StreamsGroupHeartbeatRequestData request) {
         try {
-            level.require("Using Streams groups");
+            features.require(Feature.STREAMS_GROUPS, "Using Streams groups");
         } catch (ApiException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -18,7 +18,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.handler.AccessCheck;
@@ -64,7 +65,7 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
 
     private final JmsEnvironment environment;
     private final RequestProcessor processor;
-    private final LevelGate level;
+    private final FeatureGate features;
     private final DestinationTopics topics;
     private final Queues queues;
     private final Subscriptions subscriptions;
@@ -73,7 +74,7 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
     private JmsCatalogHandler(JmsEnvironment environment, RequestProcessor processor, BrokerClock clock) {
         this.environment = environment;
         this.processor = processor;
-        this.level = environment.topics().levelGate(LevelGate.RELEASE_0_4);
+        this.features = environment.topics().features();
         this.topics = new DestinationTopics(environment);
         this.queues = new Queues(environment, topics);
         this.subscriptions = new Subscriptions(environment, topics);
@@ -117,9 +118,9 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
     }
 
     private CompletableFuture<Struct> serve(RequestContext context, Struct request) {
-        level.require("Using Jakarta Messaging");
-        if (!level.isFinal()) {
-            throw new CoordinatorLoadInProgressException("The cluster has not raised its feature level to " + LevelGate.RELEASE_0_4
+        features.require(Feature.JMS, "Using Jakarta Messaging");
+        if (!features.isFinal(Feature.JMS)) {
+            throw new CoordinatorLoadInProgressException("The cluster has not raised its feature level to " + Feature.JMS.level()
                     + " yet. It does so 30 seconds after the last broker has started or was upgraded");
         }
         Action action = Action.of(request);

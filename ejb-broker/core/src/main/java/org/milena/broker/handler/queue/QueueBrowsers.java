@@ -15,7 +15,8 @@ import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.errors.ResourceNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.group.share.state.ShareKey;
 import org.milena.broker.group.share.state.ShareStateStore;
@@ -29,7 +30,7 @@ import org.milena.broker.share.SharePartitions;
  * Opens the {@link QueueBrowser} of a partition that this broker leads. Loading a share-partition without a start offset would store one, so the
  * coordinator is asked for it first. Thread-safe; no method blocks.
  */
-public record QueueBrowsers(ReplicaManager replicas, SharePartitions partitions, ShareStateStore store, LevelGate level) {
+public record QueueBrowsers(ReplicaManager replicas, SharePartitions partitions, ShareStateStore store, FeatureGate features) {
 
     /** A loaded share-partition may turn out to be outdated: after a reset, a change of the queue options, or some idle minutes. */
     private static final int ATTEMPTS = 3;
@@ -65,10 +66,10 @@ public record QueueBrowsers(ReplicaManager replicas, SharePartitions partitions,
     }
 
     private Partition led(String group, TopicPartition name) {
-        level.require("Browsing a share group");
-        if (!level.isFinal()) {
+        features.require(Feature.QUEUE_OPTIONS, "Browsing a share group");
+        if (!features.isFinal(Feature.QUEUE_OPTIONS)) {
             throw new InvalidRequestException("Browsing a share group is not possible yet: the cluster has not raised its feature level to "
-                    + LevelGate.RELEASE_0_4 + ". It does so 30 seconds after the last broker has started or was upgraded");
+                    + Feature.QUEUE_OPTIONS.level() + ". It does so 30 seconds after the last broker has started or was upgraded");
         }
         if (group.isEmpty()) {
             throw new InvalidGroupIdException("The group id must not be empty");

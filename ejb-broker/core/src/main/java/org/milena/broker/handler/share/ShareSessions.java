@@ -9,7 +9,8 @@ import java.util.function.IntSupplier;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.ShareSessionLimitReachedException;
 import org.apache.kafka.common.errors.ShareSessionNotFoundException;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.share.SharePartitions;
 import org.milena.protocol.selector.Selector;
@@ -28,16 +29,16 @@ public final class ShareSessions {
 
     private final SharePartitions partitions;
     private final IntSupplier maxSessions;
-    private final FeatureLevel level;
+    private final FeatureGate features;
     private final Map<ShareSession.Key, ShareSession> sessions = new ConcurrentHashMap<>();
     /** An entry stays until its connection closes, so that each connection is watched once. */
     private final Map<String, List<ShareSession>> byConnection = new HashMap<>();
 
     /** @param maxSessions {@code group.share.max.share.sessions} */
-    public ShareSessions(SharePartitions partitions, IntSupplier maxSessions, FeatureLevel level) {
+    public ShareSessions(SharePartitions partitions, IntSupplier maxSessions, FeatureGate features) {
         this.partitions = partitions;
         this.maxSessions = maxSessions;
-        this.level = level;
+        this.features = features;
     }
 
     public int count() {
@@ -62,7 +63,7 @@ public final class ShareSessions {
 
     /** Opens a session. If it replaces one, the member keeps its locks. */
     ShareSession open(RequestContext context, ShareSession.Key key) {
-        level.require("Fetching for a share group");
+        features.require(Feature.SHARE_GROUPS, "Fetching for a share group");
         ShareSession session = new ShareSession(key, partitions.configOf(key.groupId()));
         ShareSession replaced;
         synchronized (this) {

@@ -18,7 +18,8 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.authorizer.Resource;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
@@ -43,7 +44,7 @@ public final class RequestRouter implements RequestTarget {
     private final int localId;
     private final RequestTarget localBroker;
     private final IntFunction<RequestTarget> remoteBrokers;
-    private final FeatureLevel features;
+    private final FeatureGate features;
 
     /**
      * @param limits        returns the topic and group names that a caller may see
@@ -51,7 +52,7 @@ public final class RequestRouter implements RequestTarget {
      * @param remoteBrokers returns the target for another broker's id
      */
     public RequestRouter(ApiRegistry apis, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits, int localId,
-                         RequestTarget localBroker, IntFunction<RequestTarget> remoteBrokers, FeatureLevel features) {
+                         RequestTarget localBroker, IntFunction<RequestTarget> remoteBrokers, FeatureGate features) {
         this.apis = apis;
         this.metadata = metadata;
         this.limits = limits;
@@ -75,12 +76,12 @@ public final class RequestRouter implements RequestTarget {
      * case. Callers must then not send share group requests, which a coordinator of an earlier release may not support.
      */
     public boolean mayHaveShareGroups() {
-        return image().topic(OffsetsTopic.NAME) != null && features.olderBrokers().isEmpty();
+        return image().topic(OffsetsTopic.NAME) != null && features.isSupported(Feature.SHARE_GROUPS);
     }
 
     /** If false, no Streams group exists, and a coordinator may run a release that does not support StreamsGroupDescribe. */
     public boolean mayHaveStreamsGroups() {
-        return image().topic(OffsetsTopic.NAME) != null && features.hasStreamsGroups();
+        return image().topic(OffsetsTopic.NAME) != null && features.isSupported(Feature.STREAMS_GROUPS);
     }
 
     /**
@@ -164,14 +165,14 @@ public final class RequestRouter implements RequestTarget {
         return broker(partitionImage.leader());
     }
 
-    /** Whether every leader supports version 1 of DescribeBacklogs, which came with the same release as Streams groups. */
+    /** Whether every leader supports version 1 of DescribeBacklogs. */
     public boolean supportsMaxTimestamps() {
-        return features.hasStreamsGroups();
+        return features.isSupported(Feature.BACKLOG_TIMESTAMPS);
     }
 
-    /** Whether every broker knows the waiting records of share groups, which came with the same release as Streams groups. */
+    /** Whether every broker knows the waiting records of share groups. */
     public boolean supportsQueueOptions() {
-        return features.hasStreamsGroups();
+        return features.isSupported(Feature.QUEUE_OPTIONS);
     }
 
     /** Returns this router or, while a leader may not know the requests for unfinished records, this broker, which refuses them with the cause. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.api.security.QuotaOperations.ThrottledClient;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.listener.ListenerRegistry;
@@ -23,6 +23,6 @@ import org.milena.broker.share.SharePartitionStatistics;
  */
 public record StatisticsSources(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<MemberStatus>> members,
                            Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled,
-                           Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureLevel features, ListenerRegistry listeners,
+                           Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureGate features, ListenerRegistry listeners,
                            ActivitySources activity) {
 }

@@ -2,10 +2,11 @@ package org.milena.broker.group.share.state;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.metadata.MetadataImage;
@@ -23,33 +24,29 @@ public final class RoutedShareStateStore implements ShareStateStore {
     private final Supplier<MetadataImage> metadata;
     private final InterBrokerSender peers;
     private final LocalShareStateStore local;
-    private final BooleanSupplier upgraded;
+    private final FeatureGate features;
 
-    /**
-     * @param upgraded whether no broker of release 0.3 is registered. From then on a group can have queue options, so its due times must be stored.
-     *                 It can become false again only until the feature level is raised, and no state has pages before that
-     */
     public RoutedShareStateStore(int self, Supplier<MetadataImage> metadata, InterBrokerSender peers, LocalShareStateStore local,
-                                 BooleanSupplier upgraded) {
+                                 FeatureGate features) {
         this.self = self;
         this.metadata = metadata;
         this.peers = peers;
         this.local = local;
-        this.upgraded = upgraded;
+        this.features = features;
     }
 
     @Override
     public CompletableFuture<ShareState> read(ShareKey key, int leaderEpoch, List<StateRange> offsets) {
         int broker = coordinator(key);
         if (broker == HERE) {
-            return upgraded.getAsBoolean() ? local.read(key, leaderEpoch, offsets) : local.readWithoutPages(key, leaderEpoch);
+            return hasQueueOptions() ? local.read(key, leaderEpoch, offsets) : local.readWithoutPages(key, leaderEpoch);
         }
         return send(broker, ShareStateMessages.request(schema(), Action.READ, key, leaderEpoch, -1, -1, offsets));
     }
 
     @Override
     public CompletableFuture<StatePages.Slice> readPages(ShareKey key, int leaderEpoch, long stateEpoch, long fromOffset) {
-        if (!upgraded.getAsBoolean()) {
+        if (!hasQueueOptions()) {
             return CompletableFuture.completedFuture(StatePages.Slice.NONE); // otherwise the read would have been refused
         }
         int broker = coordinator(key);
@@ -86,8 +83,16 @@ public final class RoutedShareStateStore implements ShareStateStore {
                 : send(broker, ShareStateMessages.request(schema(), key, leaderEpoch, stateEpoch, ack)).thenApply(none -> null);
     }
 
+    /**
+     * Once a group can have queue options, its due times must be stored. This can become false again only until the feature is final, and no
+     * state has pages before that.
+     */
+    private boolean hasQueueOptions() {
+        return features.isSupported(Feature.QUEUE_OPTIONS);
+    }
+
     private Schema schema() {
-        return upgraded.getAsBoolean() ? ShareStateSchemas.REQUEST_V1 : ShareStateSchemas.REQUEST;
+        return hasQueueOptions() ? ShareStateSchemas.REQUEST_V1 : ShareStateSchemas.REQUEST;
     }
 
     /** Also returns HERE for a group without a coordinator, so that the local store reports that. */

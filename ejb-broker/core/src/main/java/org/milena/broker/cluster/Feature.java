@@ -1,0 +1,51 @@
+package org.milena.broker.cluster;
+
+/**
+ * Everything that a broker of an earlier release would ignore or misread, with the feature level that introduced it. Levels are stored in the
+ * metadata database, so a released one never changes. Ask the {@link FeatureGate} before using a feature.
+ *
+ * <p>Level 1 is release 0.2, level 4 is release 0.3, and level 5 is release 0.4.
+ */
+public enum Feature {
+
+    /** All of Kafka's topic configs are stored. */
+    KAFKA_TOPIC_CONFIGS(2),
+    /** ACLs, quotas, SCRAM credentials and TLS between brokers. */
+    SECURITY(3),
+    SHARE_GROUPS(4),
+    /** The schema registry and schema validation. */
+    SCHEMA_REGISTRY(4),
+    /** The operations on which Connect and SQL rely. */
+    SERVICES(4),
+    STREAMS_GROUPS(5),
+    /** Waiting records, browsing, and the other options of share groups and their dead letters. */
+    QUEUE_OPTIONS(5),
+    JMS(5),
+    TIERED_STORAGE(5),
+    RETENTION_GROUPS(5),
+    /** Contexts, metadata, rules and aliases in the schema registry. */
+    SCHEMA_CONTEXTS(5),
+    /** Users that are bound to a single sign-on identity. */
+    IDENTITY_BINDING(5),
+    /** Logins that end with their connector or query. */
+    JOB_LOGINS(5),
+    /** Version 1 of DescribeBacklogs. */
+    BACKLOG_TIMESTAMPS(5),
+    /** Dynamic configs that belong to no other feature, such as {@code cordoned.log.dirs}. */
+    CONFIGS_OF_0_4(5);
+
+    private final int level;
+
+    Feature(int level) {
+        this.level = level;
+    }
+
+    public int level() {
+        return level;
+    }
+
+    /** The level of the last constant: they are declared in the order of their levels. */
+    static int latestLevel() {
+        return values()[values().length - 1].level;
+    }
+}

@@ -12,9 +12,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -29,18 +27,19 @@ import org.milena.tests.broker.Cluster;
 import org.milena.tests.wire.RawClient;
 
 /**
- * What share groups observe during and after a rolling upgrade from release 0.3. Each group has a topic of its own name, and all brokers must be
- * running. A job's key is the first letter of its name, and a job whose name ends in "later" has a delivery time in three weeks.
+ * What share groups observe during a rolling upgrade. Each group has a topic of its own name, and all brokers must be running.
+ * A job's key is the first letter of its name, and a job whose name ends in "later" has a delivery time in three weeks.
  */
 final class QueueUpgradeCheck {
 
     private static final String PLAIN = "plain-queue";
-    private static final String UPGRADED = "upgraded-queue";
+    private static final String ORDERED = "ordered-queue";
 
     private final String bootstrap;
     private final Admin admin;
     private final int brokers;
     private int plainJobs;
+    private int orderedJobs;
 
     QueueUpgradeCheck(String bootstrap, Admin admin) {
         this.bootstrap = bootstrap;
@@ -48,24 +47,24 @@ final class QueueUpgradeCheck {
         this.brokers = bootstrap.split(",").length;
     }
 
-    /** Leaves accepted, released and undelivered jobs. Release 0.3 ignores their keys and delivery times. */
+    /** Leaves accepted jobs, a delayed one, and one that waits behind it for its key. */
     void writeState() throws Exception {
-        Cluster.get(admin.createTopics(List.of(new NewTopic(PLAIN, brokers, (short) brokers), new NewTopic(UPGRADED, 1, (short) brokers))).all());
+        Cluster.get(admin.createTopics(List.of(new NewTopic(PLAIN, brokers, (short) brokers), new NewTopic(ORDERED, 1, (short) brokers))).all());
         configure(PLAIN, "share.auto.offset.reset", "earliest");
-        configure(UPGRADED, "share.auto.offset.reset", "earliest");
-        send(UPGRADED, 0, "a0", "a1", "a2", "a3", "b-later");
-        try (KafkaShareConsumer<String, String> member = join(UPGRADED)) {
-            ConsumerRecords<String, String> jobs = member.poll(Wait.TIMEOUT);
-            assertThat(jobs).hasSize(5);
-            jobs.forEach(job -> member.acknowledge(job, job.value().matches("a[02]") ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE));
-            assertThat(member.commitSync().values()).singleElement().satisfies(error -> assertThat(error).isEmpty());
-        }
-        send(UPGRADED, 0, "c-later", "c1", "a4", "d0");
-        assertPlainGroupContinues();
+        configure(ORDERED, "share.auto.offset.reset", "earliest");
+        configure(ORDERED, "milena.share.delayed.delivery.enable", "true");
+        configure(ORDERED, "milena.share.key.order.enable", "true");
+        send(ORDERED, 0, "b-later", "b1");
+        assertGroupsContinue();
     }
 
-    /** A group without options gets the new jobs and no accepted one, whichever releases its leaders and its coordinator run. */
-    void assertPlainGroupContinues() throws Exception {
+    /** Both groups get the new jobs and no others, whichever releases their leaders and coordinators run. */
+    void assertGroupsContinue() throws Exception {
+        assertPlainGroupContinues();
+        assertOrderedGroupContinues();
+    }
+
+    private void assertPlainGroupContinues() throws Exception {
         List<String> sent = new ArrayList<>();
         for (int partition = 0; partition < brokers; partition++) {
             sent.add("p" + plainJobs++);
@@ -74,17 +73,15 @@ final class QueueUpgradeCheck {
         assertThat(drain(PLAIN, sent, 0).stream().flatMap(List::stream)).hasSameElementsAs(sent);
     }
 
-    /** The header decides only about a first delivery, so b-later comes again, and c-later holds up c1. */
-    void assertOptionsWork() {
-        configure(UPGRADED, "milena.share.delayed.delivery.enable", "true");
-        configure(UPGRADED, "milena.share.key.order.enable", "true");
-        List<String> due = List.of("a1", "a3", "a4", "b-later", "d0");
+    /** The jobs of one key arrive one at a time, and the two of {@link #writeState} keep waiting. */
+    private void assertOrderedGroupContinues() throws Exception {
+        String first = "a" + orderedJobs++;
+        String second = "a" + orderedJobs++;
+        send(ORDERED, 0, first, second);
 
-        List<List<String>> polls = drain(UPGRADED, due, 2);
+        List<List<String>> polls = drain(ORDERED, List.of(first, second), 2);
 
-        assertThat(polls.stream().flatMap(List::stream)).hasSameElementsAs(due);
-        assertThat(polls.stream().map(poll -> poll.stream().filter(job -> job.startsWith("a")).toList()).filter(jobs -> !jobs.isEmpty()).distinct())
-                .containsExactly(List.of("a1"), List.of("a3"), List.of("a4"));
+        assertThat(polls.stream().filter(poll -> !poll.isEmpty()).distinct()).containsExactly(List.of(first), List.of(second));
     }
 
     /** Accepts jobs until the expected ones have arrived and only so many are unfinished. Returns the jobs of each poll. */

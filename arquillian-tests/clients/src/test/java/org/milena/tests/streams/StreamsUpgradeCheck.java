@@ -3,16 +3,12 @@ package org.milena.tests.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
@@ -20,49 +16,65 @@ import org.milena.tests.broker.Cluster;
 import org.milena.tests.wire.RawClient;
 
 /**
- * What applications with {@code group.protocol=streams} observe during and after a rolling upgrade from release 0.3.
- *
- * @param bootstrap the addresses of all brokers, which must be running
+ * An exactly-once application with {@code group.protocol=streams} that starts before a rolling upgrade, and continues after it from the group and
+ * the offsets that the previous release has stored. All brokers must be running when a method is called.
  */
-public record StreamsUpgradeCheck(String bootstrap, Admin admin) {
+public final class StreamsUpgradeCheck implements AutoCloseable {
 
     private static final String GROUP = "upgraded-wordcount";
+    private static final String INPUT = GROUP + "-input";
+    private static final String OUTPUT = GROUP + "-output";
 
-    /** At least one broker knows Streams groups, and each that does refuses them. */
-    public void assertRefused() {
-        assertThat(heartbeatErrors()).isNotEmpty().containsOnly(Errors.INVALID_REQUEST);
+    private final String bootstrap;
+    private final int brokers;
+    private final Path state;
+    private final WordCountLoad load;
+
+    /** @param state the application's state directory */
+    public StreamsUpgradeCheck(String bootstrap, Admin admin, Path state) {
+        this.bootstrap = bootstrap;
+        this.brokers = bootstrap.split(",").length;
+        this.state = state;
+        Cluster.get(admin.createTopics(List.of(new NewTopic(INPUT, brokers, (short) brokers), new NewTopic(OUTPUT, brokers, (short) brokers))).all());
+        load = new WordCountLoad(bootstrap, INPUT, OUTPUT);
     }
 
-    /** Waits until all brokers accept Streams groups, and runs an exactly-once application. */
-    public void assertWorking(Path state) throws InterruptedException {
-        int brokers = bootstrap.split(",").length;
-        Wait.untilAsserted("Streams groups", () -> assertThat(heartbeatErrors()).hasSize(brokers).doesNotContain(Errors.INVALID_REQUEST));
-        String input = GROUP + "-input";
-        String output = GROUP + "-output";
-        Cluster.get(admin.createTopics(List.of(new NewTopic(input, Optional.of(brokers), Optional.empty()),
-                new NewTopic(output, Optional.of(brokers), Optional.empty()))).all());
-        try (WordCountLoad load = new WordCountLoad(bootstrap, input, output);
-             ExternalProcess application = StreamsTest.start(bootstrap, GROUP, state, input, output, "exactly_once_v2", "streams",
-                     "replication.factor=" + brokers)) {
+    /** Runs the application until it has counted some of its input. */
+    public void writeState() {
+        try (ExternalProcess application = start()) {
+            load.awaitMore(application, 200);
+        }
+    }
+
+    /** Sends each broker the heartbeat of an unknown member, which changes nothing. The coordinator must serve it. */
+    public void assertGroupIsServed() {
+        Wait.untilAsserted("the coordinator of " + GROUP, () -> assertThat(Stream.of(bootstrap.split(",")).map(StreamsUpgradeCheck::heartbeat))
+                .containsOnly(Errors.UNKNOWN_MEMBER_ID, Errors.NOT_COORDINATOR));
+    }
+
+    /** Runs the application again. Over both runs, it must count each word exactly once. */
+    public void assertApplicationContinues() throws InterruptedException {
+        try (ExternalProcess application = start()) {
             load.awaitMore(application, 200);
             load.finish(application);
             load.assertExactCounts();
         }
     }
 
-    /** Sends the heartbeat of an unknown member, which changes nothing, to each broker that has this API. */
-    private List<Errors> heartbeatErrors() {
-        List<Errors> errors = new ArrayList<>();
-        for (String address : bootstrap.split(",")) {
-            try (RawClient client = new RawClient(address)) {
-                ApiVersionsResponseData versions = client.send(new ApiVersionsRequestData(), 0);
-                if (versions.apiKeys().find(ApiKeys.STREAMS_GROUP_HEARTBEAT.id) != null) {
-                    StreamsGroupHeartbeatResponseData response = client.send(
-                            new StreamsGroupHeartbeatRequestData().setGroupId(GROUP).setMemberId("unknown").setMemberEpoch(1), 0);
-                    errors.add(Errors.forCode(response.errorCode()));
-                }
-            }
+    private ExternalProcess start() {
+        return StreamsTest.start(bootstrap, GROUP, state, INPUT, OUTPUT, "exactly_once_v2", "streams", "replication.factor=" + brokers);
+    }
+
+    private static Errors heartbeat(String address) {
+        try (RawClient client = new RawClient(address)) {
+            StreamsGroupHeartbeatResponseData response = client.send(
+                    new StreamsGroupHeartbeatRequestData().setGroupId(GROUP).setMemberId("unknown").setMemberEpoch(1), 0);
+            return Errors.forCode(response.errorCode());
         }
-        return errors;
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        load.close();
     }
 }

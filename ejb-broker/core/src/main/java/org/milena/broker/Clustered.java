@@ -56,6 +56,7 @@ import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.ReplicationQuota;
 import org.milena.broker.replication.TransactionPartitionRouter;
+import org.milena.broker.share.CoalescedCall;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.RemoteCoordinators;
@@ -226,7 +227,8 @@ final class Clustered implements Topology {
     public TransactionRouting routeTransactions(TransactionMarkers markers, TransactionDurability durability) {
         TransactionPartitionRouter everywhere = new TransactionPartitionRouter(nodeId, image, replicas, markers, durability, peers);
         return new TransactionRouting(everywhere, everywhere,
-                new RemoteCoordinators(nodeId, image, peers, () -> topics.internalTopic(TransactionTopic.NAME)));
+                new RemoteCoordinators(nodeId, image, peers, () -> topics.internalTopic(TransactionTopic.NAME),
+                        new CoalescedCall(this::catchUp), topics.features()));
     }
 
     @Override

@@ -72,12 +72,13 @@ class MetadataKindsTest {
     private SimCluster cluster;
     private Sample sample;
 
+    /** Deletion marks must not survive their controller; see {@link DeletionAndPrepareTest}. */
     static List<MetadataKind> kinds() {
-        return MetadataKinds.all();
+        return MetadataKinds.all().stream().filter(kind -> kind != MetadataKinds.DELETION_MARKS).toList();
     }
 
     static List<ResourceKind<?, ?>> resourceKinds() {
-        return MetadataKinds.resources();
+        return MetadataKinds.resources().stream().filter(kinds()::contains).toList();
     }
 
     @Test

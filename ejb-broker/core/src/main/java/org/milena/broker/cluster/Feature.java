@@ -4,7 +4,7 @@ package org.milena.broker.cluster;
  * Everything that a broker of an earlier release would ignore or misread, with the feature level that introduced it. Levels are stored in the
  * metadata database, so a released one never changes. Ask the {@link FeatureGate} before using a feature.
  *
- * <p>Level 1 is release 0.2, level 4 is release 0.3, and level 5 is release 0.4.
+ * <p>Level 1 is release 0.2, level 4 is release 0.3, level 5 is release 0.4, and level 6 is release 0.5.
  */
 public enum Feature {
 
@@ -32,7 +32,9 @@ public enum Feature {
     /** Version 1 of DescribeBacklogs. */
     BACKLOG_TIMESTAMPS(5),
     /** Dynamic configs that belong to no other feature, such as {@code cordoned.log.dirs}. */
-    CONFIGS_OF_0_4(5);
+    CONFIGS_OF_0_4(5),
+    /** The controller marks a topic before it deletes it, and transaction coordinators prepare no XA branch in a marked topic. */
+    DELETION_MARKS(6);
 
     private final int level;
 

@@ -60,6 +60,7 @@ import org.milena.broker.controller.config.QuotaAlteration;
 import org.milena.broker.controller.config.SettingsBesideLogs;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.BrokerLogDirs;
+import org.milena.broker.controller.context.DeletionMarker;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.controller.logdir.LogDirs;
 import org.milena.broker.controller.logdir.ReplicaLogDirs;
@@ -114,6 +115,7 @@ public final class TopicAdministration {
     private final PendingPartitions partitions;
     private final TopicCreation creation;
     private final PartitionCreation partitionCreation;
+    private final DeletionMarker deletionMarker;
     private final TopicDeletion deletion;
     private final SettingsBesideLogs settings;
     private final AclAdministration acls;
@@ -140,7 +142,8 @@ public final class TopicAdministration {
         context.cache().addFollower(context.broker());
         creation = new TopicCreation(context, changes, partitions);
         partitionCreation = new PartitionCreation(context, changes, partitions);
-        deletion = new TopicDeletion(context, changes, partitions);
+        deletionMarker = new DeletionMarker(context, registered);
+        deletion = new TopicDeletion(context, changes, partitions, deletionMarker);
         settings = new SettingsBesideLogs(context);
         acls = new AclAdministration(context, clock);
         configs = new ConfigAlteration(context, settings, registered, acls);
@@ -219,7 +222,7 @@ public final class TopicAdministration {
         incarnation = settings.begun(true);
         restored.begin(incarnation);
         directories.save();
-        Controllership controllership = new Controllership(context, partitions,
+        Controllership controllership = new Controllership(context, partitions, deletionMarker,
                 new BrokerStart(self, incarnation, lastStop, replicas::held, former, restored), peers, timer, clock,
                 refused -> Optional.ofNullable(replicas.led(refused.partition().topic(), refused.partition().partition()))
                         .ifPresent(partition -> partition.refused(refused.version())), requestHeartbeat);

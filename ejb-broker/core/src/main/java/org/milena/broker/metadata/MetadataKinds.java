@@ -43,6 +43,10 @@ public final class MetadataKinds {
     public static final ResourceKind<String, Map<String, String>> REMOTE_STORAGE =
             declare(new ResourceKind<>("remote", Codec.identity(), Codec.identity(), Backup.NONE));
 
+    /** See {@link DeletionMarks}. They do not outlast their controller, so they need no backup. */
+    public static final ResourceKind<String, Map<String, String>> DELETION_MARKS =
+            declare(new ResourceKind<>("deletion", Codec.identity(), Codec.identity(), Backup.NONE));
+
     private MetadataKinds() {
     }
 

@@ -179,7 +179,7 @@ public final class BranchCoordinator {
     }
 
     private CompletableFuture<Void> checkDeletable(String topic) {
-        return overKnown(queries::unfinished).exceptionally(e -> {
+        return overKnown(queries::unfinishedBeforeDeletion).exceptionally(e -> {
             Throwable cause = Errors.maybeUnwrapException(e);
             // Administrative clients repeat a deletion for NOT_CONTROLLER only.
             throw new CompletionException(cause instanceof CoordinatorLoadInProgressException ? new NotControllerException(cause.getMessage()) : cause);
@@ -250,7 +250,7 @@ public final class BranchCoordinator {
      * {@link HangingTransactions}.
      */
     private CompletableFuture<Void> secure(TransactionMetadata seen, Set<BranchContent> acknowledged) {
-        if (deleting.containsKey(TransactionTopic.NAME) || seen.partitions().stream().anyMatch(partition -> deleting.containsKey(partition.topic()))) {
+        if (isBeingDeleted(TransactionTopic.NAME) || seen.partitions().stream().anyMatch(partition -> isBeingDeleted(partition.topic()))) {
             return CompletableFuture.failedFuture(Errors.CONCURRENT_TRANSACTIONS.exception("A topic of the transaction is being deleted"));
         }
         Set<BranchContent> missing = ConcurrentHashMap.newKeySet();
@@ -263,6 +263,10 @@ public final class BranchCoordinator {
                                 + missing.stream().map(Object::toString).sorted().collect(Collectors.joining(", ")));
                     }
                 });
+    }
+
+    private boolean isBeingDeleted(String topic) {
+        return deleting.containsKey(topic) || others.isMarkedForDeletion(topic);
     }
 
     private CompletableFuture<XaAnswer> undo(BranchRequest request, TransactionMetadata seen, String why) {

@@ -39,7 +39,9 @@ public final class CoordinatorMessages {
         /** Aborts a transaction that has lost records in a power failure, and fences its producer. */
         FENCE,
         /** An operator commits or rolls back an XA branch without its transaction manager, or discards the record of such a decision. */
-        COMMIT_HEURISTICALLY, ROLL_BACK_HEURISTICALLY, FORGET_HEURISTICALLY
+        COMMIT_HEURISTICALLY, ROLL_BACK_HEURISTICALLY, FORGET_HEURISTICALLY,
+        /** Like {@link #LIST_UNFINISHED_BRANCHES}, after the receiver has read the controller's deletion marks. Needs feature level 6. */
+        LIST_BRANCHES_BEFORE_DELETION
     }
 
     private CoordinatorMessages() {

@@ -31,6 +31,8 @@ final class CoordinatorResponder {
             case LIST_WAITING_BRANCHES, LIST_UNFINISHED_BRANCHES, FIND_OWNERS ->
                     queries.here(action, CoordinatorMessages.producerIds(request), CoordinatorMessages.partitions(request))
                     .thenApply(CoordinatorMessages::response);
+            case LIST_BRANCHES_BEFORE_DELETION ->
+                    queries.hereAfterReadingMarks(CoordinatorMessages.partitions(request)).thenApply(CoordinatorMessages::response);
             default -> execute(action, CoordinatorMessages.transactions(request).get(0)).thenApply(CoordinatorMessages::response);
         }).exceptionally(e -> {
             Throwable cause = Errors.maybeUnwrapException(e);

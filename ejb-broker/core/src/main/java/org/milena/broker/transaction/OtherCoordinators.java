@@ -22,6 +22,15 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
     /** In a cluster, creates {@code __transaction_state} if it does not exist, and completes when this broker's metadata contains the topic. */
     abstract CompletableFuture<?> ensureStateTopic();
 
+    /** Whether all brokers know the controller's deletion marks (rules 23). */
+    abstract boolean supportsDeletionMarks();
+
+    /** Whether the controller is about to delete the topic, according to this broker's metadata. */
+    abstract boolean isMarkedForDeletion(String topic);
+
+    /** Completes when {@link #isMarkedForDeletion} knows every mark that was stored before this call. A failure is temporary. */
+    abstract CompletableFuture<Void> readDeletionMarks();
+
     /**
      * Returns the id of the broker that leads a partition of {@code __transaction_state}, or -1 if the leader is this broker or there is none. After
      * -1, the caller uses the local coordinator, which returns the appropriate error if it does not own the partition.
@@ -32,7 +41,7 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
      * Returns the transactions that a query finds in partitions of {@code __transaction_state} that another broker coordinates. Fails unless that
      * broker can respond for all of these partitions.
      *
-     * @param action      {@link Action#LIST_WAITING_BRANCHES}, {@link Action#LIST_UNFINISHED_BRANCHES} or {@link Action#FIND_OWNERS}
+     * @param action      one that lists branches, or {@link Action#FIND_OWNERS}
      * @param producerIds the producer ids to look up; used only by {@link Action#FIND_OWNERS}
      */
     abstract CompletableFuture<List<TransactionRecord>> query(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds);
@@ -55,6 +64,21 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
 
         @Override
         CompletableFuture<?> ensureStateTopic() {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        boolean supportsDeletionMarks() {
+            return false;
+        }
+
+        @Override
+        boolean isMarkedForDeletion(String topic) {
+            return false;
+        }
+
+        @Override
+        CompletableFuture<Void> readDeletionMarks() {
             return CompletableFuture.completedFuture(null);
         }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopicCollection;
@@ -17,7 +18,10 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.cluster.InterBrokerSender;
+import org.milena.broker.metadata.DeletionMarks;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
@@ -33,14 +37,21 @@ public final class RemoteCoordinators extends OtherCoordinators {
     private final Supplier<MetadataImage> metadata;
     private final InterBrokerSender peers;
     private final Supplier<CompletableFuture<?>> stateTopicCreator;
+    private final Supplier<CompletableFuture<Void>> catchUp;
+    private final FeatureGate features;
 
-    /** @param stateTopicCreator creates {@code __transaction_state} if it does not exist, and completes when the metadata image contains it */
+    /**
+     * @param stateTopicCreator creates {@code __transaction_state} if it does not exist, and completes when the metadata image contains it
+     * @param catchUp           reads the metadata store, unless this broker considers itself the controller
+     */
     public RemoteCoordinators(int brokerId, Supplier<MetadataImage> metadata, InterBrokerSender peers,
-                              Supplier<CompletableFuture<?>> stateTopicCreator) {
+                              Supplier<CompletableFuture<?>> stateTopicCreator, Supplier<CompletableFuture<Void>> catchUp, FeatureGate features) {
         this.brokerId = brokerId;
         this.metadata = metadata;
         this.peers = peers;
         this.stateTopicCreator = stateTopicCreator;
+        this.catchUp = catchUp;
+        this.features = features;
     }
 
     @Override
@@ -56,6 +67,31 @@ public final class RemoteCoordinators extends OtherCoordinators {
     @Override
     CompletableFuture<?> ensureStateTopic() {
         return stateTopicCreator.get();
+    }
+
+    @Override
+    boolean supportsDeletionMarks() {
+        return features.isSupported(Feature.DELETION_MARKS);
+    }
+
+    /** A controller of release 0.4 would never remove a mark, so marks count only while no such broker is registered. */
+    @Override
+    boolean isMarkedForDeletion(String name) {
+        MetadataImage image = metadata.get();
+        TopicImage topic = image.topic(name);
+        return topic != null && DeletionMarks.isMarked(image, topic.id()) && supportsDeletionMarks();
+    }
+
+    @Override
+    CompletableFuture<Void> readDeletionMarks() {
+        return catchUp.get().handle((done, error) -> {
+            // The request comes from another controller. A broker that has not noticed its replacement has read nothing.
+            boolean isCurrent = error == null && metadata.get().controllerId() != brokerId;
+            if (!isCurrent || !supportsDeletionMarks()) {
+                throw new CoordinatorLoadInProgressException("Broker " + brokerId + " has not read the current metadata yet");
+            }
+            return null;
+        });
     }
 
     @Override

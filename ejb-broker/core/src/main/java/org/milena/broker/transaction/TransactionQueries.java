@@ -211,6 +211,17 @@ final class TransactionQueries {
         return everywhere(Action.LIST_UNFINISHED_BRANCHES, Set.of(), partitions).thenApply(all -> all.stream().map(RecoveredBranch::of).toList());
     }
 
+    /** Like {@link #unfinished}, for the controller. Each coordinator has read its deletion marks, so no later vote misses them (rules 23). */
+    CompletableFuture<List<RecoveredBranch>> unfinishedBeforeDeletion(int partitions) {
+        Action question = others.supportsDeletionMarks() ? Action.LIST_BRANCHES_BEFORE_DELETION : Action.LIST_UNFINISHED_BRANCHES;
+        return everywhere(question, Set.of(), partitions).thenApply(all -> all.stream().map(RecoveredBranch::of).toList());
+    }
+
+    /** This broker's part of another broker's {@link #unfinishedBeforeDeletion}. */
+    CompletableFuture<List<TransactionRecord>> hereAfterReadingMarks(List<Integer> partitions) {
+        return others.readDeletionMarks().thenCompose(done -> here(Action.LIST_UNFINISHED_BRANCHES, Set.of(), partitions));
+    }
+
     private CompletableFuture<List<TransactionRecord>> everywhere(Action question, Set<Long> producerIds, int partitions) {
         Map<Integer, List<Integer>> byBroker = IntStream.range(0, partitions).boxed()
                 .collect(Collectors.groupingBy(others::remoteCoordinator));

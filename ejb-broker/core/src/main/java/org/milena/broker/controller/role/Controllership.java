@@ -26,6 +26,7 @@ import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.controller.channel.ControllerMessages.RemovedLogs;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
 import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.controller.context.DeletionMarker;
 import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.partition.StateChangeLog;
 import org.milena.broker.controller.partition.UncleanElections;
@@ -33,6 +34,7 @@ import org.milena.broker.controller.placement.BrokerSizes;
 import org.milena.broker.controller.role.ControllerState.Recovering;
 import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.replication.PartitionReports;
 import org.milena.broker.replication.PartitionReports.Opened;
@@ -55,6 +57,7 @@ import org.milena.protocol.PrivateApiKey;
 public final class Controllership implements Membership.Listener, IsrProposal.Sender {
 
     private final AdminContext context;
+    private final DeletionMarker deletionMarker;
     private final BrokerStart brokerStart;
     private final InterBrokerSender peers;
     private final Runnable requestHeartbeat;
@@ -74,10 +77,10 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
      * @param onIsrRefused     notified of each ISR change of this broker that the controller refuses
      * @param requestHeartbeat causes a heartbeat now, ahead of its schedule
      */
-    public Controllership(AdminContext context, PendingPartitions partitions, BrokerStart brokerStart, InterBrokerSender peers, Timer timer,
-                          BrokerClock clock,
-            Consumer<IsrProposal> onIsrRefused, Runnable requestHeartbeat) {
+    public Controllership(AdminContext context, PendingPartitions partitions, DeletionMarker deletionMarker, BrokerStart brokerStart,
+                          InterBrokerSender peers, Timer timer, BrokerClock clock, Consumer<IsrProposal> onIsrRefused, Runnable requestHeartbeat) {
         this.context = context;
+        this.deletionMarker = deletionMarker;
         this.brokerStart = brokerStart;
         this.peers = peers;
         this.requestHeartbeat = requestHeartbeat;
@@ -186,6 +189,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
             controller.resumePlannedPartitions(this::endEpoch);
         }
         stateMachine.active().orElseThrow().onHeartbeat(heartbeat, () -> reportIfNeeded(heartbeat));
+        deletionMarker.removeUnused();
     }
 
     private void follow(HeartbeatResult heartbeat) {
@@ -287,10 +291,11 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         channel.propose(change);
     }
 
-    /** The controller notifies the other brokers of each change to topics or ACLs, so that they need not wait for their next heartbeat. */
+    /** The controller notifies the other brokers of each change to topics, deletion marks or ACLs, so that they need not wait for a heartbeat. */
     public void onImagePublished(MetadataImage before, MetadataImage after) {
         if (after.controllerId() == brokerStart.brokerId() && (before.topicsById() != after.topicsById() || before.underway() != after.underway()
-                || AclMetadata.mayHaveChanged(before, after))) {
+                || AclMetadata.mayHaveChanged(before, after)
+                || !before.get(MetadataKinds.DELETION_MARKS).equals(after.get(MetadataKinds.DELETION_MARKS)))) {
             notifyBrokers(after);
         }
     }

@@ -22,6 +22,7 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.controller.context.DeletionMarker;
 import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -37,11 +38,13 @@ public final class TopicDeletion {
     private final AdminContext context;
     private final TopicChanges changes;
     private final PendingPartitions partitions;
+    private final DeletionMarker marker;
 
-    public TopicDeletion(AdminContext context, TopicChanges changes, PendingPartitions partitions) {
+    public TopicDeletion(AdminContext context, TopicChanges changes, PendingPartitions partitions, DeletionMarker marker) {
         this.context = context;
         this.changes = changes;
         this.partitions = partitions;
+        this.marker = marker;
     }
 
     /**
@@ -123,11 +126,13 @@ public final class TopicDeletion {
 
     private CompletableFuture<Void> unlessHeld(TopicImage topic, Publication publication) {
         AtomicBoolean begun = new AtomicBoolean();
+        marker.begin(topic);
         publication.enter();
         return context.deletions().unlessHeld(topic.name(), () -> {
             begun.set(true);
             return CompletableFuture.supplyAsync(() -> delete(topic, publication), context.serial()).thenCompose(Function.identity());
         }).whenCompleteAsync((done, error) -> {
+            marker.end(topic);
             if (!begun.get()) {
                 publication.leave();
             }
@@ -151,6 +156,7 @@ public final class TopicDeletion {
      */
     private CompletableFuture<Void> delete(TopicImage topic, Publication publication) {
         try {
+            marker.requireMarked(topic);
             scheduleRemoteDeletion(topic);
             context.store().deleteTopic(topic.id());
             return publication.delete(topic).handle((gone, error) -> {
@@ -167,7 +173,7 @@ public final class TopicDeletion {
             LOG.log(WARNING, "Topic " + topic.name() + " (id " + topic.id()
                     + ") may or may not have been deleted in the metadata database. It is unavailable until the broker restarts and reads the "
                     + "outcome", e);
-            publication.hide(topic);
+            new Publication(context, partitions).begun().hide(topic); // At once, because branches can be prepared again after this.
             throw e;
         } finally {
             publication.leave();

@@ -32,6 +32,7 @@ import org.milena.protocol.schema.SchemaTopicSchemas;
 import org.milena.protocol.schema.ShareRecordSchemas;
 import org.milena.protocol.schema.ShareStateSchemas;
 import org.milena.protocol.schema.ShareStatisticsSchemas;
+import org.milena.protocol.schema.SplitTransactionSchemas;
 import org.milena.protocol.schema.StalledFollowerSchemas;
 import org.milena.protocol.schema.StatisticsSchemas;
 import org.milena.protocol.schema.ThrottledClientSchemas;
@@ -99,6 +100,9 @@ public enum PrivateApiKey {
     REPORT_LISTENER(30_023, "ReportListener", CONNECTOR, new Version(ListenerSchemas.REPORT_REQUEST, ListenerSchemas.REPORT_RESPONSE)),
     /** Returns the offsets of groups to a partition's leader, and the recent deletions of partitions to a group's coordinator. */
     RETENTION_OFFSETS(30_024, "RetentionOffsets", BROKER, new Version(RetentionSchemas.OFFSETS_REQUEST, RetentionSchemas.OFFSETS_RESPONSE)),
+    /** Records that another resource of a JTA transaction has failed to complete as Milena's branch did. */
+    REPORT_SPLIT_TRANSACTION(30_028, "ReportSplitTransaction", CONNECTOR,
+            new Version(SplitTransactionSchemas.REQUEST, SplitTransactionSchemas.RESPONSE)),
 
     /** Appends to the schema registry's topic, if its log still ends at the expected offset. */
     APPEND_SCHEMA_RECORDS(30_030, "AppendSchemaRecords", BROKER, new Version(SchemaTopicSchemas.REQUEST, SchemaTopicSchemas.RESPONSE)),
@@ -140,7 +144,7 @@ public enum PrivateApiKey {
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
             RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
-            REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD);
+            REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

@@ -51,6 +51,7 @@ import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.queue.ShareRecordMessages;
 import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
+import org.milena.broker.handler.transaction.SplitRequests;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 import org.milena.protocol.schema.JmsCatalogSchemas;
@@ -202,6 +203,7 @@ final class MatrixRequests {
         addBoth("transaction", name -> findCoordinator(CoordinatorType.TRANSACTION, name));
         addBoth("transaction", name -> new DescribeTransactionsRequestData().setTransactionalIds(List.of(name)));
         addBoth("transaction", name -> new InitProducerIdRequestData().setTransactionalId(name));
+        requests.put("ReportSplitTransaction", SplitRequests.request(OWN));
         requests.put("XaBranches", new StructMessage(PrivateApiKey.XA_BRANCHES, BranchMessages.request(XaBranchSchemas.Action.RECOVER, OWN)));
         add("idempotent", new InitProducerIdRequestData().setTransactionalId(null));
         addBoth("topic", name -> new WriteTxnMarkersRequestData().setMarkers(List.of(new WriteTxnMarkersRequestData.WritableTxnMarker()

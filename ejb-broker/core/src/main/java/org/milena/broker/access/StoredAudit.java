@@ -22,6 +22,7 @@ import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.handler.audit.AuditedChange;
+import org.milena.broker.handler.audit.SplitEntries;
 
 /**
  * The audit trail in the {@link AccessStore}. Entries are queued in memory and written by a background thread, because an event loop must not block
@@ -185,12 +186,13 @@ final class StoredAudit implements AuditTrail {
     }
 
     /**
-     * Decides what a caller without DESCRIBE on the cluster sees. Changes to users are always hidden. A user that is limited to some topics or groups
-     * sees only the changes to those.
+     * Decides what a caller without DESCRIBE on the cluster sees. Changes to users are always hidden, and so are split transactions, whose cause
+     * can quote a record. A user that is limited to some topics or groups sees only the changes to those.
      */
     private static boolean isVisible(NameLimits limits, AuditedChange change) {
         if (change.topic() == null && change.group() == null) {
-            return limits == NameLimits.NONE && !UserChanges.OPERATIONS.contains(change.entry().operation());
+            String operation = change.entry().operation();
+            return limits == NameLimits.NONE && !UserChanges.OPERATIONS.contains(operation) && !operation.equals(SplitEntries.OPERATION);
         }
         return (change.topic() == null || limits.topics().test(change.topic())) && (change.group() == null || limits.groups().test(change.group()));
     }

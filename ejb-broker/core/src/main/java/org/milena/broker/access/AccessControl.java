@@ -64,6 +64,7 @@ public final class AccessControl implements AutoCloseable {
     private final StoredAudit trail;
     /** Turns administrative requests into audit entries, and passes them to {@link #trail}. */
     private final AuditLog audit;
+    private final SplitTransactionLog splits;
     private final UserDirectory users;
     private final PasswordMechanisms passwordMechanisms;
     private final AclAuthorizer authorizer;
@@ -97,6 +98,7 @@ public final class AccessControl implements AutoCloseable {
         userRefreshThreads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         authorizer = new AclAuthorizer(new RoleAuthorizer(this::userOf, this::userVersion), AuthorizerKeys.policy(config, AclSet.EMPTY), clock);
         trail = new StoredAudit(store, authorizer, scheduler);
+        splits = new SplitTransactionLog(store, trail, authorizer, scheduler, clock);
         audit = new AuditLog(previousState, trail::add);
         Passwords passwords = new Passwords(passwordIterations);
         users = new UserDirectory(store, clock, audit, companyLogin, passwords, features, credentialChanges,
@@ -209,6 +211,10 @@ public final class AccessControl implements AutoCloseable {
     /** Returns the interface for reading the audit entries. */
     public AuditTrail trail() {
         return trail;
+    }
+
+    public SplitTransactionLog splits() {
+        return splits;
     }
 
     public AclAuthorizer authorizer() {

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.Member;
@@ -96,14 +98,18 @@ class ConfigLevelGuardTest {
                 .hasMessageContaining("run an earlier release");
     }
 
-    @Test
-    void everyDynamicKeyThatTheLastReleaseLacksDeclaresTheNewLevel() throws IOException {
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/release/config-keys-0.3.txt"));
-        List<ConfigKey> added = Stream.of(BrokerKeys.KEYS, TopicKeys.KEYS, GroupKeys.KEYS).flatMap(keys -> keys.all().values().stream())
-                .filter(ConfigKey::actsWithoutRestart)
-                .filter(key -> !released.contains(key.scope().name().toLowerCase(Locale.ROOT) + " " + key.name() + " is dynamic")).toList();
-        assertThat(added).isNotEmpty().filteredOn(key -> key.level().applyAsInt(key.defaultValue()) != Feature.CONFIGS_OF_0_4.level())
-                .extracting(ConfigKey::name).isEmpty();
+    @ParameterizedTest
+    @CsvSource({"0.3, 4", "0.4, 5"})
+    void everyDynamicKeyThatAReleaseLacksDeclaresAHigherLevel(String release, int level) throws IOException {
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/release/config-keys-" + release + ".txt"));
+        List<ConfigKey> accepted = Stream.of(BrokerKeys.KEYS, TopicKeys.KEYS, GroupKeys.KEYS).flatMap(keys -> keys.all().values().stream())
+                .filter(ConfigKey::actsWithoutRestart).filter(key -> !isDynamicIn(released, key))
+                .filter(key -> key.level().applyAsInt(key.defaultValue()) <= level).toList();
+        assertThat(accepted).extracting(ConfigKey::name).isEmpty();
+    }
+
+    private static boolean isDynamicIn(List<String> released, ConfigKey key) {
+        return released.contains(key.scope().name().toLowerCase(Locale.ROOT) + " " + key.name() + " is dynamic");
     }
 
     @Test

@@ -84,9 +84,9 @@ class MetadataKindsTest {
     @Test
     void everyConstantIsDeclaredWithATypeThatTheDatabaseCanStore() throws IllegalAccessException {
         for (Field constant : MetadataKinds.class.getFields()) {
-            assertThat(kinds()).as(constant.getName()).contains((MetadataKind) constant.get(null));
+            assertThat(MetadataKinds.all()).as(constant.getName()).contains((MetadataKind) constant.get(null));
         }
-        assertThat(kinds()).extracting(MetadataKind::type).doesNotHaveDuplicates().doesNotContain("node", "incarnation")
+        assertThat(MetadataKinds.all()).extracting(MetadataKind::type).doesNotHaveDuplicates().doesNotContain("node", "incarnation")
                 .allSatisfy(type -> assertThat(type).as("the column resource_type").hasSizeBetween(1, 16));
     }
 

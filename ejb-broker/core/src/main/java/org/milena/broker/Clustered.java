@@ -14,12 +14,12 @@ import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.cache.store.CacheLink;
 import org.milena.broker.cache.store.CachedChunkApi;
 import org.milena.broker.cache.store.PeerCaches;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.Membership.MemberStatus;
-import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.InterBrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
@@ -56,6 +56,7 @@ import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.ReplicationQuota;
 import org.milena.broker.replication.TransactionPartitionRouter;
+import org.milena.broker.share.CoalescedCall;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.RemoteCoordinators;
@@ -149,8 +150,9 @@ final class Clustered implements Topology {
 
     /** A broker that requires TLS accepts plaintext only from a broker that may run an earlier release; a new one may not have been seen yet. */
     private boolean acceptsPlaintextFrom(int broker) {
-        return !security.requiresTls() || !topics.securityLevel().isFinal()
-                && members().stream().map(MemberStatus::member).noneMatch(member -> member.id() == broker && member.level() >= SecurityLevel.LEVEL);
+        return !security.requiresTls() || !topics.features().isFinal(Feature.SECURITY)
+                && members().stream().map(MemberStatus::member)
+                        .noneMatch(member -> member.id() == broker && member.level() >= Feature.SECURITY.level());
     }
 
     private void wakeHeartbeats() {
@@ -225,7 +227,8 @@ final class Clustered implements Topology {
     public TransactionRouting routeTransactions(TransactionMarkers markers, TransactionDurability durability) {
         TransactionPartitionRouter everywhere = new TransactionPartitionRouter(nodeId, image, replicas, markers, durability, peers);
         return new TransactionRouting(everywhere, everywhere,
-                new RemoteCoordinators(nodeId, image, peers, () -> topics.internalTopic(TransactionTopic.NAME)));
+                new RemoteCoordinators(nodeId, image, peers, () -> topics.internalTopic(TransactionTopic.NAME),
+                        new CoalescedCall(this::catchUp), topics.features()));
     }
 
     @Override

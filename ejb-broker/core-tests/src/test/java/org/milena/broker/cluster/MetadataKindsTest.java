@@ -72,20 +72,21 @@ class MetadataKindsTest {
     private SimCluster cluster;
     private Sample sample;
 
+    /** Deletion marks must not survive their controller; see {@link DeletionAndPrepareTest}. */
     static List<MetadataKind> kinds() {
-        return MetadataKinds.all();
+        return MetadataKinds.all().stream().filter(kind -> kind != MetadataKinds.DELETION_MARKS).toList();
     }
 
     static List<ResourceKind<?, ?>> resourceKinds() {
-        return MetadataKinds.resources();
+        return MetadataKinds.resources().stream().filter(kinds()::contains).toList();
     }
 
     @Test
     void everyConstantIsDeclaredWithATypeThatTheDatabaseCanStore() throws IllegalAccessException {
         for (Field constant : MetadataKinds.class.getFields()) {
-            assertThat(kinds()).as(constant.getName()).contains((MetadataKind) constant.get(null));
+            assertThat(MetadataKinds.all()).as(constant.getName()).contains((MetadataKind) constant.get(null));
         }
-        assertThat(kinds()).extracting(MetadataKind::type).doesNotHaveDuplicates().doesNotContain("node", "incarnation")
+        assertThat(MetadataKinds.all()).extracting(MetadataKind::type).doesNotHaveDuplicates().doesNotContain("node", "incarnation")
                 .allSatisfy(type -> assertThat(type).as("the column resource_type").hasSizeBetween(1, 16));
     }
 

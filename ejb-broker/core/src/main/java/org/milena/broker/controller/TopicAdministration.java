@@ -46,11 +46,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.cluster.ClusterView;
-import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.cluster.InterBrokerSender;
-import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.Member;
-import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.controller.acl.AclAdministration;
@@ -62,6 +60,7 @@ import org.milena.broker.controller.config.QuotaAlteration;
 import org.milena.broker.controller.config.SettingsBesideLogs;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.BrokerLogDirs;
+import org.milena.broker.controller.context.DeletionMarker;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.controller.logdir.LogDirs;
 import org.milena.broker.controller.logdir.ReplicaLogDirs;
@@ -116,6 +115,7 @@ public final class TopicAdministration {
     private final PendingPartitions partitions;
     private final TopicCreation creation;
     private final PartitionCreation partitionCreation;
+    private final DeletionMarker deletionMarker;
     private final TopicDeletion deletion;
     private final SettingsBesideLogs settings;
     private final AclAdministration acls;
@@ -142,7 +142,8 @@ public final class TopicAdministration {
         context.cache().addFollower(context.broker());
         creation = new TopicCreation(context, changes, partitions);
         partitionCreation = new PartitionCreation(context, changes, partitions);
-        deletion = new TopicDeletion(context, changes, partitions);
+        deletionMarker = new DeletionMarker(context, registered);
+        deletion = new TopicDeletion(context, changes, partitions, deletionMarker);
         settings = new SettingsBesideLogs(context);
         acls = new AclAdministration(context, clock);
         configs = new ConfigAlteration(context, settings, registered, acls);
@@ -221,7 +222,7 @@ public final class TopicAdministration {
         incarnation = settings.begun(true);
         restored.begin(incarnation);
         directories.save();
-        Controllership controllership = new Controllership(context, partitions,
+        Controllership controllership = new Controllership(context, partitions, deletionMarker,
                 new BrokerStart(self, incarnation, lastStop, replicas::held, former, restored), peers, timer, clock,
                 refused -> Optional.ofNullable(replicas.led(refused.partition().topic(), refused.partition().partition()))
                         .ifPresent(partition -> partition.refused(refused.version())), requestHeartbeat);
@@ -268,26 +269,8 @@ public final class TopicAdministration {
         return acls;
     }
 
-    public SecurityLevel securityLevel() {
+    public FeatureGate features() {
         return registered;
-    }
-
-    public FeatureLevel featureLevel() {
-        return new FeatureLevel() {
-            @Override
-            public List<Integer> olderBrokers() {
-                return registered.olderThan(FeatureLevel.LEVEL);
-            }
-
-            @Override
-            public boolean hasStreamsGroups() {
-                return registered.olderThan(LevelGate.RELEASE_0_4).isEmpty();
-            }
-        };
-    }
-
-    public LevelGate levelGate(int level) {
-        return registered.gate(level);
     }
 
     /** Forwards requests to the active controller; final after {@link #start} or {@link #join}. */

@@ -70,7 +70,7 @@ final class HostedApplication implements Application {
     @Override
     public synchronized Channel openSender(String sender, Type valueType, Map<String, String> annotated) {
         checkOpen();
-        MilenaManagedConnectionFactory factory = new MilenaManagedConnectionFactory();
+        SenderProperties factory = new SenderProperties();
         factory.setResourceAdapter(defaults);
         BeanProperties bean = new BeanProperties(factory);
         Map<String, String> properties = config.merge("sender", sender, annotated, bean.names("topic", "transactional"));

@@ -3,9 +3,11 @@ package org.milena.connector.ra;
 import jakarta.json.bind.JsonbException;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.milena.connector.OutboundRecord;
 import org.milena.connector.json.CheckedJson;
 import org.milena.connector.schema.RegistryUnavailableException;
 import org.milena.connector.schema.SchemaFormat;
@@ -36,6 +38,14 @@ final class ObjectWriter implements AutoCloseable {
                 writer(format);
             }
         }
+    }
+
+    /** Returns a record with the serialized key and value, and with the headers. It fails like the serialization of either. */
+    OutboundRecord write(String topic, Object key, Object value, List<Map.Entry<String, byte[]>> headers) {
+        OutboundRecord record = OutboundRecord.to(topic).key(write(RecordPart.KEY, topic, key)).value(write(RecordPart.VALUE, topic, value));
+        headers.stream().filter(header -> !replacesHeader(header.getKey(), key, value))
+                .forEach(header -> record.header(header.getKey(), header.getValue()));
+        return record;
     }
 
     /**

@@ -21,7 +21,6 @@ import org.milena.connector.RecordMetadata;
 import org.milena.connector.spi.Channel;
 import org.milena.connector.spi.Outgoing;
 import org.milena.connector.spi.Receipt;
-import org.milena.schema.wire.RecordPart;
 
 /**
  * An injected sender. The first send of a JTA transaction enlists a branch, which later senders of the same resource manager share, and which joins
@@ -44,7 +43,7 @@ final class TopicChannel implements Channel, AutoCloseable {
     private final Deque<Producer> idleProducers = new ConcurrentLinkedDeque<>();
 
     /** @throws IllegalArgumentException for a mistake in the sender or its config */
-    TopicChannel(String topic, Type valueType, boolean transactional, MilenaManagedConnectionFactory properties, Clients clients,
+    TopicChannel(String topic, Type valueType, boolean transactional, SenderProperties properties, Clients clients,
                  Activations activations) {
         this.topic = validated(topic);
         this.activations = activations;
@@ -115,10 +114,7 @@ final class TopicChannel implements Channel, AutoCloseable {
     private List<OutboundRecord> serialize(List<Outgoing> records) {
         List<OutboundRecord> serialized = new ArrayList<>(records.size());
         for (Outgoing record : records) {
-            Object key = record.key();
-            Object value = record.value();
-            OutboundRecord bytes = OutboundRecord.to(topic).key(writer.write(RecordPart.KEY, topic, key))
-                    .value(writer.write(RecordPart.VALUE, topic, value));
+            OutboundRecord bytes = writer.write(topic, record.key(), record.value(), record.headers());
             if (record.partition() != null) {
                 bytes.partition(record.partition());
             }
@@ -131,8 +127,6 @@ final class TopicChannel implements Channel, AutoCloseable {
             if (record.delay() != null) {
                 bytes.delay(record.delay());
             }
-            record.headers().stream().filter(header -> !writer.replacesHeader(header.getKey(), key, value))
-                    .forEach(header -> bytes.header(header.getKey(), header.getValue()));
             serialized.add(bytes);
         }
         return serialized;

@@ -1,9 +1,11 @@
 package org.milena.test;
 
 import java.time.Instant;
+import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.milena.cdi.OutgoingRecord;
 import org.milena.cdi.RecordPosition;
 import org.milena.cdi.SendException;
@@ -17,7 +19,7 @@ record BrokerSender<V>(TestBroker broker, String topic) implements Sender<V> {
 
     @Override
     public List<RecordPosition> sendAll(List<? extends OutgoingRecord<? extends V>> records) {
-        List<RawRecord> serialized = records.stream().map(BrokerSender::serialize).toList();
+        List<RawRecord> serialized = records.stream().map(this::serialize).toList();
         List<RecordPosition> positions = new ArrayList<>();
         for (RawRecord record : serialized) {
             try {
@@ -33,11 +35,14 @@ record BrokerSender<V>(TestBroker broker, String topic) implements Sender<V> {
         return List.copyOf(positions);
     }
 
-    private static RawRecord serialize(OutgoingRecord<?> record) {
+    private RawRecord serialize(OutgoingRecord<?> record) {
         long timestamp = record.timestamp() == null ? System.currentTimeMillis() : record.timestamp().toEpochMilli();
         Instant deliveryTime = record.delay() == null ? record.deliveryTime() : Instant.now().plus(record.delay());
-        return new RawRecord(record.partition() == null ? -1 : record.partition(), -1, Instant.ofEpochMilli(timestamp), Formats.write(record.key()),
-                Formats.write(record.value()), record.headers().stream().map(header -> new RawHeader(header.name(), header.value())).toList(),
-                deliveryTime);
+        List<Map.Entry<String, byte[]>> headers = new ArrayList<>();
+        record.headers().forEach(header -> headers.add(new SimpleImmutableEntry<>(header.name(), header.value())));
+        byte[] key = broker.formats().write(true, topic, headers, record.key());
+        byte[] value = broker.formats().write(false, topic, headers, record.value());
+        return new RawRecord(record.partition() == null ? -1 : record.partition(), -1, Instant.ofEpochMilli(timestamp), key, value,
+                headers.stream().map(header -> new RawHeader(header.getKey(), header.getValue())).toList(), deliveryTime);
     }
 }

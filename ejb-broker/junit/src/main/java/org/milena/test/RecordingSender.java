@@ -20,6 +20,7 @@ import org.milena.cdi.Sender;
 public final class RecordingSender<V> implements Sender<V> {
 
     private final String topic;
+    private final Formats formats;
     private final List<OutgoingRecord<V>> records = new ArrayList<>();
     private final Map<Integer, Long> logEndOffsets = new HashMap<>();
     private SendException failure;
@@ -32,7 +33,13 @@ public final class RecordingSender<V> implements Sender<V> {
 
     /** @param topic the topic of the returned positions */
     public RecordingSender(String topic) {
+        this(topic, Formats.DEFAULT);
+    }
+
+    /** @param formats those of the real sender, which decide what it refuses */
+    public RecordingSender(String topic, Formats formats) {
         this.topic = Objects.requireNonNull(topic, "topic");
+        this.formats = Objects.requireNonNull(formats, "formats");
     }
 
     @Override
@@ -43,8 +50,8 @@ public final class RecordingSender<V> implements Sender<V> {
             throw thrown;
         }
         for (OutgoingRecord<? extends V> record : batch) {
-            Formats.check(record.key());
-            Formats.check(record.value());
+            formats.check(true, topic, record.key());
+            formats.check(false, topic, record.value());
         }
         List<RecordPosition> positions = new ArrayList<>();
         for (OutgoingRecord<? extends V> record : List.copyOf(batch)) {

@@ -14,8 +14,8 @@ import org.milena.test.bridge.RunningBroker;
  * A real broker and schema registry in this JVM, on free loopback ports and in a temporary directory. Any Kafka client can connect to it.
  * {@link MilenaTest} injects one; without JUnit, use {@link #start} or {@link #shared}. Thread-safe.
  *
- * <p>Its methods convert keys and values as a {@link Sender} does, except that they refuse Avro and Protobuf classes. If the broker refuses a
- * request, they throw an unchecked exception with its message.
+ * <p>Its methods convert keys and values as a {@link Sender} does, except that they refuse Avro and Protobuf classes; {@link #with} changes
+ * that. If the broker refuses a request, they throw an unchecked exception with its message.
  */
 public final class TestBroker implements AutoCloseable {
 
@@ -24,10 +24,13 @@ public final class TestBroker implements AutoCloseable {
     private final DataDirectory directory;
     private final RunningBroker running;
     private final boolean closeable;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicBoolean closed;
+    private final Formats formats;
 
     private TestBroker(Map<String, String> configs, boolean closeable) {
         this.closeable = closeable;
+        closed = new AtomicBoolean();
+        formats = Formats.DEFAULT;
         directory = new DataDirectory();
         try {
             running = BrokerLauncher.start(directory.path(), configs);
@@ -35,6 +38,14 @@ public final class TestBroker implements AutoCloseable {
             directory.close();
             throw e;
         }
+    }
+
+    private TestBroker(TestBroker same, Formats formats) {
+        this.directory = same.directory;
+        this.running = same.running;
+        this.closeable = same.closeable;
+        this.closed = same.closed;
+        this.formats = formats;
     }
 
     /** Starts a broker, which the caller closes. */
@@ -57,6 +68,15 @@ public final class TestBroker implements AutoCloseable {
             shared = new TestBroker(Map.of(), false);
         }
         return shared;
+    }
+
+    /** Returns the same broker, whose methods convert keys and values in other formats. Closing either closes both. */
+    public TestBroker with(Formats otherFormats) {
+        return new TestBroker(this, Objects.requireNonNull(otherFormats, "formats"));
+    }
+
+    Formats formats() {
+        return formats;
     }
 
     RunningBroker running() {

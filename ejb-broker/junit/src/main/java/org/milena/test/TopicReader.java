@@ -2,11 +2,13 @@ package org.milena.test;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -43,8 +45,8 @@ public final class TopicReader<K, V> {
     }
 
     TopicReader(TestBroker broker, String topic, Class<K> keyType, Class<V> valueType) {
-        Formats.requireSupported(keyType);
-        Formats.requireSupported(valueType);
+        broker.formats().requireReadable(true, keyType);
+        broker.formats().requireReadable(false, valueType);
         this.broker = broker;
         this.topic = topic;
         this.keyType = keyType;
@@ -138,16 +140,18 @@ public final class TopicReader<K, V> {
         while (taken.size() < count) {
             RawRecord record = partitions.stream().map(partition -> partition.fetched).filter(fetched -> !fetched.isEmpty())
                     .min(Comparator.comparing(fetched -> fetched.getFirst().timestamp())).orElseThrow().removeFirst();
-            taken.add(new ReceivedRecord<>(topic, record.partition(), record.offset(), record.timestamp(), convert(record, record.key(), keyType),
-                    convert(record, record.value(), valueType),
+            taken.add(new ReceivedRecord<>(topic, record.partition(), record.offset(), record.timestamp(), convert(record, true, keyType),
+                    convert(record, false, valueType),
                     record.headers().stream().map(header -> new Header(header.name(), header.value())).toList(), 1, record.deliveryTime()));
         }
         return List.copyOf(taken);
     }
 
-    private <T> T convert(RawRecord record, byte[] bytes, Class<T> type) {
+    private <T> T convert(RawRecord record, boolean isKey, Class<T> type) {
+        List<Map.Entry<String, byte[]>> headers = new ArrayList<>();
+        record.headers().forEach(header -> headers.add(new SimpleImmutableEntry<>(header.name(), header.value())));
         try {
-            return Formats.read(bytes, type);
+            return broker.formats().read(isKey, topic, headers, isKey ? record.key() : record.value(), type);
         } catch (RuntimeException e) {
             throw new AssertionError("Cannot read a " + type.getName() + " from " + describe(record) + ". " + e.getMessage(), e);
         }

@@ -60,7 +60,7 @@ final class ModuleRules {
                 ofMilenaOnly("~cdi..", "~connector.spi", "~cdi.runtime.A > ~connector.B"),
                 only("~connector.spi", "", "~connector.spi.A > ~connector.B"),
                 only("~test.bridge", "", "~test.bridge.A > org.apache.kafka.common.B"),
-                only("~test", "~test.bridge ~cdi ~connector ~connector.json jakarta.json.bind org.junit..", "~test.A > ~test.runtime.B"),
+                only("~test", "~test.bridge ~cdi ~connector ~connector.json ~connector.serde org.junit..", "~test.A > ~test.runtime.B"),
                 forbid(in("~tools.."), in("jakarta.. java.nio.channels..").or(named("java.net.Socket")), "~tools.A > java.net.Socket"),
                 forbidCalls(in("~client.. ~connector.."), "it passes a callback to a selector", ModuleRules::passesCallbackToSelector,
                         "~client.A > java.nio.channels.spi.AbstractSelector select (Ljava.util.function.Consumer;)I"));

@@ -83,7 +83,15 @@ final class ApplicationConfig {
         merged.putAll(overrides);
         merged.values().removeIf(String::isBlank);
         addDefaults(merged, known);
+        if (known.contains("jsonMapper")) {
+            merged.computeIfAbsent("jsonMapper", absent -> jsonMapper());
+        }
         return merged;
+    }
+
+    /** The mapper of the senders and listeners that choose none, or null. */
+    String jsonMapper() {
+        return ConnectionProperties.stripped(values.value(MapperChoice.CONFIG_KEY));
     }
 
     private String expand(String property, String text) {

@@ -26,6 +26,8 @@ final class DeclaredType {
 
     private final String owner;
     private final String part;
+    private final Type whole;
+    /** Without an enclosing {@code Optional}. */
     private final Type type;
     private final Class<?> erased;
     private final boolean required;
@@ -44,8 +46,9 @@ final class DeclaredType {
     private DeclaredType(String owner, String part, Type type, BooleanSupplier isUsed) {
         this.owner = owner;
         this.part = part;
-        this.type = type;
-        this.erased = ListenerTypes.erase(type);
+        this.whole = type;
+        this.type = OptionalValues.content(type);
+        this.erased = ListenerTypes.erase(this.type);
         this.required = erased != Object.class && erased != Void.class && isUsed.getAsBoolean();
     }
 
@@ -55,6 +58,16 @@ final class DeclaredType {
 
     Type type() {
         return type;
+    }
+
+    /** Whether {@link #type} is the content of an {@code Optional}. */
+    boolean isOptional() {
+        return type != whole;
+    }
+
+    /** Makes a reader of {@link #type} return what the bean declares. */
+    RecordReader.FieldReader asDeclared(RecordReader.FieldReader reader) {
+        return OptionalValues.wrap(ListenerTypes.erase(whole), reader);
     }
 
     /** Whether the bean is certain to fail on an object of another type. */
@@ -72,7 +85,8 @@ final class DeclaredType {
     /** Reports a conflict if no instance of {@code produced} can have the declared type. */
     void checkAccepts(String property, Class<?> produced) {
         Class<?> boxed = MethodType.methodType(produced).wrap().returnType();
-        if (erased != Void.class && !mayBe(boxed, erased) && !mayBe(erased, boxed)) {
+        boolean isWhole = boxed == ListenerTypes.erase(whole);
+        if (erased != Void.class && !isWhole && !mayBe(boxed, erased) && !mayBe(erased, boxed)) {
             conflict(new IllegalArgumentException(property + " gives it a " + boxed.getTypeName() + ". Remove or correct " + property));
         }
     }
@@ -91,7 +105,7 @@ final class DeclaredType {
         if (generatedMessage || Modifier.isAbstract(target.getModifiers())
                 || Arrays.stream(target.getDeclaredConstructors()).noneMatch(each -> each.getParameterCount() == 0)) {
             conflict(new IllegalArgumentException("JSON-B cannot create a " + target.getName() + ". Use a concrete class with a constructor without"
-                    + " arguments or a @JsonbCreator, or set " + part + "Format or " + part + "Deserializer"));
+                    + " arguments or a @JsonbCreator, or set jsonMapper, " + part + "Format or " + part + "Deserializer"));
         }
     }
 
@@ -142,6 +156,6 @@ final class DeclaredType {
 
     @Override
     public String toString() {
-        return owner + " declares " + part + "s of type " + type.getTypeName();
+        return owner + " declares " + part + "s of type " + whole.getTypeName();
     }
 }

@@ -1,7 +1,5 @@
 package org.milena.connector.ra;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -18,27 +16,29 @@ import org.milena.connector.BatchListener;
 import org.milena.connector.RecordDeserializer;
 import org.milena.connector.RecordListener;
 import org.milena.connector.json.CheckedJson;
-import org.milena.connector.schema.LinkageFailures;
+import org.milena.connector.json.JsonMode;
+import org.milena.connector.schema.AvroNames;
 import org.milena.connector.schema.SchemaFormat;
 import org.milena.connector.schema.SchemaReader;
 import org.milena.schema.wire.RecordPart;
 
 /**
  * Finds what turns bytes into a bean's objects: a class of the application's, named as a deserializer, of which each thread that delivers has an
- * instance of its own; else by the type, texts and bytes as they are, anything else by JSON-B. A type that is not configured is the one
+ * instance of its own; else by the type, texts and bytes as they are, anything else as JSON. A type that is not configured is the one
  * that the bean declares. Thread-safe.
  */
 final class Deserialization implements AutoCloseable {
 
-    private static final Logger LOG = System.getLogger(Deserialization.class.getName());
-
-    private final ClassLoader application;
+    private final Class<?> bean;
+    private final ApplicationClasses application;
     private final RecordActivationSpec spec;
     private final boolean method;
     private final DeclaredType keys;
     private final DeclaredType values;
     private final Deque<RecordReader> free = new ArrayDeque<>();
-    private final CheckedJson checked = new CheckedJson();
+    private final Map<RecordPart, AvroNames> avroNames;
+    private final MapperChoice choice;
+    private final MapperChoice.Lease mapper;
     private boolean closed;
 
     /** @throws IllegalArgumentException naming the property that is wrong, and what is wrong with it */
@@ -52,12 +52,37 @@ final class Deserialization implements AutoCloseable {
     }
 
     private Deserialization(Class<?> bean, RecordActivationSpec spec, ListenerTypes declared, boolean method) {
-        this.application = bean.getClassLoader();
+        this.bean = bean;
+        this.application = new ApplicationClasses(bean.getClassLoader());
         this.spec = spec;
         this.method = method;
         this.keys = method ? DeclaredType.ofMethod("key", declared.key()) : new DeclaredType(bean, "key", declared.key());
         this.values = method ? DeclaredType.ofMethod("value", declared.value()) : new DeclaredType(bean, "value", declared.value());
-        free.add(create());
+        JsonMode mode = JsonMode.parse(spec.getJsonMode());
+        if (mode == JsonMode.STRICT && spec.getValueDeserializer() != null) {
+            throw new IllegalArgumentException("jsonMode=strict has no effect on a valueDeserializer. Remove one of them");
+        }
+        this.avroNames = avroNames(spec, method);
+        this.choice = spec.mapperChoice(application.loader());
+        this.mapper = choice.open(mode);
+        try {
+            free.add(create());
+        } catch (RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Release 0.3 ignored the name. Its beans are message-driven, and set both the format and the class. */
+    private static Map<RecordPart, AvroNames> avroNames(RecordActivationSpec spec, boolean method) {
+        if (spec.getMatchAvroName() != null) {
+            AvroNames chosen = BeanProperties.flag("matchAvroName", spec.getMatchAvroName()) ? AvroNames.MATCH : AvroNames.IGNORE;
+            return Map.of(RecordPart.KEY, chosen, RecordPart.VALUE, chosen);
+        }
+        boolean explicitKey = !method && spec.getKeyFormat() != null && spec.getKeyType() != null;
+        boolean explicitValue = !method && spec.getValueFormat() != null && spec.getValueType() != null;
+        return Map.of(RecordPart.KEY, explicitKey ? AvroNames.IGNORE_IF_UNIFORM : AvroNames.MATCH,
+                RecordPart.VALUE, explicitValue ? AvroNames.IGNORE_IF_UNIFORM : AvroNames.MATCH);
     }
 
     /** One that nobody else uses until it is closed. */
@@ -76,18 +101,19 @@ final class Deserialization implements AutoCloseable {
                 return;
             }
         }
-        close(reader.closeables());
+        application.close(reader.closeables());
     }
 
     private RecordReader create() {
         List<AutoCloseable> closedAtEnd = new ArrayList<>();
         try {
-            return new RecordReader(this,
-                    field(keys, spec.getKeyFormat(), spec.getKeyDeserializer(), spec.getKeyDeserializerConfig(), spec.getKeyType(), closedAtEnd),
-                    field(values, spec.getValueFormat(), spec.getValueDeserializer(), spec.getValueDeserializerConfig(), spec.getValueType(), closedAtEnd),
-                    closedAtEnd);
+            RecordReader.FieldReader keyReader = field(keys, spec.getKeyFormat(), spec.getKeyDeserializer(), spec.getKeyDeserializerConfig(),
+                    spec.getKeyType(), closedAtEnd);
+            RecordReader.FieldReader valueReader = field(values, spec.getValueFormat(), spec.getValueDeserializer(),
+                    spec.getValueDeserializerConfig(), spec.getValueType(), closedAtEnd);
+            return new RecordReader(this, keys.asDeclared(keyReader), values.asDeclared(valueReader), closedAtEnd);
         } catch (RuntimeException | Error e) {
-            close(closedAtEnd);
+            application.close(closedAtEnd);
             throw e;
         }
     }
@@ -131,8 +157,8 @@ final class Deserialization implements AutoCloseable {
             List<AutoCloseable> closedAtEnd) {
         RecordPart part = declared == keys ? RecordPart.KEY : RecordPart.VALUE;
         List<Class<?>> classes = types.stream().<Class<?>>map(ListenerTypes::erase).toList();
-        SchemaReader reader = new SchemaReader(format, spec.registry(spec.getResourceAdapter()), part, application, classes,
-                target -> json(declared, types.get(classes.indexOf(target))));
+        SchemaReader reader = new SchemaReader(format, spec.registry(spec.getResourceAdapter()), part, application.loader(), classes,
+                target -> json(declared, types.get(classes.indexOf(target))), avroNames.get(part));
         closedAtEnd.add(reader);
         return (topic, headers, data) -> reader.read(topic, headers.lastValue(part.headerName()), data);
     }
@@ -159,6 +185,10 @@ final class Deserialization implements AutoCloseable {
         if (format != null) {
             return withSchema(declared, format, type == null ? List.of() : List.of(type), closedAtEnd);
         }
+        if (declared.isOptional() && declared.type() == String.class) {
+            Function<String, Object> quoted = mapper.json().reader(String.class);
+            return (topic, headers, data) -> data == null ? null : optionalText(text(data), quoted);
+        }
         if (target == null || target == String.class) {
             return (topic, headers, data) -> data == null ? null : text(data);
         }
@@ -172,20 +202,34 @@ final class Deserialization implements AutoCloseable {
         return (topic, headers, data) -> data == null ? null : json.apply(text(data));
     }
 
-    private Function<String, Object> json(DeclaredType declared, Type type) {
-        if (method) {
-            CheckedJson.checkReadable(type);
-        } else {
-            declared.checkCreatable(ListenerTypes.erase(type));
+    /** A sender writes an {@code Optional} of a text as JSON, and a text as it is. */
+    private static Object optionalText(String text, Function<String, Object> quoted) {
+        boolean mayBeJson = text.equals("null") || text.startsWith("\"") && text.endsWith("\"");
+        try {
+            return mayBeJson ? quoted.apply(text) : text;
+        } catch (RuntimeException notJson) {
+            return text;
         }
-        return checked.reader(type);
+    }
+
+    private Function<String, Object> json(DeclaredType declared, Type type) {
+        CheckedJson json = mapper.json();
+        if (!json.hasOwnMapper()) {
+            if (method) {
+                CheckedJson.checkReadable(type);
+            } else {
+                declared.checkCreatable(ListenerTypes.erase(type));
+            }
+            choice.warnOfJackson(json, (method ? "A listener of " : "Message-driven bean ") + bean.getName(), type);
+        }
+        return json.reader(type);
     }
 
     private Class<?> configuredType(String property, String type) {
         return switch (type) {
             case "String" -> String.class;
             case "byte[]" -> byte[].class;
-            default -> load(property + "Type", type);
+            default -> application.load(property + "Type", type);
         };
     }
 
@@ -198,22 +242,9 @@ final class Deserialization implements AutoCloseable {
         }
     }
 
-    private Class<?> load(String property, String name) {
-        for (ClassLoader loader : new ClassLoader[] {application, Deserialization.class.getClassLoader()}) {
-            try {
-                return Class.forName(name, true, loader);
-            } catch (ClassNotFoundException e) {
-                // the next, or said below
-            } catch (LinkageError e) {
-                throw new IllegalArgumentException(property + ": " + LinkageFailures.describe(name, e), e);
-            }
-        }
-        throw new IllegalArgumentException(property + ": there is no class " + name + " in the application");
-    }
-
     private RecordReader.FieldReader named(DeclaredType declared, String name, Map<String, String> config, List<AutoCloseable> closedAtEnd) {
         String property = declared.part();
-        Class<?> type = load(property + "Deserializer", name);
+        Class<?> type = application.load(property + "Deserializer", name);
         try {
             Object instance = type.getConstructor().newInstance();
             if (instance instanceof AutoCloseable closeable) {
@@ -233,23 +264,6 @@ final class Deserialization implements AutoCloseable {
         }
     }
 
-    private void close(List<AutoCloseable> deserializers) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(application);
-        try {
-            for (AutoCloseable each : deserializers) {
-                try {
-                    each.close();
-                } catch (Exception e) {
-                    LOG.log(Level.WARNING, "Deserializer " + each.getClass().getName() + " could not be closed", e);
-                }
-            }
-        } finally {
-            thread.setContextClassLoader(before);
-        }
-    }
-
     /** Readers that are in use end when they are given back. */
     @Override
     public void close() {
@@ -259,7 +273,7 @@ final class Deserialization implements AutoCloseable {
             free.forEach(reader -> left.addAll(reader.closeables()));
             free.clear();
         }
-        left.add(checked);
-        close(left);
+        left.add(mapper);
+        application.close(left);
     }
 }

@@ -3,13 +3,20 @@ package org.milena.connector.ra;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The activation properties that configure Kafka deserializers: {@code name=value} pairs, separated by semicolons or line breaks. */
+/**
+ * The activation properties that select how JSON and Avro are read, and that configure Kafka deserializers. The latter are {@code name=value} pairs,
+ * separated by semicolons or line breaks.
+ */
 public class DeserializerProperties extends SchemaProperties {
 
     private static final long serialVersionUID = 1L;
 
     private String keyDeserializerConfig;
     private String valueDeserializerConfig;
+    private String jsonMapper;
+    private String jsonMode;
+    private String matchAvroName;
+    private transient MapperChoice mapperChoice;
 
     DeserializerProperties() {
     }
@@ -36,6 +43,39 @@ public class DeserializerProperties extends SchemaProperties {
             }
         }
         return config;
+    }
+
+    /** The first call must be in the application's naming context. A listener that resumes after a suspension has none. */
+    final synchronized MapperChoice mapperChoice(ClassLoader application) {
+        if (mapperChoice == null) {
+            mapperChoice = new MapperChoice(jsonMapper, application);
+        }
+        return mapperChoice;
+    }
+
+    public synchronized String getJsonMapper() {
+        return jsonMapper;
+    }
+
+    public synchronized void setJsonMapper(String value) {
+        jsonMapper = stripped(value);
+        mapperChoice = null;
+    }
+
+    public String getJsonMode() {
+        return jsonMode;
+    }
+
+    public void setJsonMode(String value) {
+        jsonMode = stripped(value);
+    }
+
+    public String getMatchAvroName() {
+        return matchAvroName;
+    }
+
+    public void setMatchAvroName(String value) {
+        matchAvroName = stripped(value);
     }
 
     public String getKeyDeserializerConfig() {

@@ -29,6 +29,7 @@ final class HostedApplication implements Application {
     private static final long STARTING_MS = 50;
 
     private final String name;
+    private final ClassLoader classes;
     private final MilenaResourceAdapter adapter;
     private final MilenaResourceAdapter defaults;
     private final Activations activations;
@@ -44,14 +45,15 @@ final class HostedApplication implements Application {
     private volatile boolean stopped;
 
     /** @param defaults the adapter whose connection properties apply, or null */
-    HostedApplication(String name, ConfigValues config, MilenaResourceAdapter adapter, MilenaResourceAdapter defaults,
+    HostedApplication(String name, ClassLoader classes, MilenaResourceAdapter adapter, MilenaResourceAdapter defaults,
                       Consumer<HostedApplication> whenClosed) {
         this.name = name;
+        this.classes = classes;
         this.adapter = adapter;
         this.defaults = defaults;
         this.activations = adapter.activations();
         this.clients = adapter.clients();
-        this.config = new ApplicationConfig(config);
+        this.config = new ApplicationConfig(ConfigValues.of(classes));
         this.whenClosed = whenClosed;
     }
 
@@ -71,7 +73,7 @@ final class HostedApplication implements Application {
     @Override
     public synchronized Channel openSender(String sender, Type valueType, Map<String, String> annotated) {
         checkOpen();
-        SenderProperties factory = new SenderProperties();
+        SenderProperties factory = new SenderProperties(sender, classes);
         factory.setResourceAdapter(defaults);
         BeanProperties bean = new BeanProperties(factory);
         Map<String, String> properties = config.merge("sender", sender, annotated, bean.names("topic", "transactional"));

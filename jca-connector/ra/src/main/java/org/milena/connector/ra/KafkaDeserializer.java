@@ -1,30 +1,23 @@
 package org.milena.connector.ra;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.nio.ByteBuffer;
+import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.milena.connector.RecordHeader;
+import org.milena.connector.serde.KafkaSerde;
 
 /**
- * Calls a deserializer as Kafka's consumer does: with the record's headers, and never for a null key or value. It uses reflection, because an
- * application may bundle its own Kafka classes, of any version.
+ * Calls a deserializer as Kafka's consumer does: with the record's headers, and never for a null key or value. A class that only has the method of
+ * Kafka's {@code Deserializer} gets no headers.
  */
 final class KafkaDeserializer implements RecordReader.FieldReader {
 
-    private static final String INTERFACE = "org.apache.kafka.common.serialization.Deserializer";
-    private static final String HEADERS = "org.apache.kafka.common.header.Headers";
-    private static final String HEADERS_CLASS = "org.apache.kafka.common.header.internals.RecordHeaders";
-
     private final Object instance;
-    private final Method deserialize;
-    /** Kafka's {@code Headers} interface; null if the deserializer does not implement Kafka's {@code Deserializer} and takes no headers. */
-    private final Class<?> headersType;
-    private final Constructor<?> headersConstructor;
-    private final Method addHeader;
+    /** Null if the deserializer does not implement Kafka's interface. */
+    private final KafkaSerde kafka;
+    private final Method withoutHeaders;
 
     /**
      * Finds the deserializer's methods and calls its {@code configure} method, if it has one.
@@ -33,44 +26,23 @@ final class KafkaDeserializer implements RecordReader.FieldReader {
      */
     KafkaDeserializer(Object instance, boolean isKey, Map<String, String> config) throws ReflectiveOperationException {
         this.instance = instance;
-        Class<?> kafkaInterface = findKafkaInterface(instance.getClass());
-        if (kafkaInterface == null) {
-            deserialize = instance.getClass().getMethod("deserialize", String.class, byte[].class);
-            headersType = null;
-            headersConstructor = null;
-            addHeader = null;
+        this.kafka = KafkaSerde.isDeserializer(instance.getClass()) ? KafkaSerde.deserializer(instance) : null;
+        this.withoutHeaders = instance.getClass().getMethod("deserialize", String.class, byte[].class);
+        if (kafka != null) {
+            kafka.configure(new HashMap<>(config), isKey);
         } else {
-            headersType = Class.forName(HEADERS, true, kafkaInterface.getClassLoader());
-            headersConstructor = Class.forName(HEADERS_CLASS, true, kafkaInterface.getClassLoader()).getConstructor();
-            addHeader = headersType.getMethod("add", String.class, byte[].class);
-            Method bufferOverload = method(kafkaInterface, "deserialize", String.class, headersType, ByteBuffer.class); // since Kafka 3.6
-            deserialize = bufferOverload != null ? bufferOverload : kafkaInterface.getMethod("deserialize", String.class, headersType, byte[].class);
-        }
-        Method configure = method(kafkaInterface == null ? instance.getClass() : kafkaInterface, "configure", Map.class, boolean.class);
-        if (configure != null) {
-            call(configure, instance, new HashMap<>(config), isKey);
-        } else if (!config.isEmpty()) {
-            throw new IllegalArgumentException((isKey ? "key" : "value") + "DeserializerConfig: " + instance.getClass().getName()
-                    + " has no method configure(Map, boolean)");
+            configureByName(instance, isKey, config);
         }
     }
 
-    private static Class<?> findKafkaInterface(Class<?> type) {
-        if (type == null || type.getName().equals(INTERFACE)) {
-            return type;
-        }
-        Class<?> found = findKafkaInterface(type.getSuperclass());
-        for (Class<?> candidate : type.getInterfaces()) {
-            found = found == null ? findKafkaInterface(candidate) : found;
-        }
-        return found;
-    }
-
-    private static Method method(Class<?> type, String name, Class<?>... parameters) {
+    private static void configureByName(Object instance, boolean isKey, Map<String, String> config) {
         try {
-            return type.getMethod(name, parameters);
+            KafkaSerde.call(instance.getClass().getMethod("configure", Map.class, boolean.class), instance, new HashMap<>(config), isKey);
         } catch (NoSuchMethodException e) {
-            return null;
+            if (!config.isEmpty()) {
+                throw new IllegalArgumentException((isKey ? "key" : "value") + "DeserializerConfig: " + instance.getClass().getName()
+                        + " has no method configure(Map, boolean)", e);
+            }
         }
     }
 
@@ -79,36 +51,14 @@ final class KafkaDeserializer implements RecordReader.FieldReader {
         if (data == null) {
             return null;
         }
-        if (headersType == null) {
-            return call(deserialize, instance, topic, data);
+        if (kafka == null) {
+            return KafkaSerde.call(withoutHeaders, instance, topic, data);
         }
-        boolean takesBuffer = deserialize.getParameterTypes()[2] == ByteBuffer.class;
-        return call(deserialize, instance, topic, headers.convertTo(headersType, this::toKafkaHeaders), takesBuffer ? ByteBuffer.wrap(data) : data);
+        return kafka.deserialize(topic, headers.convertTo(kafka.headersType(), this::toKafkaHeaders), data);
     }
 
-    private Object toKafkaHeaders(List<RecordHeader> recordHeaders) {
-        try {
-            Object kafkaHeaders = headersConstructor.newInstance();
-            recordHeaders.forEach(header -> call(addHeader, kafkaHeaders, header.key(), header.value()));
-            return kafkaHeaders;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(headersConstructor + " cannot be called: " + e.getMessage(), e);
-        }
-    }
-
-    private static Object call(Method method, Object instance, Object... arguments) {
-        try {
-            return method.invoke(instance, arguments);
-        } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            if (e.getCause() instanceof Error cause) {
-                throw cause;
-            }
-            throw new IllegalStateException(String.valueOf(e.getCause().getMessage()), e.getCause());
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(method + " cannot be called: " + e.getMessage(), e);
-        }
+    private Object toKafkaHeaders(List<RecordHeader> headers) {
+        return kafka.toKafkaHeaders(headers.stream().<Map.Entry<String, byte[]>>map(each -> new SimpleImmutableEntry<>(each.key(), each.value()))
+                .toList());
     }
 }

@@ -23,8 +23,11 @@ final class ListenerConfig {
     static void override(RecordActivationSpec spec, Class<?> bean) {
         MessageDriven annotation = bean.getAnnotation(MessageDriven.class);
         String name = annotation == null || annotation.name().isEmpty() ? bean.getSimpleName() : annotation.name();
-        Map<String, String> overrides = new ApplicationConfig(ConfigValues.of(bean.getClassLoader())).overrides(KIND, name, names(spec));
-        apply(spec, overrides);
+        ApplicationConfig config = new ApplicationConfig(ConfigValues.of(bean.getClassLoader()));
+        apply(spec, config.overrides(KIND, name, names(spec)));
+        if (spec.getJsonMapper() == null) {
+            spec.setJsonMapper(config.jsonMapper());
+        }
     }
 
     /** Sets the properties in their order. Topics replace an earlier pattern, and a pattern replaces earlier topics. */

@@ -91,8 +91,7 @@ final class PublishedAdapter implements Adapter, AdapterMBean {
 
     @Override
     public Application open(String name, ClassLoader classes) {
-        HostedApplication application = new HostedApplication(name, ConfigValues.of(classes), adapter, soleInstance ? adapter : null,
-                applications::remove);
+        HostedApplication application = new HostedApplication(name, classes, adapter, soleInstance ? adapter : null, applications::remove);
         applications.add(application);
         return application;
     }

@@ -3,9 +3,11 @@ package org.milena.connector.schema;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.milena.schema.InvalidSchemaException;
 import org.milena.schema.avro.AvroType;
 import org.milena.schema.avro.AvroValidator;
+import org.milena.schema.client.RegistryEntry;
 import org.milena.schema.client.ResolvedSchema;
 import org.milena.schema.wire.RecordPart;
 
@@ -22,8 +24,12 @@ final class AvroDecoder implements SchemaReader.Decoder {
         this.decoders = avro.call(avro.type("org.apache.avro.io.DecoderFactory"), "get");
     }
 
-    /** Returns the decoder that suits the classes. */
-    static SchemaReader.Decoder of(Library avro, RecordPart part, List<Class<?>> types) {
+    /**
+     * Returns the decoder that suits the classes.
+     *
+     * @param acceptsOtherName whether a single generated class receives the records of a schema with another name, in the topic of a subject
+     */
+    static SchemaReader.Decoder of(Library avro, RecordPart part, List<Class<?>> types, BiPredicate<RegistryEntry, String> acceptsOtherName) {
         avro.type("org.apache.avro.Schema"); // fails the deployment if a library that Avro needs is missing
         Class<?> first = types.isEmpty() ? Object.class : types.get(0);
         if (types.size() <= 1 && (first.isAssignableFrom(avro.type("org.apache.avro.generic.GenericData$Record"))
@@ -36,11 +42,11 @@ final class AvroDecoder implements SchemaReader.Decoder {
                         + " generated classes, or declare a GenericRecord and omit " + part + "Type");
             }
         }
-        return new GeneratedAvroDecoder(avro, types);
+        return new GeneratedAvroDecoder(avro, types, acceptsOtherName);
     }
 
     @Override
-    public SchemaReader.PayloadReader forWriter(ResolvedSchema writer) throws InvalidSchemaException {
+    public SchemaReader.PayloadReader forWriter(ResolvedSchema writer, String subject) throws InvalidSchemaException {
         Object schema = parse(writer);
         AvroType written = AvroType.of(schema);
         if (written.kind() == AvroType.Kind.BYTES) { // Confluent's serializers write these without a length

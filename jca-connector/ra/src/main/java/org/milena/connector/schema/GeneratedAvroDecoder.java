@@ -3,11 +3,14 @@ package org.milena.connector.schema;
 import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.milena.schema.InvalidPayloadException;
 import org.milena.schema.InvalidSchemaException;
@@ -16,6 +19,7 @@ import org.milena.schema.avro.AvroMatcher;
 import org.milena.schema.avro.AvroTranscoder;
 import org.milena.schema.avro.AvroType;
 import org.milena.schema.avro.AvroValidator;
+import org.milena.schema.client.RegistryEntry;
 import org.milena.schema.client.ResolvedSchema;
 
 /**
@@ -27,6 +31,7 @@ final class GeneratedAvroDecoder implements SchemaReader.Decoder {
     private static final System.Logger LOG = System.getLogger(GeneratedAvroDecoder.class.getName());
 
     private final Library avro;
+    private final BiPredicate<RegistryEntry, String> acceptsOtherName;
     private final Object decoders;
     private final Map<String, Target> targets = new LinkedHashMap<>();
     /** The union of the classes' schemas. */
@@ -37,8 +42,9 @@ final class GeneratedAvroDecoder implements SchemaReader.Decoder {
     private record Target(Class<?> type, Object schema, Object reader, Map<AvroType.Field, byte[]> defaults) {
     }
 
-    GeneratedAvroDecoder(Library avro, List<Class<?>> types) {
+    GeneratedAvroDecoder(Library avro, List<Class<?>> types, BiPredicate<RegistryEntry, String> acceptsOtherName) {
         this.avro = avro;
+        this.acceptsOtherName = acceptsOtherName;
         this.decoders = avro.call(avro.type("org.apache.avro.io.DecoderFactory"), "get");
         List<Object> schemas = types.stream()
                 .map(type -> avro.call(avro.create("org.apache.avro.specific.SpecificData", type.getClassLoader()), "getSchema", type)).toList();
@@ -56,7 +62,7 @@ final class GeneratedAvroDecoder implements SchemaReader.Decoder {
     }
 
     @Override
-    public SchemaReader.PayloadReader forWriter(ResolvedSchema writer) throws InvalidSchemaException {
+    public SchemaReader.PayloadReader forWriter(ResolvedSchema writer, String subject) throws InvalidSchemaException {
         Object schema = new AvroParser(avro).parse(writer, true);
         AvroType declared = AvroType.of(schema);
         Target same = targets.get(declared.name());
@@ -74,19 +80,32 @@ final class GeneratedAvroDecoder implements SchemaReader.Decoder {
                         + " namespace as compatible. If it is another type, list its class in keyType or valueType too; otherwise add an alias");
             }
         }
-        return frame -> resolve(declared, matcher, new AvroInput(frame.bytes(), frame.from()));
+        List<AvroType> renamed = declared.branches().stream().filter(written -> differsOnlyInName(declared, written, matcher)).toList();
+        List<AvroType> admitted = !renamed.isEmpty() && acceptsOtherName.test(writer.entry(), subject) ? renamed : List.of();
+        admitted.forEach(written -> LOG.log(Level.WARNING, "Records of the Avro type " + written + " are read as " + accepted.branches().get(0)
+                + ", because their fields match. If it is another type, set matchAvroName=true; otherwise add an alias"));
+        return frame -> resolve(declared, admitted, matcher, new AvroInput(frame.bytes(), frame.from()));
     }
 
-    private Object resolve(AvroType declared, AvroMatcher matcher, AvroInput in) throws InvalidPayloadException {
+    /** Without a field in common, the class would get nothing but its defaults. */
+    private boolean differsOnlyInName(AvroType declared, AvroType written, AvroMatcher matcher) {
+        if (targets.size() > 1 || written.kind() != AvroType.Kind.RECORD || matcher.branch(declared, written, accepted) != null) {
+            return false;
+        }
+        return Arrays.stream(matcher.fields(written, accepted.branches().get(0))).anyMatch(Objects::nonNull);
+    }
+
+    /** @param admitted the written types that the only class receives despite their names */
+    private Object resolve(AvroType declared, List<AvroType> admitted, AvroMatcher matcher, AvroInput in) throws InvalidPayloadException {
         AvroType written = in.readBranch(declared);
         if (written.kind() == AvroType.Kind.NULL) {
             in.requireEnd();
             return null;
         }
-        AvroType wanted = matcher.branch(declared, written, accepted);
+        AvroType wanted = admitted.contains(written) ? accepted.branches().get(0) : matcher.branch(declared, written, accepted);
         if (wanted == null) {
             throw new InvalidPayloadException("it is a " + written + ", not a " + accepted + ". List its class in keyType or valueType, or add an"
-                    + " alias if the type was renamed");
+                    + " alias if the type was renamed. With matchAvroName=false, a single class receives any record whose fields match");
         }
         Target target = targets.get(wanted.name());
         Function<AvroType.Field, byte[]> defaults = field -> target.defaults().computeIfAbsent(field, unknown -> encodeDefault(target, field));

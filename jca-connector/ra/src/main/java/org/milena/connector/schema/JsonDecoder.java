@@ -43,7 +43,7 @@ final class JsonDecoder implements SchemaReader.Decoder {
     }
 
     @Override
-    public SchemaReader.PayloadReader forWriter(ResolvedSchema writer) {
+    public SchemaReader.PayloadReader forWriter(ResolvedSchema writer, String subject) {
         JsonObject schema = JsonValues.parse(writer.text()) instanceof JsonObject object ? object : JsonValue.EMPTY_JSON_OBJECT;
         try {
             Class<?> type = select(schema, writer.entry().subject());

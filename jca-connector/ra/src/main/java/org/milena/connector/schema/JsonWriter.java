@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.milena.connector.json.CheckedJson;
 import org.milena.schema.InvalidPayloadException;
 import org.milena.schema.client.RegistryClient;
 import org.milena.schema.client.RegistryClientException;
@@ -24,6 +25,12 @@ final class JsonWriter {
         @Override
         protected Jsonb computeValue(Class<?> type) {
             return JsonbBuilder.create();
+        }
+    };
+    private static final ClassValue<CheckedJson> CHECKS = new ClassValue<>() {
+        @Override
+        protected CheckedJson computeValue(Class<?> type) {
+            return new CheckedJson();
         }
     };
 
@@ -66,6 +73,9 @@ final class JsonWriter {
 
     @SuppressWarnings("try") // Jsonb.close is declared to throw any exception
     private static String text(Object data) throws InvalidPayloadException {
+        if (data instanceof SchemaWriter.JsonText written) {
+            return written.json();
+        }
         if (data instanceof String text) {
             JsonDecoder.requireOneValue(Json.createParserFactory(Map.of()), text);
             return text;
@@ -74,7 +84,13 @@ final class JsonWriter {
             return data.toString();
         }
         // A class of the JDK, such as a list, outlives the application, but can contain its objects.
-        try (Jsonb temporary = data.getClass().getName().startsWith("java.") || data.getClass().isArray() ? JsonbBuilder.create() : null) {
+        boolean outlivesApplication = data.getClass().getName().startsWith("java.") || data.getClass().isArray();
+        try {
+            (outlivesApplication ? new CheckedJson() : CHECKS.get(data.getClass())).checkJackson(data);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + ". A connection factory has no jsonMapper: pass the JSON as a String", e);
+        }
+        try (Jsonb temporary = outlivesApplication ? JsonbBuilder.create() : null) {
             return (temporary != null ? temporary : BINDINGS.get(data.getClass())).toJson(data);
         } catch (Exception e) {
             throw new IllegalArgumentException("JSON-B cannot write a " + data.getClass().getName() + ": " + e.getMessage(), e);

@@ -31,7 +31,7 @@ final class ProtobufDecoder implements SchemaReader.Decoder {
     }
 
     @Override
-    public SchemaReader.PayloadReader forWriter(ResolvedSchema writer) {
+    public SchemaReader.PayloadReader forWriter(ResolvedSchema writer, String subject) {
         byte[] file = Base64.getDecoder().decode(writer.text());
         MessageIndexes indexes = MessageIndexes.of(file);
         ProtobufNumbers numbers = new ProtobufNumbers(protobuf);

@@ -23,7 +23,8 @@ public final class SchemaReader implements AutoCloseable {
     /** Reads one format. */
     interface Decoder {
 
-        PayloadReader forWriter(ResolvedSchema writer) throws InvalidSchemaException;
+        /** @param subject that of the record's topic */
+        PayloadReader forWriter(ResolvedSchema writer, String subject) throws InvalidSchemaException;
 
         /** Undoes what the decoder has changed in the format's library. */
         default void close() {
@@ -35,7 +36,7 @@ public final class SchemaReader implements AutoCloseable {
         @Override
         public PayloadReader prepare(ResolvedSchema schema, String subject) throws InvalidSchemaException {
             format.require(schema.entry());
-            return decoder.forWriter(format == SchemaFormat.PROTOBUF ? withImports(schema) : schema);
+            return decoder.forWriter(format == SchemaFormat.PROTOBUF ? withImports(schema) : schema, subject);
         }
 
         /** A generated class reads without the imports, which serve only to compare field numbers. */
@@ -66,14 +67,15 @@ public final class SchemaReader implements AutoCloseable {
      * @throws IllegalArgumentException if a type does not suit the format, or the application lacks the library
      */
     public SchemaReader(SchemaFormat format, RegistryTransport transport, RecordPart part, ClassLoader application, List<Class<?>> types,
-                        Function<Class<?>, Function<String, Object>> json) {
+                        Function<Class<?>, Function<String, Object>> json, AvroNames names) {
+        RegistryClient registry = new RegistryClient(transport);
         this.part = part;
         this.decoder = switch (format) {
-            case AVRO -> AvroDecoder.of(Library.of(types, application), part, types);
+            case AVRO -> AvroDecoder.of(Library.of(types, application), part, types,
+                    (writer, subject) -> names.acceptsOther(registry, writer, subject));
             case PROTOBUF -> new ProtobufDecoder(Library.of(types, application), part, types);
             case JSON_SCHEMA -> new JsonDecoder(types, json);
         };
-        RegistryClient registry = new RegistryClient(transport);
         this.readers = new SchemaCache<>(format == SchemaFormat.PROTOBUF ? registry.serialized() : registry,
                 new Preparer(format, registry, decoder));
     }

@@ -45,6 +45,10 @@ public final class SchemaWriter {
         void writeTo(ByteArrayOutputStream out);
     }
 
+    /** An object that a mapper has already written, so that its JSON needs no check. */
+    public record JsonText(String json) {
+    }
+
     /** A schema and the files that it imports; each is registered under its name as the subject. */
     record Definition(String name, String text, List<Definition> imports) {
     }

@@ -2,6 +2,8 @@ package org.milena.connector.ra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.milena.connector.ra.Payloads.read;
+import static org.milena.connector.ra.Payloads.write;
 
 import jakarta.json.Json;
 import jakarta.json.bind.Jsonb;
@@ -16,7 +18,6 @@ import jakarta.json.bind.annotation.JsonbVisibility;
 import jakarta.json.bind.config.PropertyVisibilityStrategy;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,9 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.client.ConsumedRecord;
 import org.milena.connector.json.CheckedJson;
-import org.milena.schema.wire.RecordPart;
 
 /** A sender and a listener agree on every type, and refuse a class of which Yasson, the judge here, would lose data. */
 public class JsonPayloadsTest {
@@ -198,7 +197,7 @@ public class JsonPayloadsTest {
     void aClassThatWouldBeReadEmptyIsRefused() {
         assertThat(yasson.fromJson("{\"id\":\"8\"}", ReadOnly.class).getId()).isEqualTo("7");
 
-        assertThatThrownBy(() -> read(ReadOnly.class, null)).hasMessageContainingAll("field id of", "public setter");
+        assertThatThrownBy(() -> read(ReadOnly.class, "{}")).hasMessageContainingAll("field id of", "public setter");
         assertThat(write(new ReadOnly())).asString(StandardCharsets.UTF_8).isEqualTo("{\"id\":\"7\"}");
     }
 
@@ -231,19 +230,5 @@ public class JsonPayloadsTest {
         String fraction = "{\"quantity\":12.5}";
         assertThat(yasson.fromJson(fraction, Custom.class).quantity).isEqualTo(12);
         assertThatThrownBy(() -> read(Custom.class, fraction.getBytes(StandardCharsets.UTF_8))).hasMessageContaining("cannot hold 12.5");
-    }
-
-    private static byte[] write(Object value) {
-        try (ObjectWriter writer = new ObjectWriter(new MilenaManagedConnectionFactory(), Object.class)) {
-            return writer.write(RecordPart.VALUE, "t", value);
-        }
-    }
-
-    private static Object read(Type type, byte[] value) {
-        ListenerTypes types = new ListenerTypes(byte[].class, type);
-        try (Deserialization all = Deserialization.ofMethod(JsonPayloadsTest.class, types, new RecordActivationSpec());
-             RecordReader reader = all.begin()) {
-            return reader.read(new ConsumedRecord("t", 0, 0, 1, 0, null, value, List.of(), null), 1).value();
-        }
     }
 }

@@ -412,6 +412,52 @@ class SchemaFormatsTest {
         assertThatThrownBy(() -> DeserializerProperties.parse("p", "a=1;secret")).hasMessage("p: entry 2 must have the form name=value");
     }
 
+    /** Release 0.3 delivered such a record, and release 0.4 relies on the name where a topic has several types. */
+    @Test
+    void anAvroRecordOfAnotherNameIsReadUnlessItsTopicTellsTypesApartByName() {
+        Schema row = SchemaBuilder.record("db.orders.Value").fields().requiredString("item").endRecord();
+        GenericRecord written = new GenericRecordBuilder(row).set("item", "tea").build();
+        byte[] uniform = write("avro", "rows", written);
+        registry.apply("/subjects/mixed-value/versions", JsonValues.object().add("schema", Schema.createUnion(row, FIRST_ORDER).toString()).build()
+                .toString());
+
+        assertThat(readOrder("rows", uniform, null, false).get("item")).hasToString("tea");
+        assertThatThrownBy(() -> readOrder("rows", uniform, "true", false)).hasMessageContaining("db.orders.Value, not a");
+        assertThatThrownBy(() -> readOrder("rows", uniform, null, true)).hasMessageContaining("matchAvroName=false");
+        assertThat(readOrder("rows", uniform, "false", true).get("count")).isEqualTo(1);
+        for (String topic : List.of("mixed", "without-subject")) {
+            assertThatThrownBy(() -> readOrder(topic, uniform, null, false)).hasMessageContaining("db.orders.Value, not a");
+            assertThat(readOrder(topic, uniform, "false", false).get("item")).hasToString("tea");
+        }
+        Schema unrelated = SchemaBuilder.record("Other").fields().requiredString("text").endRecord();
+        byte[] other = write("avro", "others", new GenericRecordBuilder(unrelated).set("text", "x").build());
+        assertThatThrownBy(() -> readOrder("others", other, "false", false)).hasMessageContaining("Other, not a");
+    }
+
+    private static AvroOrder readOrder(String topic, byte[] value, String matchAvroName, boolean listenerMethod) {
+        RecordActivationSpec spec = with(new RecordActivationSpec(), "avro");
+        spec.setValueType(AvroOrder.class.getName());
+        spec.setMatchAvroName(matchAvroName);
+        try (Deserialization all = listenerMethod ? Deserialization.ofMethod(AvroOrder.class, new ListenerTypes(byte[].class, AvroOrder.class), spec)
+                : new Deserialization(SchemaFormatsTest.class, spec)) {
+            return (AvroOrder) all.begin().read(new ConsumedRecord(topic, 0, 0, 0, 0, null, value, List.of(), null), 1).value();
+        }
+    }
+
+    @Test
+    void jsonWithASchemaIsNotWrittenAgainstJacksonsAnnotations() {
+        registry.apply("/subjects/customers-value/versions", "{\"schemaType\":\"JSON\",\"schema\":\"{}\"}");
+        Object customer = new JacksonAnnotationsTest.Customer("Ada", "1234");
+        String[] sender = {"valueFormat=json-schema", "schemaRegistryUrl=" + with(new SchemaProperties(), null).getSchemaRegistryUrl(),
+            "jsonMapper=builtin"};
+
+        assertThatThrownBy(() -> write("json-schema", "customers", customer)).hasMessageContainingAll("publish card", "pass the JSON as a String");
+        try (ObjectWriter writer = Payloads.writer(Object.class, sender)) {
+            assertThat(read("json-schema", String.class, writer.write("customers", null, customer, List.of()).value()))
+                    .isEqualTo("{\"card\":\"1234\",\"name\":\"Ada\"}");
+        }
+    }
+
     @Test
     void deliveryWaitsForTheRegistryWithoutCountingAnAttempt() throws Exception {
         List<String> seen = new CopyOnWriteArrayList<>();

@@ -36,7 +36,7 @@ class AvroDecoderTest {
     private static Object read(String schema, byte[] data, Class<?>... types) {
         String response = JsonValues.object().add("schema", schema.replace('\'', '"')).build().toString();
         try (SchemaReader reader = new SchemaReader(SchemaFormat.AVRO, (method, path, body) -> new HttpResponse(200, null, response),
-                RecordPart.VALUE, Schema.class.getClassLoader(), List.of(types), null)) {
+                RecordPart.VALUE, Schema.class.getClassLoader(), List.of(types), null, AvroNames.MATCH)) {
             return reader.read("t", null, SchemaFrame.prefixed(1, data));
         }
     }

@@ -5,22 +5,20 @@ import jakarta.json.JsonException;
 import jakarta.json.JsonValue;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.JsonbConfig;
 import jakarta.json.bind.JsonbException;
 import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonGenerator;
+import jakarta.json.stream.JsonGeneratorFactory;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParserFactory;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.lang.System.Logger.Level;
-import java.lang.reflect.Field;
-import java.lang.reflect.Member;
-import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,125 +28,183 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Writes the keys and values that need no schema, and reads those that are JSON. JSON-B is created at its first use. An instance holds the classes
- * that it has seen, so it must not outlive their application. Thread-safe.
+ * Writes the keys and values that need no schema, and reads those that are JSON, with the application's mapper or with the built-in JSON-B. That is
+ * created at its first use. An instance holds the classes that it has seen, so it must not outlive their application. Thread-safe.
  */
 public final class CheckedJson implements AutoCloseable {
 
+    /** As a mapper, it chooses the built-in JSON-B, which then disregards Jackson's annotations. */
+    public static final String BUILT_IN = "builtin";
+    /** The names of {@code ObjectMapper} in Jackson 2 and 3. */
+    public static final List<String> OBJECT_MAPPERS = List.of("com.fasterxml.jackson.databind.ObjectMapper", "tools.jackson.databind.ObjectMapper");
+
+    static final String CHOICE = "Set jsonMapper=jackson to use the application's ObjectMapper, or jsonMapper=builtin to disregard the annotations";
+    static final String TREE_REMEDY = "Set jsonMapper=jackson, or use a JsonValue of JSON-P";
+
     /** A word that is not JSON. Kafka's serializers write a UUID or the name of a constant without quotes. */
     private static final Pattern WORD = Pattern.compile("(?!(null|true|false|-?\\d+)$)[\\p{L}\\d_-]+");
+    /** With this property, Yasson reads a pattern without a time of day as midnight, but no longer reads one with AM and PM. */
+    private static final String MIDNIGHT = "jsonb.zero-time-defaulting";
 
     private final Map<Class<?>, JsonClass> classes = new ConcurrentHashMap<>();
+    private final Map<Class<?>, JacksonMapping> annotations = new ConcurrentHashMap<>();
     private final Set<Class<?>> writable = ConcurrentHashMap.newKeySet();
-    private final ShapeCheck shapes = new ShapeCheck(this::mapping);
-    private volatile Binding binding;
+    /** By the value of {@link #MIDNIGHT}. */
+    private final Map<Boolean, Jsonb> bindings = new ConcurrentHashMap<>();
+    /** Null for the built-in JSON-B. */
+    private final ApplicationMapper mapper;
+    private final boolean chosen;
+    private final JsonMode mode;
+    private volatile Syntax syntax;
 
-    private record Binding(Jsonb jsonb, JsonParserFactory parsers) {
+    private record Syntax(JsonParserFactory parsers, JsonGeneratorFactory generators) {
     }
 
-    /** @throws IllegalArgumentException naming a class or field, also a nested one, that would be missing from the JSON */
-    public static void checkWritable(Type type) {
-        if (JsonClass.erase(type) != ByteBuffer.class) {
-            new TypeCheck(false).check(type);
+    /** For an application that has chosen neither a mapper nor a mode. */
+    public CheckedJson() {
+        this(null, JsonMode.NORMAL);
+    }
+
+    /**
+     * @param mapper a {@link Jsonb}, Jackson's {@code ObjectMapper}, {@link #BUILT_IN}, or null if the application has not chosen
+     * @throws IllegalArgumentException if it is something else, or does not support the mode
+     */
+    public CheckedJson(Object mapper, JsonMode mode) {
+        this.chosen = mapper != null;
+        this.mapper = chosen && !BUILT_IN.equals(mapper) ? ApplicationMapper.of(mapper) : null;
+        this.mode = mode;
+        if (this.mapper != null && mode == JsonMode.STRICT) {
+            throw new IllegalArgumentException("jsonMode=strict needs the built-in JSON-B. Configure the application's mapper to refuse unknown and"
+                    + " missing members instead, or set jsonMapper=builtin");
         }
     }
 
-    /** @throws IllegalArgumentException naming a class, also a nested one, that cannot be created, or a field that would stay empty */
+    /** @throws IllegalArgumentException naming a class or field, also a nested one, that the built-in JSON-B would leave out */
+    public static void checkWritable(Type type) {
+        if (JsonClass.erase(type) != ByteBuffer.class) {
+            check(new TypeCheck(false), type);
+        }
+    }
+
+    /** @throws IllegalArgumentException naming a class, also a nested one, that the built-in JSON-B cannot create, or a field that would stay empty */
     public static void checkReadable(Type type) {
-        new TypeCheck(true).check(type);
+        check(new TypeCheck(true), type);
+    }
+
+    private static void check(TypeCheck check, Type type) {
+        try {
+            check.check(type);
+        } catch (IllegalArgumentException e) {
+            if (JacksonMapping.findIn(type) == null || e.getMessage().endsWith(TREE_REMEDY)) {
+                throw e;
+            }
+            throw new IllegalArgumentException(e.getMessage() + ". To apply Jackson's annotations instead, set jsonMapper=jackson", e);
+        }
+    }
+
+    /** Whether the application's mapper decides which classes can be converted. */
+    public boolean hasOwnMapper() {
+        return mapper != null;
+    }
+
+    /** Returns the warning for a type that is written for Jackson, unless the application has chosen a mapper. */
+    public Optional<String> warning(Type type) {
+        return Optional.ofNullable(chosen ? null : JacksonMapping.findIn(type)).map(found -> found.getName() + " is written for Jackson, but JSON-B"
+                + " converts it, so a record that would lose or disclose data fails. " + (JacksonMapping.isTree(found) ? TREE_REMEDY : CHOICE));
     }
 
     /**
      * Returns bytes as they are, and text or JSON in UTF-8.
      *
-     * @throws IllegalArgumentException or {@link JsonbException} if data would be lost
+     * @param declared the type under which the application sends the object
+     * @throws IllegalArgumentException or an exception of the mapper if data would be lost
      */
-    public byte[] write(Object data) {
-        if (data instanceof byte[] bytes) {
+    public byte[] write(Object data, Type declared) {
+        Object content = data instanceof Optional<?> optional ? optional.orElse(null) : data;
+        if (content instanceof byte[] bytes) {
             return bytes;
         }
-        if (data instanceof ByteBuffer buffer) {
+        if (content instanceof ByteBuffer buffer) {
             byte[] bytes = new byte[buffer.remaining()];
             buffer.duplicate().get(bytes);
             return bytes;
         }
-        boolean plain = data instanceof CharSequence || data instanceof UUID || data instanceof Long || data instanceof Integer
-                || data instanceof JsonValue;
-        String text = plain ? data.toString() : toJson(data);
+        String text = data instanceof CharSequence || isPlain(data.getClass()) ? data.toString() : toText(data, declared);
         if (text.codePoints().anyMatch(each -> each >= Character.MIN_SURROGATE && each <= Character.MAX_SURROGATE)) {
             throw new IllegalArgumentException("The text has half of a surrogate pair, which UTF-8 cannot encode");
         }
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private String toJson(Object data) {
-        checkObjects(data);
-        String json = binding().jsonb().toJson(data);
+    /** These classes have the same text with every mapper. */
+    private static boolean isPlain(Class<?> type) {
+        return type == UUID.class || type == Long.class || type == Integer.class || JsonValue.class.isAssignableFrom(type);
+    }
+
+    private String toText(Object data, Type declared) {
+        String json = toJson(data, declared);
         String inner = data instanceof Enum && json.startsWith("\"") ? json.substring(1, json.length() - 1) : "";
         return WORD.matcher(inner).matches() ? inner : json;
     }
 
-    /**
-     * Checks the classes of an object and of all that it contains, which may differ from the declared ones.
-     *
-     * @throws IllegalArgumentException if data would be lost
-     */
-    public void checkObjects(Object data) {
-        checkObjects(data, Collections.newSetFromMap(new IdentityHashMap<>()));
+    /** Like {@link #write}, but the result is always JSON. */
+    public String toJson(Object data, Type declared) {
+        if (mapper != null) {
+            return mapper.writer().apply(data);
+        }
+        new ObjectCheck(this::mapping, this::jackson, this::checkWritableOnce).check(data, declared);
+        return jsonb(false).toJson(data);
     }
 
-    private void checkObjects(Object data, Set<Object> seen) {
-        if (data == null) {
-            return;
-        }
-        JsonClass mapping = mapping(data.getClass());
-        if (mapping.kind() == JsonClass.Kind.SCALAR || mapping.kind() == JsonClass.Kind.OPEN || !seen.add(data)) {
-            return;
-        }
-        if (!writable.contains(data.getClass())) {
-            checkWritable(data.getClass());
-            writable.add(data.getClass());
-        }
-        contents(data, mapping).forEach(each -> checkObjects(each, seen));
+    /** @throws IllegalArgumentException if JSON-B would lose or disclose data of an object that is written for Jackson */
+    public void checkJackson(Object data) {
+        new ObjectCheck(this::mapping, this::jackson, type -> { }).check(data, data.getClass());
     }
 
-    private static Collection<?> contents(Object data, JsonClass mapping) {
-        if (data instanceof Collection<?> collection) {
-            return collection;
-        }
-        if (data instanceof Map<?, ?> map) {
-            return map.values();
-        }
-        if (data instanceof Optional<?> optional) {
-            return optional.stream().toList();
-        }
-        return data instanceof Object[] array ? Arrays.asList(array) : mapping.writable().stream().map(member -> value(data, member)).toList();
-    }
-
-    /** Returns null for a property that cannot be read here. JSON-B reads it too, and reports its own failure. */
-    private static Object value(Object data, Member member) {
-        try {
-            return member instanceof Method getter ? getter.invoke(data) : ((Field) member).get(data);
-        } catch (ReflectiveOperationException e) {
-            return null;
+    private void checkWritableOnce(Class<?> type) {
+        if (!writable.contains(type)) {
+            checkWritable(type);
+            writable.add(type);
         }
     }
 
-    /** Returns a thread-safe function, which throws {@link JsonbException} if a text is not exactly one JSON value, or does not fit the type. */
+    /** Returns a function for one thread at a time. It throws if a text is not exactly one JSON value, or does not fit the type. */
     public Function<String, Object> reader(Type type) {
         Class<?> erased = JsonClass.erase(type);
         boolean mayLackQuotes = erased == UUID.class || erased.isEnum();
-        ExactJsonBinding exact = new ExactJsonBinding(binding().jsonb(), binding().parsers(), type);
-        return text -> {
-            String json = mayLackQuotes && WORD.matcher(text).matches() ? '"' + text + '"' : text;
-            shapes.check(parse(json), type);
-            return exact.apply(json);
+        Function<String, Object> reader = mapper == null || isPlain(erased) ? builtInReader(type) : ownReader(type, erased);
+        return text -> reader.apply(mayLackQuotes && WORD.matcher(text).matches() ? '"' + text + '"' : text);
+    }
+
+    private Function<String, Object> ownReader(Type type, Class<?> erased) {
+        Function<String, Object> reader = mapper.readers().apply(type);
+        boolean checked = mode == JsonMode.NORMAL && mapping(erased).kind() == JsonClass.Kind.BEAN;
+        return checked ? new EmptyResultCheck(erased, reader, mapper.writer(), this::parse) : reader;
+    }
+
+    private Function<String, Object> builtInReader(Type type) {
+        ExactJsonBinding exact = new ExactJsonBinding(jsonb(false), syntax().parsers(), type);
+        MemberCheck members = new MemberCheck(mode, this::jackson);
+        return json -> {
+            JsonValue value = parse(json);
+            ShapeCheck shape = new ShapeCheck(this::mapping, members);
+            shape.check(value, type);
+            ExactJsonBinding binding = shape.lacksTimeOfDay() ? new ExactJsonBinding(jsonb(true), syntax().parsers(), type) : exact;
+            return binding.apply(shape.hasCorrections() ? corrected(value, shape) : json);
         };
+    }
+
+    private String corrected(JsonValue value, ShapeCheck shape) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = syntax().generators().createGenerator(text)) {
+            shape.writeCorrected(value, out);
+        }
+        return text.toString();
     }
 
     /** Parsson detects the end of its input only after an array or an object. */
     private JsonValue parse(String text) {
-        try (JsonParser parser = binding().parsers().createParser(new StringReader("[" + text + "]"))) {
+        try (JsonParser parser = syntax().parsers().createParser(new StringReader("[" + text + "]"))) {
             parser.next();
             JsonArray values = parser.getArray();
             if (values.size() != 1 || parser.hasNext()) {
@@ -164,25 +220,33 @@ public final class CheckedJson implements AutoCloseable {
         return classes.computeIfAbsent(type, JsonClass::of);
     }
 
-    private Binding binding() {
-        if (binding == null) {
-            synchronized (this) {
-                if (binding == null) {
-                    binding = new Binding(JsonbBuilder.create(), JsonProvider.provider().createParserFactory(Map.of()));
-                }
-            }
-        }
-        return binding;
+    private JacksonMapping jackson(Class<?> type) {
+        return chosen ? JacksonMapping.NONE : annotations.computeIfAbsent(type, JacksonMapping::of);
     }
 
+    private Jsonb jsonb(boolean midnight) {
+        return bindings.computeIfAbsent(midnight,
+                absent -> JsonbBuilder.create(new JsonbConfig().withDeserializers(new Times.ZoneDeserializer()).setProperty(MIDNIGHT, midnight)));
+    }
+
+    /** Two threads may both create it, which is harmless. */
+    private Syntax syntax() {
+        if (syntax == null) {
+            JsonProvider provider = JsonProvider.provider();
+            syntax = new Syntax(provider.createParserFactory(Map.of()), provider.createGeneratorFactory(Map.of()));
+        }
+        return syntax;
+    }
+
+    /** Leaves the application's mapper open. */
     @Override
-    public synchronized void close() {
-        try {
-            if (binding != null) {
-                binding.jsonb().close();
+    public void close() {
+        for (Jsonb jsonb : bindings.values()) {
+            try {
+                jsonb.close();
+            } catch (Exception e) {
+                System.getLogger(CheckedJson.class.getName()).log(Level.WARNING, "JSON-B could not be closed, so its adapters may stay in memory", e);
             }
-        } catch (Exception e) {
-            System.getLogger(CheckedJson.class.getName()).log(Level.WARNING, "JSON-B could not be closed, so its adapters may not be destroyed", e);
         }
     }
 }

@@ -58,14 +58,16 @@ final class ExactJsonBinding implements Function<String, Object> {
         }
     }
 
-    private static Object invoke(Method method, Object target, Object... arguments) {
+    /** Throws what the method throws. A checked exception becomes the cause of a {@link JsonbException}. */
+    static Object invoke(Method method, Object target, Object... arguments) {
         try {
             return method.invoke(target, arguments);
         } catch (IllegalAccessException | InvocationTargetException e) {
-            if (e.getCause() instanceof Error error) {
+            Throwable cause = e instanceof InvocationTargetException ? e.getCause() : e;
+            if (cause instanceof Error error) {
                 throw error;
             }
-            throw e.getCause() instanceof RuntimeException failure ? failure : new JsonbException(e.toString(), e);
+            throw cause instanceof RuntimeException failure ? failure : new JsonbException(String.valueOf(cause.getMessage()), cause);
         }
     }
 }

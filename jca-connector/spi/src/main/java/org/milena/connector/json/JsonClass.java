@@ -1,8 +1,11 @@
 package org.milena.connector.json;
 
 import jakarta.json.JsonValue;
+import jakarta.json.bind.annotation.JsonbDateFormat;
 import jakarta.json.bind.annotation.JsonbProperty;
+import jakarta.json.bind.annotation.JsonbTypeInfo;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -33,6 +36,7 @@ import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,12 +52,14 @@ import java.util.stream.Stream;
 import javax.xml.datatype.XMLGregorianCalendar;
 
 /**
- * How JSON-B maps one class by default. Properties that an adapter, a serializer or {@code @JsonbTransient} customizes are left out.
+ * How JSON-B maps one class by default.
  *
- * @param readable the types of the properties that it sets, by their names in JSON
- * @param writable the getters and fields that it writes
+ * @param readable   the properties that it sets, by their names in JSON
+ * @param writable   the getters and fields that it writes, without those that an adapter, a serializer or {@code @JsonbTransient} customizes
+ * @param knownNames the names of the readable properties, of the derived ones that are only written, and of type ids
+ * @param hasState   false for a class whose instances are all alike
  */
-record JsonClass(Class<?> type, Kind kind, Map<String, Type> readable, List<Member> writable) {
+record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<Member> writable, Set<String> knownNames, boolean hasState) {
 
     private static final Set<String> CUSTOM = Set.of("JsonbVisibility", "JsonbTypeAdapter", "JsonbTypeSerializer", "JsonbTypeDeserializer",
             "JsonbTransient");
@@ -62,17 +68,40 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Type> readable, List<Memb
             Period.class, LocalDate.class, LocalTime.class, LocalDateTime.class, ZonedDateTime.class, OffsetDateTime.class, OffsetTime.class,
             ZoneId.class, YearMonth.class, MonthDay.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class);
 
-    /** OPEN takes any JSON, or has a mapping of its own. UNSUPPORTED is a class of the platform that JSON-B would mistake for a bean. */
-    enum Kind { SCALAR, SEQUENCE, MAP, OPTIONAL, BEAN, OPEN, UNSUPPORTED }
+    /**
+     * OPEN takes any JSON, or has a mapping of its own. JSON-B would mistake two kinds for a bean: TREE is Jackson's {@code JsonNode}, and UNSUPPORTED
+     * a class of the platform.
+     */
+    enum Kind { SCALAR, SEQUENCE, MAP, OPTIONAL, BEAN, OPEN, TREE, UNSUPPORTED }
+
+    /**
+     * @param custom      whether an adapter or a deserializer reads it
+     * @param dateFormat  null without one
+     * @param writtenName differs from the name that is read if only one of its accessors has {@code @JsonbProperty}
+     */
+    record Property(Type declared, boolean custom, JsonbDateFormat dateFormat, String writtenName) {
+
+        /** The type that the JSON must fit. */
+        Type type() {
+            return custom ? Object.class : declared;
+        }
+
+        boolean isOptional() {
+            return List.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class).contains(erase(declared));
+        }
+    }
 
     static JsonClass of(Class<?> type) {
         Kind kind = kind(type);
-        return kind == Kind.BEAN ? new JsonClass(type, kind, readable(type), writable(type)) : new JsonClass(type, kind, Map.of(), List.of());
+        if (kind != Kind.BEAN) {
+            return new JsonClass(type, kind, kind == Kind.OPEN ? visibleFields(type) : Map.of(), List.of(), Set.of(), false);
+        }
+        Map<String, Property> readable = readable(type);
+        return new JsonClass(type, kind, readable, writable(type), knownNames(type, readable), !readable.isEmpty() || !fields(type).isEmpty());
     }
 
     private static Kind kind(Class<?> type) {
-        if (type == Object.class || JsonValue.class.isAssignableFrom(type)
-                || isCustom(hierarchy(type).stream().flatMap(each -> Stream.of(each, each.getPackage())))) {
+        if (type == Object.class || JsonValue.class.isAssignableFrom(type) || isCustom(classesAndPackages(type))) {
             return Kind.OPEN;
         }
         if (type.isPrimitive() || SCALARS.stream().anyMatch(scalar -> scalar.isAssignableFrom(type))) {
@@ -87,35 +116,96 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Type> readable, List<Memb
         if (isPlatform(type)) {
             return type.isInterface() ? Kind.OPEN : Kind.UNSUPPORTED;
         }
-        return Kind.BEAN;
+        return JacksonMapping.isTree(type) ? Kind.TREE : Kind.BEAN;
     }
 
-    private static Map<String, Type> readable(Class<?> type) {
-        Map<String, Type> properties = new LinkedHashMap<>();
+    private static Map<String, Property> readable(Class<?> type) {
+        Map<String, Property> properties = new LinkedHashMap<>();
         Executable creator = creator(type);
-        for (Parameter parameter : creator == null ? new Parameter[0] : creator.getParameters()) {
-            add(properties, type, parameter.getName(), parameter, parameter.getParameterizedType());
+        for (int i = 0; creator != null && i < creator.getParameterCount(); i++) {
+            Parameter parameter = creator.getParameters()[i];
+            add(properties, type, parameterName(creator, i), parameter, parameter.getParameterizedType());
         }
         for (RecordComponent component : type.isRecord() && creator == null ? type.getRecordComponents() : new RecordComponent[0]) {
             add(properties, type, component.getName(), component.getAccessor(), component.getGenericType());
         }
         for (Method method : type.getMethods()) {
-            if (isAccessor(method, 1, "set")) {
+            if (isAccessor(method, 1, "set") || isSetterOfField(type, method)) {
                 add(properties, type, property(method), method, method.getGenericParameterTypes()[0]);
             }
         }
         Arrays.stream(type.getFields()).filter(field -> isData(field) && !Modifier.isFinal(field.getModifiers()))
+                .filter(field -> method(type, field.getName(), 1, "set") == null)
                 .forEach(field -> add(properties, type, field.getName(), field, field.getGenericType()));
         return properties;
     }
 
-    private static void add(Map<String, Type> properties, Class<?> owner, String name, AnnotatedElement element, Type type) {
-        List<AnnotatedElement> elements = Stream.concat(Stream.of(element), fields(owner).stream().filter(field -> field.getName().equals(name)))
-                .toList();
-        if (!isCustom(elements.stream()) && !isIgnored(owner, name)) {
-            properties.putIfAbsent(elements.stream().map(each -> each.getAnnotation(JsonbProperty.class)).filter(Objects::nonNull)
-                    .map(JsonbProperty::value).filter(value -> !value.isEmpty()).findFirst().orElse(name), type);
+    private static String parameterName(Executable creator, int index) {
+        return Arrays.stream(creator.getAnnotations()).filter(each -> each.annotationType().getSimpleName().equals("ConstructorProperties"))
+                .map(each -> (String[]) attribute(each, "value")).filter(names -> index < names.length).map(names -> names[index])
+                .findAny().orElse(creator.getParameters()[index].getName());
+    }
+
+    /** Such as {@code setxAxis}. */
+    private static boolean isSetterOfField(Class<?> type, Method method) {
+        return method.getParameterCount() == 1 && fields(type).stream().anyMatch(field -> method.getName().equals("set" + field.getName()));
+    }
+
+    /** A class with {@code @JsonbVisibility} usually maps its fields. Only the objects among them are followed, since they may contain times. */
+    private static Map<String, Property> visibleFields(Class<?> type) {
+        Map<String, Property> properties = new LinkedHashMap<>();
+        if (annotations(classesAndPackages(type)).filter(CUSTOM::contains).distinct().toList().equals(List.of("JsonbVisibility"))) {
+            fields(type).stream().filter(field -> !field.getType().isPrimitive())
+                    .forEach(field -> add(properties, type, field.getName(), field, field.getGenericType()));
         }
+        return properties;
+    }
+
+    private static void add(Map<String, Property> properties, Class<?> owner, String name, AnnotatedElement element, Type type) {
+        List<AnnotatedElement> elements = withField(owner, name, element);
+        boolean isTransient = annotations(elements.stream()).anyMatch("JsonbTransient"::equals)
+                || declaredFields(owner, name).anyMatch(field -> Modifier.isTransient(field.getModifiers()));
+        if (isTransient && !(element instanceof Parameter)) {
+            return;
+        }
+        JsonbDateFormat format = Stream.concat(elements.stream(), classesAndPackages(owner)).filter(Objects::nonNull)
+                .map(each -> each.getAnnotation(JsonbDateFormat.class)).filter(Objects::nonNull).findFirst().orElse(null);
+        String writtenName = jsonName(owner, name, method(owner, name, 0, "get", "is", ""));
+        properties.putIfAbsent(jsonName(owner, name, element),
+                new Property(type, isCustom(elements.stream()) || isIgnored(owner, name), format, writtenName));
+    }
+
+    /** @param element a parameter, an accessor or null */
+    private static List<AnnotatedElement> withField(Class<?> owner, String name, AnnotatedElement element) {
+        return Stream.concat(Stream.ofNullable(element), fields(owner).stream().filter(field -> field.getName().equals(name))).toList();
+    }
+
+    private static String jsonName(Class<?> owner, String name, AnnotatedElement element) {
+        return withField(owner, name, element).stream().map(each -> each.getAnnotation(JsonbProperty.class)).filter(Objects::nonNull)
+                .map(JsonbProperty::value).filter(value -> !value.isEmpty()).findFirst().orElse(name);
+    }
+
+    private static Set<String> knownNames(Class<?> type, Map<String, Property> readable) {
+        Set<String> names = new HashSet<>(readable.keySet());
+        names.addAll(typeKeys(type));
+        Stream<Member> getters = Arrays.stream(type.getMethods()).filter(each -> isAccessor(each, 0, "get|is")).map(Member.class::cast);
+        Stream.concat(getters, Arrays.stream(type.getFields()).filter(JsonClass::isData)).forEach(member -> {
+            String name = propertyName(member);
+            boolean derived = declaredFields(type, name).allMatch(field -> Modifier.isFinal(field.getModifiers()));
+            if (derived) {
+                names.add(jsonName(type, name, (AnnotatedElement) member));
+            }
+        });
+        return names;
+    }
+
+    /** The members by which JSON-B selects this class among the subtypes of another. */
+    static List<String> typeKeys(Class<?> type) {
+        return supertypes(type).map(each -> each.getAnnotation(JsonbTypeInfo.class)).filter(Objects::nonNull).map(JsonClass::typeKey).toList();
+    }
+
+    static String typeKey(JsonbTypeInfo subtypes) {
+        return subtypes.key().isEmpty() ? "@type" : subtypes.key();
     }
 
     private static List<Member> writable(Class<?> type) {
@@ -131,10 +221,13 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Type> readable, List<Memb
 
     /** Whether an annotation or a modifier takes the property out of the default mapping. */
     static boolean isIgnored(Class<?> type, String name) {
-        List<Field> named = hierarchy(type).stream().flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-                .filter(field -> field.getName().equals(name)).toList();
+        List<Field> named = declaredFields(type, name).toList();
         return named.stream().anyMatch(field -> !isData(field)) || isCustom(named.stream())
                 || isCustom(Stream.of(method(type, name, 0, "get", "is", ""), method(type, name, 1, "set")));
+    }
+
+    private static Stream<Field> declaredFields(Class<?> type, String name) {
+        return hierarchy(type).stream().flatMap(each -> Arrays.stream(each.getDeclaredFields())).filter(field -> field.getName().equals(name));
     }
 
     /** Returns the annotated constructor or factory method, or null. */
@@ -156,6 +249,31 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Type> readable, List<Memb
     static boolean isAccessor(Method method, int parameters, String prefixes) {
         return method.getParameterCount() == parameters && method.getDeclaringClass() != Object.class && !method.isBridge()
                 && !Modifier.isStatic(method.getModifiers()) && method.getName().matches("(" + prefixes + ")\\p{Lu}.*");
+    }
+
+    /** The name in Java. Yasson keeps the prefix of a record's method. */
+    static String propertyName(Member member) {
+        boolean hasPrefix = member instanceof Method && !member.getDeclaringClass().isRecord() && member.getName().matches("(get|set|is)\\p{Lu}.*");
+        return hasPrefix ? property((Method) member) : member.getName();
+    }
+
+    /** Returns null for a property that cannot be read here. JSON-B reads it too, and reports its own failure. */
+    static Object value(Object data, Member member) {
+        try {
+            ((AccessibleObject) member).trySetAccessible();
+            return member instanceof Method getter ? getter.invoke(data) : ((Field) member).get(data);
+        } catch (ReflectiveOperationException e) {
+            return null;
+        }
+    }
+
+    /** Returns null if the annotation has no such attribute. */
+    static Object attribute(Annotation annotation, String name) {
+        try {
+            return annotation.annotationType().getMethod(name).invoke(annotation);
+        } catch (ReflectiveOperationException e) {
+            return null;
+        }
     }
 
     private static String property(Method accessor) {
@@ -184,7 +302,17 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Type> readable, List<Memb
         return Stream.<Class<?>>iterate(type, each -> each != null && !isPlatform(each), Class::getSuperclass).toList();
     }
 
-    private static boolean isPlatform(Class<?> type) {
+    private static Stream<AnnotatedElement> classesAndPackages(Class<?> type) {
+        return hierarchy(type).stream().flatMap(each -> Stream.of(each, each.getPackage()));
+    }
+
+    /** The class itself, its superclasses and all of their interfaces. */
+    static Stream<Class<?>> supertypes(Class<?> type) {
+        Stream<Class<?>> parents = Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()));
+        return Stream.concat(Stream.of(type), parents.flatMap(JsonClass::supertypes)).distinct();
+    }
+
+    static boolean isPlatform(Class<?> type) {
         return Stream.of("java.", "javax.", "jakarta.").anyMatch(type.getName()::startsWith);
     }
 

@@ -7,16 +7,27 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonStructure;
 import jakarta.json.JsonValue;
 import jakarta.json.bind.JsonbException;
+import jakarta.json.bind.annotation.JsonbDateFormat;
+import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbSubtype;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
+import jakarta.json.stream.JsonGenerator;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.temporal.Temporal;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -24,11 +35,18 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Refuses JSON that does not fit its type. Yasson would read one element of an array as the object, "yes" as false, and 12.5 as 12. Thread-safe.
- *
- * @param classes returns the mapping of a class
+ * Refuses one JSON value if it does not fit its type. Yasson would read one element of an array as the object, "yes" as false, and 12.5 as 12.
+ * It also collects the {@link Times} that need a correction.
  */
-record ShapeCheck(Function<Class<?>, JsonClass> classes) {
+final class ShapeCheck {
+
+    private static final String MAPPER_HINT = ". If Jackson or Spring has written it, set jsonMapper=jackson";
+
+    private final Function<Class<?>, JsonClass> classes;
+    private final MemberCheck members;
+    /** By the identity of a JSON string, or of a member's name. */
+    private final Map<Object, String> corrections = new IdentityHashMap<>(0);
+    private boolean lacksTimeOfDay;
 
     /** A type, and what the type variables in it stand for. */
     private record Bound(Type type, Map<Type, Bound> variables) {
@@ -42,6 +60,12 @@ record ShapeCheck(Function<Class<?>, JsonClass> classes) {
         Bound lastArgument() {
             Type[] arguments = type instanceof ParameterizedType generic ? generic.getActualTypeArguments() : new Type[] {Object.class};
             return with(arguments[arguments.length - 1]);
+        }
+
+        /** The key of a map. */
+        Bound keyArgument() {
+            Type[] arguments = type instanceof ParameterizedType generic ? generic.getActualTypeArguments() : new Type[0];
+            return with(arguments.length == 2 ? arguments[0] : Object.class);
         }
 
         /** For the properties of this type. */
@@ -62,12 +86,48 @@ record ShapeCheck(Function<Class<?>, JsonClass> classes) {
         }
     }
 
-    /** @throws JsonbException naming the property that does not fit */
-    void check(JsonValue value, Type type) {
-        check(value, new Bound(type, Map.of()), "the value");
+    /** @param dateFormat null without one */
+    private record Place(String name, JsonbDateFormat dateFormat) {
     }
 
-    private void check(JsonValue value, Bound bound, String place) {
+    /** @param classes returns the mapping of a class */
+    ShapeCheck(Function<Class<?>, JsonClass> classes, MemberCheck members) {
+        this.classes = classes;
+        this.members = members;
+    }
+
+    /** @throws JsonbException naming the property that does not fit */
+    void check(JsonValue value, Type type) {
+        check(value, new Bound(type, Map.of()), new Place("the value", null));
+    }
+
+    boolean hasCorrections() {
+        return !corrections.isEmpty();
+    }
+
+    /** Whether the value has a day where its class needs an instant. */
+    boolean lacksTimeOfDay() {
+        return lacksTimeOfDay;
+    }
+
+    /** Writes the value that has been checked, with its corrections. */
+    void writeCorrected(JsonValue value, JsonGenerator out) {
+        if (value instanceof JsonObject object) {
+            out.writeStartObject();
+            object.forEach((name, member) -> writeCorrected(member, out.writeKey(corrections.getOrDefault(name, name))));
+            out.writeEnd();
+        } else if (value instanceof JsonArray array) {
+            out.writeStartArray();
+            array.forEach(element -> writeCorrected(element, out));
+            out.writeEnd();
+        } else if (corrections.containsKey(value)) {
+            out.write(corrections.get(value));
+        } else {
+            out.write(value);
+        }
+    }
+
+    private void check(JsonValue value, Bound bound, Place place) {
         Class<?> type = JsonClass.erase(bound.type());
         if (value.getValueType() == JsonValue.ValueType.NULL) {
             require(!type.isPrimitive(), value, type, place);
@@ -75,7 +135,10 @@ record ShapeCheck(Function<Class<?>, JsonClass> classes) {
         }
         JsonClass mapping = classes.apply(type);
         switch (bound.type() instanceof GenericArrayType ? JsonClass.Kind.SEQUENCE : mapping.kind()) {
-            case SCALAR -> require(fits(value, MethodType.methodType(type).wrap().returnType()), value, type, place);
+            case SCALAR -> {
+                require(fits(value, MethodType.methodType(type).wrap().returnType(), place), value, type, place);
+                checkText(value, value instanceof JsonString string ? string.getString() : value.toString(), type, place);
+            }
             case OPTIONAL -> check(value, bound.lastArgument(), place);
             case SEQUENCE -> {
                 require(value instanceof JsonArray, value, type, place);
@@ -83,42 +146,100 @@ record ShapeCheck(Function<Class<?>, JsonClass> classes) {
                         : type.isArray() ? bound.with(type.getComponentType()) : bound.lastArgument();
                 value.asJsonArray().forEach(each -> check(each, element, place));
             }
-            case MAP -> {
-                if (!(value instanceof JsonArray)) { // Yasson writes a map with complex keys as an array of entries
-                    require(value instanceof JsonObject, value, type, place);
-                    value.asJsonObject().values().forEach(each -> check(each, bound.lastArgument(), place));
-                } else {
-                    require(value.asJsonArray().stream().allMatch(each -> each instanceof JsonObject entry && entry.containsKey("key")), value, type,
-                            place);
-                }
-            }
+            case MAP -> checkMap(value, bound, place);
             case BEAN -> {
                 require(value instanceof JsonObject, value, type, place);
                 checkBean(value.asJsonObject(), bound, mapping);
             }
-            default -> require(!JsonValue.class.isAssignableFrom(type) || type.isInstance(value), value, type, place);
+            case TREE -> throw new JsonbException("JSON-B cannot read " + place.name() + " as Jackson's " + type.getSimpleName() + ". "
+                    + CheckedJson.TREE_REMEDY);
+            default -> {
+                require(!JsonValue.class.isAssignableFrom(type) || type.isInstance(value), value, type, place);
+                if (value instanceof JsonObject object) {
+                    checkProperties(object, bound, mapping);
+                }
+            }
         }
+    }
+
+    /** @param source the JSON value, or the name of a member that is the key of a map */
+    private void checkText(Object source, String text, Class<?> type, Place place) {
+        if (type.isEnum()) {
+            checkConstant(text, type, place);
+            return;
+        }
+        String corrected = Times.corrected(text, type, place.dateFormat());
+        if (corrected != null) {
+            corrections.put(source, corrected);
+        }
+        lacksTimeOfDay |= Times.lacksTimeOfDay(text, type, place.dateFormat());
+    }
+
+    private static void checkConstant(String text, Class<?> type, Place place) {
+        for (Object constant : type.getEnumConstants()) {
+            if (((Enum<?>) constant).name().equals(text)) {
+                return;
+            }
+        }
+        List<Field> constants = Arrays.stream(type.getFields()).filter(Field::isEnumConstant).toList();
+        boolean renamed = constants.stream().map(each -> each.getAnnotation(JsonbProperty.class)) // for the versions of JSON-B that apply it
+                .anyMatch(name -> name != null && name.value().equals(text));
+        if (!renamed) {
+            throw new JsonbException("The JSON does not fit: " + place.name() + " is \"" + text + "\", which is no constant of " + type.getName()
+                    + ". It has " + MemberCheck.list(constants.stream().map(Field::getName).toList())
+                    + (JacksonMapping.findIn(type) == null ? "" : MAPPER_HINT));
+        }
+    }
+
+    private void checkMap(JsonValue value, Bound bound, Place place) {
+        Class<?> type = JsonClass.erase(bound.type());
+        if (value instanceof JsonArray entries) { // Yasson writes a map with complex keys as an array of entries
+            require(entries.stream().allMatch(each -> each instanceof JsonObject entry && entry.containsKey("key")), value, type, place);
+            for (JsonObject entry : entries.getValuesAs(JsonObject.class)) {
+                check(entry.get("key"), bound.keyArgument(), place);
+                check(entry.getOrDefault("value", JsonValue.NULL), bound.lastArgument(), place);
+            }
+            return;
+        }
+        require(value instanceof JsonObject, value, type, place);
+        Class<?> keyType = JsonClass.erase(bound.keyArgument().type());
+        value.asJsonObject().forEach((key, each) -> {
+            if (classes.apply(keyType).kind() == JsonClass.Kind.SCALAR) {
+                checkText(key, key, keyType, new Place("a key of " + place.name(), null));
+            }
+            check(each, bound.lastArgument(), place);
+        });
     }
 
     private void checkBean(JsonObject object, Bound bound, JsonClass mapping) {
         JsonbTypeInfo subtypes = mapping.type().getAnnotation(JsonbTypeInfo.class);
         for (JsonbSubtype subtype : subtypes == null ? new JsonbSubtype[0] : subtypes.value()) {
             if (subtype.type() != mapping.type() && mapping.type().isAssignableFrom(subtype.type())
-                    && subtype.alias().equals(object.getString(subtypes.key().isEmpty() ? "@type" : subtypes.key(), null))) {
+                    && subtype.alias().equals(object.getString(JsonClass.typeKey(subtypes), null))) {
                 checkBean(object, bound.with(subtype.type()), classes.apply(subtype.type()));
                 return;
             }
         }
-        Bound members = bound.members();
+        if (mapping.kind() == JsonClass.Kind.BEAN) { // a subtype may have a mapping of its own
+            members.check(object, mapping);
+        }
+        checkProperties(object, bound, mapping);
+    }
+
+    private void checkProperties(JsonObject object, Bound bound, JsonClass mapping) {
+        if (mapping.readable().isEmpty()) {
+            return;
+        }
+        Bound own = bound.members();
         object.forEach((name, value) -> {
-            Type property = mapping.readable().get(name);
+            JsonClass.Property property = mapping.readable().get(name);
             if (property != null) {
-                check(value, members.with(property), name);
+                check(value, own.with(property.type()), new Place(name, property.dateFormat()));
             }
         });
     }
 
-    private static boolean fits(JsonValue value, Class<?> type) {
+    private static boolean fits(JsonValue value, Class<?> type, Place place) {
         String text = value instanceof JsonString string ? string.getString() : null;
         if (value instanceof JsonStructure) {
             return false;
@@ -129,7 +250,15 @@ record ShapeCheck(Function<Class<?>, JsonClass> classes) {
         if (type == Character.class) {
             return text != null && text.length() == 1;
         }
+        if (value instanceof JsonNumber && isTime(type)) {
+            return place.dateFormat() != null;
+        }
         return !(value instanceof JsonNumber number) || holds(type, number.bigDecimalValue());
+    }
+
+    private static boolean isTime(Class<?> type) {
+        return Temporal.class.isAssignableFrom(type) || Date.class.isAssignableFrom(type) || Calendar.class.isAssignableFrom(type)
+                || type == Duration.class;
     }
 
     private static boolean holds(Class<?> type, BigDecimal number) {
@@ -145,10 +274,11 @@ record ShapeCheck(Function<Class<?>, JsonClass> classes) {
         }
     }
 
-    private static void require(boolean fits, JsonValue value, Class<?> type, String place) {
+    private static void require(boolean fits, JsonValue value, Class<?> type, Place place) {
         if (!fits) {
             String found = value instanceof JsonStructure ? "an " + value.getValueType().name().toLowerCase(Locale.ROOT) : value.toString();
-            throw new JsonbException("The JSON does not fit: " + place + " is " + found + ", which a " + type.getSimpleName() + " cannot hold");
+            throw new JsonbException("The JSON does not fit: " + place.name() + " is " + found + ", which a " + type.getSimpleName() + " cannot hold"
+                    + (isTime(type) || type == byte[].class ? MAPPER_HINT : ""));
         }
     }
 }

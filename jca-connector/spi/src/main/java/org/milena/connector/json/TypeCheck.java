@@ -41,6 +41,8 @@ final class TypeCheck {
             check(erased.getComponentType());
         } else if (mapping.kind() == JsonClass.Kind.UNSUPPORTED) {
             throw new IllegalArgumentException("JSON-B has no mapping for " + erased.getName() + ". Use a String, or add a @JsonbTypeAdapter");
+        } else if (mapping.kind() == JsonClass.Kind.TREE && reading) {
+            throw new IllegalArgumentException("JSON-B cannot create Jackson's " + erased.getSimpleName() + ". " + CheckedJson.TREE_REMEDY);
         } else if (mapping.kind() == JsonClass.Kind.BEAN && visited.add(erased)) {
             checkBean(mapping);
         }
@@ -68,7 +70,7 @@ final class TypeCheck {
             checkFields(type);
         }
         if (reading) {
-            bean.readable().values().forEach(this::check);
+            bean.readable().values().forEach(property -> check(property.type()));
         } else {
             bean.writable().forEach(each -> check(each instanceof Method getter ? getter.getGenericReturnType() : ((Field) each).getGenericType()));
         }
@@ -83,7 +85,7 @@ final class TypeCheck {
         if (type.isRecord() && type.getDeclaredConstructors().length > 1) {
             throw new IllegalArgumentException(refusal + ", which has several constructors. Mark the canonical one @JsonbCreator");
         }
-        if (type.isRecord() && bean.readable().values().stream().anyMatch(TypeVariable.class::isInstance)) {
+        if (type.isRecord() && bean.readable().values().stream().anyMatch(property -> property.type() instanceof TypeVariable)) {
             throw new IllegalArgumentException(refusal + ", which has a component of a type variable. Use a class with setters, or a concrete type");
         }
     }

@@ -1,0 +1,111 @@
+package org.milena.connector.json;
+
+import jakarta.json.bind.JsonbException;
+import jakarta.json.bind.annotation.JsonbDateFormat;
+import jakarta.json.bind.serializer.DeserializationContext;
+import jakarta.json.bind.serializer.JsonbDeserializer;
+import jakarta.json.stream.JsonParser;
+import java.lang.reflect.Type;
+import java.sql.Timestamp;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.Locale;
+import java.util.SimpleTimeZone;
+import java.util.TimeZone;
+import java.util.regex.Pattern;
+import javax.xml.datatype.XMLGregorianCalendar;
+
+/**
+ * Rewrites the times that Yasson would misread or refuse as others that mean the same. A deserializer for these classes would be simpler, but would
+ * override their {@code @JsonbDateFormat}.
+ */
+final class Times {
+
+    private static final Pattern DAY = Pattern.compile("\\d{4}-\\d\\d-\\d\\dZ?");
+
+    /** Yasson reads a zone as its current offset without daylight saving time, and refuses the short IDs that it writes. */
+    static final class ZoneDeserializer implements JsonbDeserializer<TimeZone> {
+
+        @Override
+        public TimeZone deserialize(JsonParser parser, DeserializationContext context, Type type) {
+            String id = parser.getString();
+            TimeZone zone = TimeZone.getTimeZone(id);
+            try {
+                zone = zone.getID().equals(id) ? zone : TimeZone.getTimeZone(ZoneId.of(id).normalized());
+            } catch (DateTimeException e) {
+                throw new JsonbException("There is no time zone " + id, e);
+            }
+            return type == SimpleTimeZone.class ? new SimpleTimeZone(zone.getOffset(System.currentTimeMillis()), zone.getID()) : zone;
+        }
+    }
+
+    private Times() {
+    }
+
+    /**
+     * Returns the text that Yasson must get instead, or null.
+     *
+     * @param format that of the property, or null
+     */
+    static String corrected(String text, Class<?> type, JsonbDateFormat format) {
+        if (type == Date.class) {
+            return formatter(format) == null && DAY.matcher(text).matches() ? startOfDay(text) : null;
+        }
+        if (type != Timestamp.class && type != XMLGregorianCalendar.class && !Calendar.class.isAssignableFrom(type)) {
+            return null;
+        }
+        DateTimeFormatter own = formatter(format);
+        String corrected = own == null ? null : keepInstant(text, type, own);
+        return corrected != null ? corrected : keepInstant(text, type, DateTimeFormatter.ISO_DATE_TIME);
+    }
+
+    /** Yasson writes a {@code java.sql.Date} in a {@code Date} property as its day. Such a date is midnight in the JVM's zone. */
+    private static String startOfDay(String text) {
+        try {
+            return Instant.ofEpochMilli(java.sql.Date.valueOf(LocalDate.parse(text, DateTimeFormatter.ISO_DATE)).getTime()).toString();
+        } catch (DateTimeException invalid) {
+            return null; // Yasson reports it
+        }
+    }
+
+    /** Yasson ignores the offset: it takes a timestamp's local time for UTC, and a calendar's repeated hour for the first one. */
+    private static String keepInstant(String text, Class<?> type, DateTimeFormatter formatter) {
+        try {
+            ZonedDateTime time = ZonedDateTime.parse(text, formatter);
+            boolean isTimestamp = type == Timestamp.class;
+            ZonedDateTime misread = time.toLocalDateTime().atZone(isTimestamp ? ZoneOffset.UTC : time.getZone());
+            return misread.isEqual(time) ? null : formatter.format(time.withZoneSameInstant(isTimestamp ? ZoneOffset.UTC : time.getOffset()));
+        } catch (DateTimeException withoutZone) {
+            return null;
+        }
+    }
+
+    /** Whether the class needs a time of day that the property's format does not write. */
+    static boolean lacksTimeOfDay(String text, Class<?> type, JsonbDateFormat format) {
+        DateTimeFormatter formatter = type == Date.class || type == Instant.class || type == Timestamp.class ? formatter(format) : null;
+        try {
+            TemporalAccessor parsed = formatter == null ? null : formatter.parse(text);
+            return parsed != null && !parsed.isSupported(ChronoField.HOUR_OF_DAY) && !parsed.isSupported(ChronoField.HOUR_OF_AMPM);
+        } catch (DateTimeException invalid) {
+            return false;
+        }
+    }
+
+    /** Returns null unless the format has a pattern. */
+    private static DateTimeFormatter formatter(JsonbDateFormat format) {
+        if (format == null || format.value().equals(JsonbDateFormat.DEFAULT_FORMAT) || format.value().equals(JsonbDateFormat.TIME_IN_MILLIS)) {
+            return null;
+        }
+        boolean hasLocale = !format.locale().equals(JsonbDateFormat.DEFAULT_LOCALE);
+        return DateTimeFormatter.ofPattern(format.value(), hasLocale ? Locale.forLanguageTag(format.locale()) : Locale.getDefault());
+    }
+}

@@ -40,6 +40,22 @@ class ApplicationConfigTest implements ConfigValues {
     }
 
     @Test
+    void theApplicationsMapperAppliesWhereNoneIsChosen() {
+        values.put("milena.connector.json.mapper", "jackson");
+        RecordActivationSpec bean = new RecordActivationSpec();
+        System.setProperty("milena.connector.json.mapper", "jsonb");
+        try {
+            ListenerConfig.override(bean, getClass());
+        } finally {
+            System.clearProperty("milena.connector.json.mapper");
+        }
+
+        assertThat(bean.getJsonMapper()).isEqualTo("jsonb");
+        assertThat(configure(Map.of()).getJsonMapper()).isEqualTo("jackson");
+        assertThat(configure(Map.of("jsonMapper", "builtin")).getJsonMapper()).isEqualTo("builtin");
+    }
+
+    @Test
     void theConfigWinsWhicheverNameItUses() {
         values.putAll(Map.of("milena.connector.listener.Orders.paid.groupId", "staging", "milena.connector.listener.Orders.paid.topicPattern", "p.*",
                 "milena.connector.listener.Orders.paid.queue", "TRUE", "milena.connector.listener.Orders.paid.late.group", "of another listener"));

@@ -1,6 +1,7 @@
 package org.milena.connector.ra;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.connector.ra.Payloads.json;
 import static org.milena.connector.ra.Payloads.read;
 import static org.milena.connector.ra.Payloads.write;
@@ -18,7 +19,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.SimpleTimeZone;
 import java.util.TimeZone;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -81,7 +83,13 @@ public class JsonRoundTripTest {
     /** The other supported types. */
     public record Mixed(boolean flag, char letter, byte tiny, short small, int medium, long large, float single, double precise, byte[] bytes,
                         int[][] matrix, char[] letters, Timestamp[] times, Optional<Instant> maybe, Optional<Key> maybeKey,
-                        Map<Status, List<Date>> byStatus, Map<Integer, UUID> byNumber, Map<LocalDate, Calendar> byDay, Map<UUID, TimeZone> byId) {
+                        Map<Status, List<Date>> byStatus, Map<Integer, UUID> byNumber, Map<LocalDate, Calendar> byDay, Map<UUID, TimeZone> byId,
+                        Map<ZoneId, Boolean> byZone, Map<Date, Long> byDate, Map<Timestamp, Byte> byTime, Map<Calendar, Short> byCalendar,
+                        Map<BigDecimal, Float> byPrice, Map<Character, URI> byLetter, Map<Duration, Period> byDuration) {
+    }
+
+    /** Yasson writes such a key in a form that it cannot read. */
+    public record Offices(Map<TimeZone, String> byZone) {
     }
 
     /** Has times in the default format and in its own. */
@@ -104,6 +112,11 @@ public class JsonRoundTripTest {
     }
 
     private record Generic(Type getRawType, Type getOwnerType, Type[] getActualTypeArguments) implements ParameterizedType {
+
+        @Override
+        public String toString() {
+            return getRawType.getTypeName() + List.of(getActualTypeArguments);
+        }
     }
 
     static {
@@ -121,7 +134,6 @@ public class JsonRoundTripTest {
         SCALARS.put(Status.class, random -> Status.values()[random.nextInt(Status.values().length)]);
         SCALARS.put(UUID.class, random -> new UUID(random.nextLong(), random.nextLong()));
         SCALARS.put(URI.class, random -> URI.create("urn:order:" + random.nextInt()));
-        SCALARS.put(Path.class, random -> Path.of("orders", "n" + random.nextInt()));
         SCALARS.put(OptionalInt.class, random -> OptionalInt.of(random.nextInt()));
         SCALARS.put(OptionalLong.class, random -> OptionalLong.of(random.nextLong()));
         SCALARS.put(OptionalDouble.class, random -> OptionalDouble.of(random.nextDouble()));
@@ -131,6 +143,7 @@ public class JsonRoundTripTest {
         SCALARS.put(ZoneId.class, random -> time(random).getZone());
         SCALARS.put(ZoneOffset.class, random -> time(random).getOffset());
         SCALARS.put(TimeZone.class, random -> random.nextBoolean() ? TimeZone.getTimeZone("PST") : TimeZone.getTimeZone(time(random).getZone()));
+        SCALARS.put(SimpleTimeZone.class, random -> new SimpleTimeZone(9 * 3_600_000, "Asia/Seoul"));
         SCALARS.put(ZonedDateTime.class, JsonRoundTripTest::time);
         SCALARS.put(Instant.class, random -> time(random).toInstant());
         SCALARS.put(OffsetDateTime.class, random -> time(random).toOffsetDateTime());
@@ -176,12 +189,20 @@ public class JsonRoundTripTest {
             }
             Map<Type, Deserialization> listeners = new LinkedHashMap<>();
             types.forEach(type -> listeners.put(type, Payloads.listener(type)));
-            Seeds.forEach(20, 1000, random -> listeners.forEach((type, listener) -> {
-                Object value = generate(type, random);
-                byte[] written = writer.write("t", null, value, List.of()).value();
-                assertThat(meaning(read(listener, written, List.of()))).as(() -> new String(written, StandardCharsets.UTF_8))
-                        .isEqualTo(meaning(value));
-            }));
+            Seeds.forEach(20, 1000, random -> {
+                Map<String, String> failures = new TreeMap<>();
+                listeners.forEach((type, listener) -> {
+                    Object value = generate(type, random);
+                    try {
+                        byte[] written = writer.write("t", null, value, List.of()).value();
+                        assertThat(meaning(read(listener, written, List.of()))).as(() -> new String(written, StandardCharsets.UTF_8))
+                                .isEqualTo(meaning(value));
+                    } catch (AssertionError | RuntimeException e) {
+                        failures.put(type.getTypeName(), DeadLetters.message(e));
+                    }
+                });
+                assertThat(failures).isEmpty();
+            });
             listeners.values().forEach(Deserialization::close);
         }
     }
@@ -259,7 +280,7 @@ public class JsonRoundTripTest {
         }
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> entries = new LinkedHashMap<>();
-            map.forEach((key, each) -> entries.put(key, meaning(each)));
+            map.forEach((key, each) -> entries.put(meaning(key), meaning(each)));
             return entries;
         }
         if (value instanceof Mixed) {
@@ -273,6 +294,14 @@ public class JsonRoundTripTest {
             return component.getAccessor().invoke(value);
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void whatCouldNotBeReadIsNotWritten() {
+        for (Object value : List.of(new Offices(Map.of(TimeZone.getDefault(), "here")), Double.NaN, List.of(Float.POSITIVE_INFINITY),
+                List.of(new java.sql.Time(0)))) {
+            assertThatThrownBy(() -> write(value)).as("%s", value).hasMessageStartingWith("The value cannot be serialized");
         }
     }
 
@@ -293,5 +322,6 @@ public class JsonRoundTripTest {
 
         assertThat(json(List.<Date>of(java.sql.Date.valueOf("2026-12-31")))).isEqualTo("[\"2026-12-31Z\"]");
         assertThat(((Times) read(Times.class, write(times))).day).isEqualTo(times.day);
+        assertThat(read(TimeZone.class, "null")).isNull();
     }
 }

@@ -11,6 +11,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbConfig;
 import jakarta.json.bind.config.PropertyNamingStrategy;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -25,6 +28,7 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +36,7 @@ import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordHeader;
 import org.milena.connector.json.CheckedJson;
 import org.milena.connector.json.JsonMode;
+import org.slf4j.Logger;
 import org.springframework.kafka.support.JacksonMapperUtils;
 import org.springframework.kafka.support.JacksonUtils;
 import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
@@ -138,6 +143,23 @@ public class SpringPayloadsTest {
 
         assertThat(json.write(new Order("o-1", 2), Order.class)).asString().isEqualTo("{\"id\":\"o-1\",\"item_count\":2}");
         assertThat(json.reader(JsonPayloadsTest.Line.class).apply("{\"quantity\":2}")).isEqualTo(new JsonPayloadsTest.Line(2));
+    }
+
+    @Test
+    void aSerializerMayComeWithTheApplicationsOwnKafka() throws IOException {
+        URL[] jars = Stream.of(Serializer.class, Logger.class).map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                .toArray(URL[]::new);
+        try (URLClassLoader application = new URLClassLoader(jars, ClassLoader.getPlatformClassLoader())) {
+            SenderProperties properties = new SenderProperties("own", application);
+            properties.setValueSerializer(StringSerializer.class.getName());
+            properties.setValueSerializerConfig("value.serializer.encoding=UTF-16BE");
+            try (ObjectWriter writer = new ObjectWriter(properties, String.class)) {
+                OutboundRecord sent = writer.write("t", null, "a", List.of(Map.entry("source", new byte[] {1})));
+
+                assertThat(sent.value()).containsExactly(0, 'a');
+                assertThat(sent.headers()).extracting(RecordHeader::key).containsExactly("source");
+            }
+        }
     }
 
     @Test

@@ -43,19 +43,28 @@ public final class CheckedJson implements AutoCloseable {
 
     /** A word that is not JSON. Kafka's serializers write a UUID or the name of a constant without quotes. */
     private static final Pattern WORD = Pattern.compile("(?!(null|true|false|-?\\d+)$)[\\p{L}\\d_-]+");
-    /** With this property, Yasson reads a pattern without a time of day as midnight, but no longer reads one with AM and PM. */
-    private static final String MIDNIGHT = "jsonb.zero-time-defaulting";
 
     private final Map<Class<?>, JsonClass> classes = new ConcurrentHashMap<>();
     private final Map<Class<?>, JacksonMapping> annotations = new ConcurrentHashMap<>();
     private final Set<Class<?>> writable = ConcurrentHashMap.newKeySet();
-    /** By the value of {@link #MIDNIGHT}. */
-    private final Map<Boolean, Jsonb> bindings = new ConcurrentHashMap<>();
+    private final Map<Purpose, Jsonb> bindings = new ConcurrentHashMap<>();
     /** Null for the built-in JSON-B. */
     private final ApplicationMapper mapper;
     private final boolean chosen;
     private final JsonMode mode;
     private volatile Syntax syntax;
+
+    /** The configurations of the built-in JSON-B. */
+    private enum Purpose {
+        WRITING, READING,
+        /** Yasson then reads a pattern without a time of day as midnight, but no longer reads one with AM and PM. */
+        READING_DAYS;
+
+        JsonbConfig config() {
+            return this == WRITING ? new JsonbConfig() : new JsonbConfig().withAdapters(new Times.ZoneAdapter(), new Times.SimpleZoneAdapter())
+                    .setProperty("jsonb.zero-time-defaulting", this == READING_DAYS);
+        }
+    }
 
     private record Syntax(JsonParserFactory parsers, JsonGeneratorFactory generators) {
     }
@@ -153,7 +162,7 @@ public final class CheckedJson implements AutoCloseable {
             return mapper.writer().apply(data);
         }
         new ObjectCheck(this::mapping, this::jackson, this::checkWritableOnce).check(data, declared);
-        return jsonb(false).toJson(data);
+        return jsonb(Purpose.WRITING).toJson(data);
     }
 
     /** @throws IllegalArgumentException if JSON-B would lose or disclose data of an object that is written for Jackson */
@@ -183,13 +192,13 @@ public final class CheckedJson implements AutoCloseable {
     }
 
     private Function<String, Object> builtInReader(Type type) {
-        ExactJsonBinding exact = new ExactJsonBinding(jsonb(false), syntax().parsers(), type);
+        ExactJsonBinding exact = new ExactJsonBinding(jsonb(Purpose.READING), syntax().parsers(), type);
         MemberCheck members = new MemberCheck(mode, this::jackson);
         return json -> {
             JsonValue value = parse(json);
             ShapeCheck shape = new ShapeCheck(this::mapping, members);
             shape.check(value, type);
-            ExactJsonBinding binding = shape.lacksTimeOfDay() ? new ExactJsonBinding(jsonb(true), syntax().parsers(), type) : exact;
+            ExactJsonBinding binding = shape.lacksTimeOfDay() ? new ExactJsonBinding(jsonb(Purpose.READING_DAYS), syntax().parsers(), type) : exact;
             return binding.apply(shape.hasCorrections() ? corrected(value, shape) : json);
         };
     }
@@ -224,9 +233,8 @@ public final class CheckedJson implements AutoCloseable {
         return chosen ? JacksonMapping.NONE : annotations.computeIfAbsent(type, JacksonMapping::of);
     }
 
-    private Jsonb jsonb(boolean midnight) {
-        return bindings.computeIfAbsent(midnight,
-                absent -> JsonbBuilder.create(new JsonbConfig().withDeserializers(new Times.ZoneDeserializer()).setProperty(MIDNIGHT, midnight)));
+    private Jsonb jsonb(Purpose purpose) {
+        return bindings.computeIfAbsent(purpose, absent -> JsonbBuilder.create(purpose.config()));
     }
 
     /** Two threads may both create it, which is harmless. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -54,6 +55,17 @@ record ObjectCheck(Function<Class<?>, JsonClass> classes, Function<Class<?>, Jac
                     seen);
         }
         elements(data).forEach(each -> check(each, declared, seen));
+        if (data instanceof Map<?, ?> map) {
+            map.keySet().forEach(key -> checkKey(key, declared, seen));
+        }
+    }
+
+    /** Yasson writes a declared key of this class with {@code toString}, which nothing can read. */
+    private void checkKey(Object key, Type declared, Set<Object> seen) {
+        if (key instanceof TimeZone && mentions(declared, TimeZone.class)) {
+            throw new IllegalArgumentException("JSON-B cannot write a TimeZone as the key of a map. Use a ZoneId");
+        }
+        check(key, declared, seen);
     }
 
     private void checkAnnotations(Object data, Type declared) {

@@ -1,11 +1,7 @@
 package org.milena.connector.json;
 
-import jakarta.json.bind.JsonbException;
+import jakarta.json.bind.adapter.JsonbAdapter;
 import jakarta.json.bind.annotation.JsonbDateFormat;
-import jakarta.json.bind.serializer.DeserializationContext;
-import jakarta.json.bind.serializer.JsonbDeserializer;
-import jakarta.json.stream.JsonParser;
-import java.lang.reflect.Type;
 import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -25,7 +21,7 @@ import java.util.regex.Pattern;
 import javax.xml.datatype.XMLGregorianCalendar;
 
 /**
- * Rewrites the times that Yasson would misread or refuse as others that mean the same. A deserializer for these classes would be simpler, but would
+ * Rewrites the times that Yasson would misread or refuse as others that mean the same. An adapter for these classes would be simpler, but would
  * override their {@code @JsonbDateFormat}.
  */
 final class Times {
@@ -33,22 +29,40 @@ final class Times {
     private static final Pattern DAY = Pattern.compile("\\d{4}-\\d\\d-\\d\\dZ?");
 
     /** Yasson reads a zone as its current offset without daylight saving time, and refuses the short IDs that it writes. */
-    static final class ZoneDeserializer implements JsonbDeserializer<TimeZone> {
+    public static final class ZoneAdapter implements JsonbAdapter<TimeZone, String> {
 
         @Override
-        public TimeZone deserialize(JsonParser parser, DeserializationContext context, Type type) {
-            String id = parser.getString();
-            TimeZone zone = TimeZone.getTimeZone(id);
-            try {
-                zone = zone.getID().equals(id) ? zone : TimeZone.getTimeZone(ZoneId.of(id).normalized());
-            } catch (DateTimeException e) {
-                throw new JsonbException("There is no time zone " + id, e);
-            }
-            return type == SimpleTimeZone.class ? new SimpleTimeZone(zone.getOffset(System.currentTimeMillis()), zone.getID()) : zone;
+        public String adaptToJson(TimeZone zone) {
+            return zone.getID();
+        }
+
+        @Override
+        public TimeZone adaptFromJson(String id) {
+            return id == null ? null : zone(id);
+        }
+    }
+
+    /** Keeps {@link ZoneAdapter} from a property of this subclass, which it could not fill. */
+    public static final class SimpleZoneAdapter implements JsonbAdapter<SimpleTimeZone, String> {
+
+        @Override
+        public String adaptToJson(SimpleTimeZone zone) {
+            return zone.getID();
+        }
+
+        @Override
+        public SimpleTimeZone adaptFromJson(String id) {
+            return id == null ? null : new SimpleTimeZone(zone(id).getOffset(System.currentTimeMillis()), id);
         }
     }
 
     private Times() {
+    }
+
+    /** {@link TimeZone#getTimeZone(String)} returns GMT for an ID that it does not know, such as UTC+01:00. */
+    private static TimeZone zone(String id) {
+        TimeZone zone = TimeZone.getTimeZone(id);
+        return zone.getID().equals(id) ? zone : TimeZone.getTimeZone(ZoneId.of(id).normalized());
     }
 
     /**

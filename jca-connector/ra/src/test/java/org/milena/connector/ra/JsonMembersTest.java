@@ -6,6 +6,7 @@ import static org.milena.connector.ra.Payloads.read;
 import static org.milena.connector.ra.Payloads.write;
 
 import jakarta.json.bind.adapter.JsonbAdapter;
+import jakarta.json.bind.annotation.JsonbCreator;
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import java.beans.ConstructorProperties;
@@ -51,6 +52,36 @@ public class JsonMembersTest {
 
         public void setId(String id) {
             this.id = id;
+        }
+    }
+
+    /** Names a member only for its constructor. */
+    public static class Immutable {
+        private final String orderId;
+
+        @JsonbCreator
+        public Immutable(@JsonbProperty("order_id") String orderId) {
+            this.orderId = orderId;
+        }
+
+        public String getOrderId() {
+            return orderId;
+        }
+    }
+
+    /** Names the member of its implementations. */
+    public interface HasOrderId {
+        @JsonbProperty("order_id")
+        void setOrderId(String id);
+    }
+
+    /** Inherits the name. */
+    public static class Inheriting implements HasOrderId {
+        private String orderId;
+
+        @Override
+        public void setOrderId(String id) {
+            orderId = id;
         }
     }
 
@@ -134,6 +165,7 @@ public class JsonMembersTest {
     void everyKindOfPropertyCountsAsKnown() {
         assertThat(read(Unusual.class, "{'currency':'EUR'}")).extracting("currency").hasToString("EUR");
         assertThat(read(Unusual.class, "{'name':'a'}")).extracting("name").isEqualTo("a");
+        assertThat(((Inheriting) read(Inheriting.class, "{'order_id':'7'}")).orderId).isEqualTo("7");
         assertThat(read(Unusual.class, "{'xAxis':3}")).extracting("xAxis").isEqualTo(3);
         assertThat(read(Unusual.class, write(new Unusual(null)))).extracting("name").isNull();
         assertThat(read(Unusual.class, "{'currency':'EUR','name':'a','named':true,'xAxis':null}", "jsonMode=strict")).isInstanceOf(Unusual.class);
@@ -142,6 +174,7 @@ public class JsonMembersTest {
     @Test
     void aMemberThatTheClassWritesButDoesNotReadIsRefused() {
         assertThatThrownBy(() -> read(Lopsided.class, write(new Lopsided()))).hasMessageContainingAll("member ref", "reads it as id");
+        assertThatThrownBy(() -> read(Immutable.class, write(new Immutable("7")))).hasMessageContaining("reads it as order_id");
     }
 
     @Test

@@ -10,11 +10,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbConfig;
+import jakarta.json.bind.config.BinaryDataStrategy;
 import jakarta.json.bind.config.PropertyNamingStrategy;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -58,6 +60,12 @@ public class SpringPayloadsTest {
 
     /** Has no annotations. */
     public record Order(String id, int itemCount) {
+    }
+
+    /** Has a time that Yasson misreads. */
+    public static class Stay {
+        public byte[] code;
+        public Timestamp checkedIn;
     }
 
     record Spring(Object mapper, Serializer<Object> serializer, Deserializer<Booking> deserializer) {
@@ -138,11 +146,14 @@ public class SpringPayloadsTest {
 
     @Test
     void theApplicationsJsonbKeepsItsConfiguration() {
-        JsonbConfig config = new JsonbConfig().withPropertyNamingStrategy(PropertyNamingStrategy.LOWER_CASE_WITH_UNDERSCORES);
+        JsonbConfig config = new JsonbConfig().withPropertyNamingStrategy(PropertyNamingStrategy.LOWER_CASE_WITH_UNDERSCORES)
+                .withBinaryDataStrategy(BinaryDataStrategy.BASE_64);
         CheckedJson json = new CheckedJson(JsonbBuilder.create(config), JsonMode.NORMAL);
 
         assertThat(json.write(new Order("o-1", 2), Order.class)).asString().isEqualTo("{\"id\":\"o-1\",\"item_count\":2}");
-        assertThat(json.reader(JsonPayloadsTest.Line.class).apply("{\"quantity\":2}")).isEqualTo(new JsonPayloadsTest.Line(2));
+        Stay stay = (Stay) json.reader(Stay.class).apply("{\"code\":\"Af4=\",\"checked_in\":\"2026-12-31T19:00:00+09:00\"}");
+        assertThat(stay.code).containsExactly(1, -2);
+        assertThat(stay.checkedIn.toInstant()).isEqualTo("2026-12-31T10:00:00Z");
     }
 
     @Test

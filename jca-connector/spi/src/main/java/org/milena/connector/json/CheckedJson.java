@@ -95,7 +95,7 @@ public final class CheckedJson implements AutoCloseable {
         }
     }
 
-    /** @throws IllegalArgumentException naming a class, also a nested one, that the built-in JSON-B cannot create, or a field that would stay empty */
+    /** @throws IllegalArgumentException naming a class that the built-in JSON-B cannot create, or a field that would stay empty */
     public static void checkReadable(Type type) {
         check(new TypeCheck(true), type);
     }
@@ -186,9 +186,17 @@ public final class CheckedJson implements AutoCloseable {
     }
 
     private Function<String, Object> ownReader(Type type, Class<?> erased) {
-        Function<String, Object> reader = mapper.readers().apply(type);
+        Function<String, Object> own = mapper.readers().apply(type);
+        Function<String, Object> reader = Times.occurIn(type) && Times.areMisreadBy(mapper) ? own.compose(json -> correctTimes(json, type)) : own;
         boolean checked = mode == JsonMode.NORMAL && mapping(erased).kind() == JsonClass.Kind.BEAN;
         return checked ? new EmptyResultCheck(erased, reader, mapper.writer(), this::parse) : reader;
+    }
+
+    private String correctTimes(String json, Type type) {
+        JsonValue value = parse(json);
+        ShapeCheck shape = new ShapeCheck(this::mapping, null);
+        shape.check(value, type);
+        return shape.hasCorrections() ? corrected(value, shape) : json;
     }
 
     private Function<String, Object> builtInReader(Type type) {

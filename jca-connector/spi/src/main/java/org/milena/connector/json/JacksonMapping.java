@@ -4,21 +4,17 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
-import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -99,30 +95,7 @@ record JacksonMapping(boolean annotated, Set<String> boundNames, boolean bindsAn
 
     /** Returns a class that is written for Jackson and that the type contains, or null. */
     static Class<?> findIn(Type type) {
-        return findIn(type, new HashSet<>());
-    }
-
-    private static Class<?> findIn(Type type, Set<Type> visited) {
-        if (!visited.add(type)) {
-            return null;
-        }
-        List<Type> parts = new ArrayList<>();
-        if (type instanceof ParameterizedType generic) {
-            parts.add(generic.getRawType());
-            parts.addAll(List.of(generic.getActualTypeArguments()));
-        } else if (type instanceof WildcardType wildcard) {
-            parts.add(wildcard.getUpperBounds()[0]);
-        } else if (type instanceof GenericArrayType array) {
-            parts.add(array.getGenericComponentType());
-        } else if (type instanceof Class<?> plain && plain.isArray()) {
-            parts.add(plain.getComponentType());
-        } else if (type instanceof Class<?> plain) {
-            if (isTree(plain) || !marks(plain).isEmpty()) {
-                return plain;
-            }
-            JsonClass.fields(plain).forEach(field -> parts.add(field.getGenericType()));
-        }
-        return parts.stream().map(part -> findIn(part, visited)).filter(Objects::nonNull).findFirst().orElse(null);
+        return JsonClass.findIn(type, each -> isTree(each) || !marks(each).isEmpty());
     }
 
     private static List<Mark> marks(Class<?> type) {

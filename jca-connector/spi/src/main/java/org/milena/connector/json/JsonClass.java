@@ -9,6 +9,7 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -16,6 +17,7 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
@@ -48,6 +50,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.xml.datatype.XMLGregorianCalendar;
 
@@ -69,8 +72,8 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<
             ZoneId.class, YearMonth.class, MonthDay.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class);
 
     /**
-     * OPEN takes any JSON, or has a mapping of its own. JSON-B would mistake two kinds for a bean: TREE is Jackson's {@code JsonNode}, and UNSUPPORTED
-     * a class of the platform.
+     * OPEN takes any JSON, or has a mapping of its own. JSON-B would mistake two kinds for a bean: TREE is Jackson's {@code JsonNode}, and
+     * UNSUPPORTED a class of the platform.
      */
     enum Kind { SCALAR, SEQUENCE, MAP, OPTIONAL, BEAN, OPEN, TREE, UNSUPPORTED }
 
@@ -162,7 +165,7 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<
     }
 
     private static void add(Map<String, Property> properties, Class<?> owner, String name, AnnotatedElement element, Type type) {
-        List<AnnotatedElement> elements = withField(owner, name, element);
+        List<AnnotatedElement> elements = annotatedElements(owner, name, element);
         boolean isTransient = annotations(elements.stream()).anyMatch("JsonbTransient"::equals)
                 || declaredFields(owner, name).anyMatch(field -> Modifier.isTransient(field.getModifiers()));
         if (isTransient && !(element instanceof Parameter)) {
@@ -175,13 +178,24 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<
                 new Property(type, isCustom(elements.stream()) || isIgnored(owner, name), format, writtenName));
     }
 
-    /** @param element a parameter, an accessor or null */
-    private static List<AnnotatedElement> withField(Class<?> owner, String name, AnnotatedElement element) {
-        return Stream.concat(Stream.ofNullable(element), fields(owner).stream().filter(field -> field.getName().equals(name))).toList();
+    /**
+     * Returns the elements whose annotations apply to one side of a property.
+     *
+     * @param element a parameter, an accessor or null
+     */
+    private static List<AnnotatedElement> annotatedElements(Class<?> owner, String name, AnnotatedElement element) {
+        List<AnnotatedElement> elements = new ArrayList<>(Stream.ofNullable(element).toList());
+        if (element instanceof Method accessor) {
+            supertypes(owner).filter(Class::isInterface).flatMap(each -> Arrays.stream(each.getDeclaredMethods()))
+                    .filter(each -> each.getName().equals(accessor.getName()) && each.getParameterCount() == accessor.getParameterCount())
+                    .forEach(elements::add);
+        }
+        fields(owner).stream().filter(field -> field.getName().equals(name)).forEach(elements::add);
+        return elements;
     }
 
     private static String jsonName(Class<?> owner, String name, AnnotatedElement element) {
-        return withField(owner, name, element).stream().map(each -> each.getAnnotation(JsonbProperty.class)).filter(Objects::nonNull)
+        return annotatedElements(owner, name, element).stream().map(each -> each.getAnnotation(JsonbProperty.class)).filter(Objects::nonNull)
                 .map(JsonbProperty::value).filter(value -> !value.isEmpty()).findFirst().orElse(name);
     }
 
@@ -290,6 +304,34 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<
     private static boolean isData(Field field) {
         return !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers()) && !field.isSynthetic()
                 && !field.getName().startsWith("$") && !field.getName().startsWith("_persistence_");
+    }
+
+    /** Returns the first wanted class among the type, its arguments and, recursively, its fields; or null. */
+    static Class<?> findIn(Type type, Predicate<Class<?>> wanted) {
+        return findIn(type, wanted, new HashSet<>());
+    }
+
+    private static Class<?> findIn(Type type, Predicate<Class<?>> wanted, Set<Type> visited) {
+        if (!visited.add(type)) {
+            return null;
+        }
+        List<Type> parts = new ArrayList<>();
+        if (type instanceof ParameterizedType generic) {
+            parts.add(generic.getRawType());
+            parts.addAll(List.of(generic.getActualTypeArguments()));
+        } else if (type instanceof WildcardType wildcard) {
+            parts.add(wildcard.getUpperBounds()[0]);
+        } else if (type instanceof GenericArrayType array) {
+            parts.add(array.getGenericComponentType());
+        } else if (type instanceof Class<?> plain && plain.isArray()) {
+            parts.add(plain.getComponentType());
+        } else if (type instanceof Class<?> plain) {
+            if (wanted.test(plain)) {
+                return plain;
+            }
+            fields(plain).forEach(field -> parts.add(field.getGenericType()));
+        }
+        return parts.stream().map(part -> findIn(part, wanted, visited)).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     /** Object for a wildcard, a variable or a generic array. */

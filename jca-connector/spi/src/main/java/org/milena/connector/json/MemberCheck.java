@@ -74,7 +74,7 @@ record MemberCheck(JsonMode mode, Function<Class<?>, JacksonMapping> jackson) {
             return;
         }
         for (Map.Entry<String, JsonClass.Property> property : mapping.readable().entrySet()) {
-            boolean meant = name.equals(property.getValue().writtenName()) || !known && isRespelled(name, property.getKey());
+            boolean meant = name.equals(property.getValue().writtenName()) || isRespelled(name, property.getKey());
             if (meant && !object.containsKey(property.getKey())) {
                 throw new JsonbException("JSON-B would drop the member " + name + ", because " + className + " reads it as " + property.getKey()
                         + ". Name the field with @JsonbProperty, or set jsonMapper to a mapper with the producer's naming");
@@ -82,7 +82,8 @@ record MemberCheck(JsonMode mode, Function<Class<?>, JacksonMapping> jackson) {
         }
     }
 
-    private static boolean isRespelled(String one, String other) {
+    /** Whether the names differ only as those of two naming conventions do. */
+    static boolean isRespelled(String one, String other) {
         return bare(one).equals(bare(other));
     }
 

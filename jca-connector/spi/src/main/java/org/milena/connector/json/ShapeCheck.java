@@ -43,6 +43,7 @@ final class ShapeCheck {
     private static final String MAPPER_HINT = ". If Jackson or Spring has written it, set jsonMapper=jackson";
 
     private final Function<Class<?>, JsonClass> classes;
+    /** Null for an application's own mapper, whose JSON is only corrected. */
     private final MemberCheck members;
     /** By the identity of a JSON string, or of a member's name. */
     private final Map<Object, String> corrections = new IdentityHashMap<>(0);
@@ -98,7 +99,7 @@ final class ShapeCheck {
 
     /** @throws JsonbException naming the property that does not fit */
     void check(JsonValue value, Type type) {
-        check(value, new Bound(type, Map.of()), new Place("the value", null));
+        checkPart(value, new Bound(type, Map.of()), new Place("the value", null));
     }
 
     boolean hasCorrections() {
@@ -124,6 +125,17 @@ final class ShapeCheck {
             out.write(corrections.get(value));
         } else {
             out.write(value);
+        }
+    }
+
+    /** What does not fit JSON-B's default mapping may fit that of an application's mapper. */
+    private void checkPart(JsonValue value, Bound bound, Place place) {
+        try {
+            check(value, bound, place);
+        } catch (JsonbException e) {
+            if (members != null) {
+                throw e;
+            }
         }
     }
 
@@ -220,7 +232,7 @@ final class ShapeCheck {
                 return;
             }
         }
-        if (mapping.kind() == JsonClass.Kind.BEAN) { // a subtype may have a mapping of its own
+        if (members != null && mapping.kind() == JsonClass.Kind.BEAN) { // a subtype may have a mapping of its own
             members.check(object, mapping);
         }
         checkProperties(object, bound, mapping);
@@ -233,8 +245,12 @@ final class ShapeCheck {
         Bound own = bound.members();
         object.forEach((name, value) -> {
             JsonClass.Property property = mapping.readable().get(name);
+            if (property == null && members == null) { // the mapper may have a naming strategy
+                property = mapping.readable().entrySet().stream().filter(each -> MemberCheck.isRespelled(name, each.getKey()))
+                        .map(Map.Entry::getValue).findFirst().orElse(null);
+            }
             if (property != null) {
-                check(value, own.with(property.type()), new Place(name, property.dateFormat()));
+                checkPart(value, own.with(property.type()), new Place(name, property.dateFormat()));
             }
         });
     }

@@ -2,6 +2,7 @@ package org.milena.connector.json;
 
 import jakarta.json.bind.adapter.JsonbAdapter;
 import jakarta.json.bind.annotation.JsonbDateFormat;
+import java.lang.reflect.Type;
 import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -26,7 +27,7 @@ import javax.xml.datatype.XMLGregorianCalendar;
  */
 final class Times {
 
-    private static final Pattern DAY = Pattern.compile("\\d{4}-\\d\\d-\\d\\dZ?");
+    private static final Pattern DAY = Pattern.compile("\\d{4}-\\d\\d-\\d\\dZ");
 
     /** Yasson reads a zone as its current offset without daylight saving time, and refuses the short IDs that it writes. */
     public static final class ZoneAdapter implements JsonbAdapter<TimeZone, String> {
@@ -65,6 +66,25 @@ final class Times {
         return zone.getID().equals(id) ? zone : TimeZone.getTimeZone(ZoneId.of(id).normalized());
     }
 
+    /** Whether the type contains a class that may need a correction. */
+    static boolean occurIn(Type type) {
+        return JsonClass.findIn(type, each -> each == Date.class || hasOffset(each)) != null;
+    }
+
+    private static boolean hasOffset(Class<?> type) {
+        return type == Timestamp.class || type == XMLGregorianCalendar.class || Calendar.class.isAssignableFrom(type);
+    }
+
+    /** Whether an application's mapper is a Yasson with the default format of times. */
+    static boolean areMisreadBy(ApplicationMapper mapper) {
+        try {
+            Timestamp[] epoch = (Timestamp[]) mapper.readers().apply(Timestamp[].class).apply("[\"1970-01-01T01:00:00+01:00\"]");
+            return epoch[0].getTime() != 0;
+        } catch (RuntimeException otherFormat) {
+            return false;
+        }
+    }
+
     /**
      * Returns the text that Yasson must get instead, or null.
      *
@@ -74,7 +94,7 @@ final class Times {
         if (type == Date.class) {
             return formatter(format) == null && DAY.matcher(text).matches() ? startOfDay(text) : null;
         }
-        if (type != Timestamp.class && type != XMLGregorianCalendar.class && !Calendar.class.isAssignableFrom(type)) {
+        if (!hasOffset(type)) {
             return null;
         }
         DateTimeFormatter own = formatter(format);

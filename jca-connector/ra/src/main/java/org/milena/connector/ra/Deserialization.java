@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.milena.connector.BatchListener;
@@ -37,39 +38,59 @@ final class Deserialization implements AutoCloseable {
     private final DeclaredType values;
     private final Deque<RecordReader> free = new ArrayDeque<>();
     private final Map<RecordPart, AvroNames> avroNames;
-    private final MapperChoice choice;
-    private final MapperChoice.Lease mapper;
+    private final JsonMode mode;
+    private final Executor beanContext;
+    /** Null until the first delivery on Payara, which activates a message-driven bean before it starts CDI. */
+    private volatile MapperChoice.Lease mapper;
     private boolean closed;
 
     /** @throws IllegalArgumentException naming the property that is wrong, and what is wrong with it */
     Deserialization(Class<?> bean, RecordActivationSpec spec) {
-        this(bean, spec, ListenerTypes.of(bean, spec instanceof BatchActivationSpec ? BatchListener.class : RecordListener.class), false);
+        this(bean, spec, Runnable::run);
+    }
+
+    /** @param beanContext runs a task in the naming context of the message-driven bean, once that has started */
+    Deserialization(Class<?> bean, RecordActivationSpec spec, Executor beanContext) {
+        this(bean, spec, ListenerTypes.of(bean, spec instanceof BatchActivationSpec ? BatchListener.class : RecordListener.class), false,
+                beanContext);
     }
 
     /** For a listener method. Unlike a message-driven bean, it is refused if JSON-B would leave a field of its type empty. */
     static Deserialization ofMethod(Class<?> bean, ListenerTypes declared, RecordActivationSpec spec) {
-        return new Deserialization(bean, spec, declared, true);
+        return new Deserialization(bean, spec, declared, true, Runnable::run);
     }
 
-    private Deserialization(Class<?> bean, RecordActivationSpec spec, ListenerTypes declared, boolean method) {
+    private Deserialization(Class<?> bean, RecordActivationSpec spec, ListenerTypes declared, boolean method, Executor beanContext) {
         this.bean = bean;
+        this.beanContext = beanContext;
         this.application = new ApplicationClasses(bean.getClassLoader());
         this.spec = spec;
         this.method = method;
         this.keys = method ? DeclaredType.ofMethod("key", declared.key()) : new DeclaredType(bean, "key", declared.key());
         this.values = method ? DeclaredType.ofMethod("value", declared.value()) : new DeclaredType(bean, "value", declared.value());
-        JsonMode mode = JsonMode.parse(spec.getJsonMode());
+        this.mode = JsonMode.parse(spec.getJsonMode());
         if (mode == JsonMode.STRICT && spec.getValueDeserializer() != null) {
             throw new IllegalArgumentException("jsonMode=strict has no effect on a valueDeserializer. Remove one of them");
         }
         this.avroNames = avroNames(spec, method);
-        this.choice = spec.mapperChoice(application.loader());
-        this.mapper = choice.open(mode);
+        if (!method && !MapperChoice.isPossibleNow(spec.getJsonMapper())) {
+            return;
+        }
         try {
+            openMapper();
             free.add(create());
         } catch (RuntimeException | Error e) {
             close();
             throw e;
+        }
+    }
+
+    private synchronized void openMapper() {
+        if (closed) {
+            throw new IllegalStateException(bean.getName() + " has been undeployed");
+        }
+        if (mapper == null) {
+            mapper = spec.mapperChoice(application.loader()).open(mode);
         }
     }
 
@@ -87,6 +108,9 @@ final class Deserialization implements AutoCloseable {
 
     /** One that nobody else uses until it is closed. */
     RecordReader begin() {
+        if (mapper == null) {
+            beanContext.execute(this::openMapper);
+        }
         RecordReader reader;
         synchronized (this) {
             reader = free.poll();
@@ -220,7 +244,8 @@ final class Deserialization implements AutoCloseable {
             } else {
                 declared.checkCreatable(ListenerTypes.erase(type));
             }
-            choice.warnOfJackson(json, (method ? "A listener of " : "Message-driven bean ") + bean.getName(), type);
+            String owner = (method ? "A listener of " : "Message-driven bean ") + bean.getName();
+            spec.mapperChoice(application.loader()).warnOfJackson(json, owner, type);
         }
         return json.reader(type);
     }
@@ -273,7 +298,9 @@ final class Deserialization implements AutoCloseable {
             free.forEach(reader -> left.addAll(reader.closeables()));
             free.clear();
         }
-        left.add(mapper);
+        if (mapper != null) {
+            left.add(mapper);
+        }
         application.close(left);
     }
 }

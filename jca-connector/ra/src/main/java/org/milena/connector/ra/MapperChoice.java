@@ -9,6 +9,7 @@ import jakarta.json.bind.Jsonb;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.naming.InitialContext;
@@ -50,19 +51,29 @@ final class MapperChoice {
     /** @throws IllegalArgumentException if the application has no such bean, or several */
     MapperChoice(String name, ClassLoader application) {
         this.name = name;
-        boolean builtIn = name == null || name.equals(CheckedJson.BUILT_IN);
-        this.beans = builtIn ? null : beanManager();
-        this.bean = builtIn ? null : resolve(candidates(application));
+        this.beans = isBuiltIn(name) ? null : beanManager().orElseThrow(
+                () -> new IllegalArgumentException("jsonMapper=" + name + " selects a CDI bean, but the application has no BeanManager"));
+        this.bean = beans == null ? null : resolve(candidates(application));
     }
 
-    private BeanManager beanManager() {
+    /** False if the choice needs CDI, and the calling thread has none. */
+    static boolean isPossibleNow(String name) {
+        return isBuiltIn(name) || beanManager().isPresent();
+    }
+
+    private static boolean isBuiltIn(String name) {
+        return name == null || name.equals(CheckedJson.BUILT_IN);
+    }
+
+    private static Optional<BeanManager> beanManager() {
         try {
-            return InitialContext.doLookup("java:comp/BeanManager");
-        } catch (NamingException unbound) { // WildFly activates a message-driven bean without its naming context
+            return Optional.of(InitialContext.<BeanManager>doLookup("java:comp/BeanManager"));
+        } catch (NamingException unbound) { // a server may activate a message-driven bean without its naming context
             try {
-                return CDI.current().getBeanManager();
+                return Optional.of(CDI.current().getBeanManager());
             } catch (IllegalStateException e) {
-                throw new IllegalArgumentException("jsonMapper=" + name + " selects a CDI bean, but CDI is not available: " + e.getMessage(), e);
+                LOG.log(Level.DEBUG, "This thread has no BeanManager", e);
+                return Optional.empty();
             }
         }
     }

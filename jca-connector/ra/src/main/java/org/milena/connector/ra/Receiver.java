@@ -14,8 +14,9 @@ record Receiver(MessageEndpointFactory factory, Function<RecordActivationSpec, D
                 DeliveryStatistics statistics) {
 
     static Receiver ofBean(MessageEndpointFactory factory) {
-        return new Receiver(factory, spec -> new Deserialization(factory.getEndpointClass(), spec), UnaryOperator.identity(),
-                new DeliveryStatistics());
+        return new Receiver(factory,
+                spec -> new Deserialization(factory.getEndpointClass(), spec, new BeanContext(factory, spec instanceof BatchActivationSpec)),
+                UnaryOperator.identity(), new DeliveryStatistics());
     }
 
     /** @param seconds 0 for the server's default */

@@ -61,7 +61,7 @@ final class ModuleRules {
                 only("~connector.spi", "", "~connector.spi.A > ~connector.B"),
                 ofMilenaOnly("~jdbc", "", "~jdbc.A > ~common.B"),
                 only("~test.bridge", "", "~test.bridge.A > org.apache.kafka.common.B"),
-                only("~test", "~test.bridge ~cdi ~connector ~connector.json jakarta.json.bind org.junit..", "~test.A > ~test.runtime.B"),
+                only("~test", "~test.bridge ~cdi ~connector ~connector.json ~connector.serde org.junit..", "~test.A > ~test.runtime.B"),
                 forbid(in("~tools.."), in("jakarta.. java.nio.channels..").or(named("java.net.Socket")), "~tools.A > java.net.Socket"),
                 forbidCalls(in("~client.. ~connector.."), "it passes a callback to a selector", ModuleRules::passesCallbackToSelector,
                         "~client.A > java.nio.channels.spi.AbstractSelector select (Ljava.util.function.Consumer;)I"));

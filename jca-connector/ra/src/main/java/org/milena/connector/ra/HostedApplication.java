@@ -26,8 +26,10 @@ final class HostedApplication implements Application {
     private static final Logger LOG = System.getLogger(HostedApplication.class.getName());
 
     private static final long SUPERVISION_MS = 2_000;
+    private static final long STARTING_MS = 50;
 
     private final String name;
+    private final ClassLoader classes;
     private final MilenaResourceAdapter adapter;
     private final MilenaResourceAdapter defaults;
     private final Activations activations;
@@ -43,14 +45,15 @@ final class HostedApplication implements Application {
     private volatile boolean stopped;
 
     /** @param defaults the adapter whose connection properties apply, or null */
-    HostedApplication(String name, ConfigValues config, MilenaResourceAdapter adapter, MilenaResourceAdapter defaults,
+    HostedApplication(String name, ClassLoader classes, MilenaResourceAdapter adapter, MilenaResourceAdapter defaults,
                       Consumer<HostedApplication> whenClosed) {
         this.name = name;
+        this.classes = classes;
         this.adapter = adapter;
         this.defaults = defaults;
         this.activations = adapter.activations();
         this.clients = adapter.clients();
-        this.config = new ApplicationConfig(config);
+        this.config = new ApplicationConfig(ConfigValues.of(classes));
         this.whenClosed = whenClosed;
     }
 
@@ -70,7 +73,7 @@ final class HostedApplication implements Application {
     @Override
     public synchronized Channel openSender(String sender, Type valueType, Map<String, String> annotated) {
         checkOpen();
-        MilenaManagedConnectionFactory factory = new MilenaManagedConnectionFactory();
+        SenderProperties factory = new SenderProperties(sender, classes);
         factory.setResourceAdapter(defaults);
         BeanProperties bean = new BeanProperties(factory);
         Map<String, String> properties = config.merge("sender", sender, annotated, bean.names("topic", "transactional"));
@@ -132,13 +135,18 @@ final class HostedApplication implements Application {
 
     private void supervise() {
         try {
-            while (!closed.await(SUPERVISION_MS, TimeUnit.MILLISECONDS)) {
+            while (!closed.await(isStarting() ? STARTING_MS : SUPERVISION_MS, TimeUnit.MILLISECONDS)) {
                 subscriptions.forEach(MethodSubscription::reconcileOrLog);
                 reports.forEach(StatusReports::update);
             }
         } catch (InterruptedException e) {
             LOG.log(Level.WARNING, "The status of the listeners of " + name + " is no longer reported, because its thread was interrupted", e);
         }
+    }
+
+    /** Whether a listener waits for the start of its application. One that has waited for long, or cannot start, has an error. */
+    private boolean isStarting() {
+        return demand() == Demand.ACTIVE && subscriptions.stream().anyMatch(each -> each.state().equals("STOPPED") && each.lastError() == null);
     }
 
     @Override

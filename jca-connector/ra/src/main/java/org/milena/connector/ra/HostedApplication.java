@@ -26,6 +26,7 @@ final class HostedApplication implements Application {
     private static final Logger LOG = System.getLogger(HostedApplication.class.getName());
 
     private static final long SUPERVISION_MS = 2_000;
+    private static final long STARTING_MS = 50;
 
     private final String name;
     private final MilenaResourceAdapter adapter;
@@ -132,13 +133,18 @@ final class HostedApplication implements Application {
 
     private void supervise() {
         try {
-            while (!closed.await(SUPERVISION_MS, TimeUnit.MILLISECONDS)) {
+            while (!closed.await(isStarting() ? STARTING_MS : SUPERVISION_MS, TimeUnit.MILLISECONDS)) {
                 subscriptions.forEach(MethodSubscription::reconcileOrLog);
                 reports.forEach(StatusReports::update);
             }
         } catch (InterruptedException e) {
             LOG.log(Level.WARNING, "The status of the listeners of " + name + " is no longer reported, because its thread was interrupted", e);
         }
+    }
+
+    /** Whether a listener waits for the start of its application. One that has waited for long, or cannot start, has an error. */
+    private boolean isStarting() {
+        return demand() == Demand.ACTIVE && subscriptions.stream().anyMatch(each -> each.state().equals("STOPPED") && each.lastError() == null);
     }
 
     @Override

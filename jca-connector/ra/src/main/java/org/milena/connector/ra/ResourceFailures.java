@@ -1,5 +1,7 @@
 package org.milena.connector.ra;
 
+import jakarta.ejb.ConcurrentAccessException;
+import jakarta.ejb.IllegalLoopbackException;
 import jakarta.resource.ResourceException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -37,6 +39,11 @@ final class ResourceFailures {
         // A server closes the connections of a transaction that has timed out, so a lost connection then proves nothing.
         boolean timedOut = failure instanceof TransactionTimeoutException;
         return related(failure).stream().filter(each -> isRefusal(each) || !timedOut && isLostConnection(each)).findFirst().orElse(null);
+    }
+
+    /** Whether a call did not get the lock of a singleton or stateful bean in time. A call that would wait for its own lock never gets it. */
+    static boolean isLockContention(Throwable failure) {
+        return related(failure).stream().anyMatch(each -> each instanceof ConcurrentAccessException && !(each instanceof IllegalLoopbackException));
     }
 
     private static boolean isRefusal(Throwable failure) {

@@ -14,6 +14,7 @@ import org.milena.client.ConsumedRecord;
  * one of them as a probe after each backoff, and the first probe that succeeds ends the pause.
  *
  * <p>Such failures do not count as deliveries until the outage, or the failures of one record, have lasted for {@code resourceOutageTimeoutMs}.
+ * The same holds for a delivery that waits in vain for the lock of a singleton bean, but that postpones only its own records.
  * Thread-safe. The monitor is not held during a delivery.
  */
 final class ResourceOutage {
@@ -52,6 +53,7 @@ final class ResourceOutage {
     private volatile String reason;
     private volatile long nextProbeNanos;
     private int backoffs;
+    private boolean contentionLogged;
 
     ResourceOutage(InboundConfig config, FailureRules rules, LongSupplier nanoClock) {
         this.config = config;
@@ -96,6 +98,7 @@ final class ResourceOutage {
         Outcome outcome = delivery.get();
         boolean failed = outcome.kind() == Outcome.Kind.FAILED || outcome.kind() == Outcome.Kind.UNKNOWN;
         Throwable evidence = failed && config.resourceOutageTimeoutMs() > 0 ? rules.outage(outcome.cause()) : null;
+        boolean contended = failed && config.resourceOutageTimeoutMs() > 0 && ResourceFailures.isLockContention(outcome.cause());
         synchronized (this) {
             boolean isProbe = probed != null && probed == outage;
             if (isProbe) {
@@ -103,6 +106,9 @@ final class ResourceOutage {
             }
             if (evidence != null) {
                 return unavailable(first, outcome, evidence, isProbe, begunNanos);
+            }
+            if (contended) {
+                return lockedOut(first, outcome, begunNanos);
             }
             if (outcome.kind() == Outcome.Kind.DONE || outcome.kind() == Outcome.Kind.NOT_COMMITTED) {
                 succeeded(first, isProbe);
@@ -121,6 +127,19 @@ final class ResourceOutage {
             outage = null;
             reason = null;
         }
+    }
+
+    /** The bean is not paused, because it is usually its other deliveries that hold the lock. */
+    private Outcome lockedOut(ConsumedRecord record, Outcome outcome, long begunNanos) {
+        Series ofRecord = extend(byRecord.get(record.toString()), begunNanos, nanoClock.getAsLong());
+        byRecord.put(record.toString(), ofRecord);
+        if (!contentionLogged) {
+            contentionLogged = true;
+            LOG.log(Level.WARNING, "A delivery to group " + groupId() + " did not get the lock of a singleton bean in time. It is repeated, and does"
+                    + " not count as a delivery. Set maxConcurrency to 1, or give the bean's method @Lock(READ). This is logged once",
+                    outcome.cause());
+        }
+        return isOverdue(ofRecord) ? outcome : new Outcome(Outcome.Kind.PREVENTED, outcome.cause());
     }
 
     private Outcome unavailable(ConsumedRecord record, Outcome outcome, Throwable evidence, boolean isProbe, long begunNanos) {

@@ -6,6 +6,9 @@ import static org.milena.connector.ra.Outcome.Kind.FAILED;
 import static org.milena.connector.ra.Outcome.Kind.PAUSED;
 import static org.milena.connector.ra.Outcome.Kind.PREVENTED;
 
+import jakarta.ejb.ConcurrentAccessTimeoutException;
+import jakarta.ejb.EJBException;
+import jakarta.ejb.IllegalLoopbackException;
 import jakarta.resource.ResourceException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -117,6 +120,17 @@ class ResourceOutageTest {
         assertThat(outage.isPaused()).isFalse();
         now += TimeUnit.MINUTES.toNanos(1);
         assertThat(deliver(0, DOWN)).isEqualTo(FAILED);
+    }
+
+    @Test
+    void theLockOfASingletonPostponesOneRecordAndCountsInTheEnd() {
+        outage = outage("60000");
+        Outcome locked = new Outcome(FAILED, new EJBException(new ConcurrentAccessTimeoutException()));
+        assertThat(List.of(deliver(0, locked), deliver(0, locked), deliver(1, new Outcome(FAILED, new IllegalLoopbackException()))))
+                .containsExactly(PREVENTED, PREVENTED, FAILED);
+        assertThat(outage.isPaused()).isFalse();
+        now += TimeUnit.MINUTES.toNanos(1);
+        assertThat(List.of(deliver(0, locked), deliver(2, locked))).containsExactly(FAILED, PREVENTED);
     }
 
     @Test

@@ -98,6 +98,13 @@ class JmsOnMilenaIT {
     }
 
     @Test
+    @Order(1)
+    void aCallbackSendsAfterItsTransactionButAMethodThatHasTimedOutCannot() throws Exception {
+        assertThat(warehouse.get("scenario/sendsAfterCompletion")).containsExactly("after a timeout: jakarta.jms.JMSRuntimeException",
+                "sent: [inside true, new false, new true, open false, open true]");
+    }
+
+    @Test
     @Order(2)
     void anApplicationDefinesItsQueue() throws Exception {
         Assumptions.assumeTrue(AppServer.isWildFly(), "On Payara, a definition must name the adapter");

@@ -109,6 +109,42 @@ abstract class ShopContract {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"xa, commit, -success", "xa, rollback, -failure", "local, commit, -success", "local, rollback, -failure"})
+    void callbacksSendAfterTheirTransactionHasCompleted(String factory, String end, String observer) throws Exception {
+        String observed = "observed-" + factory + "-" + end;
+        String open = "open-" + factory + "-" + end;
+        boolean commit = end.equals("commit");
+
+        assertThat(List.of(buy("observed", factory, end, observed), buy("observed-open", factory, end, open))).containsOnly("row=" + commit);
+
+        List<String> committed = committed();
+        assertThat(committed).containsOnlyOnce(observed + observer, observed + "-completed", open + "-completed");
+        assertThat(List.of(committed.contains(observed), committed.contains(open))).containsOnly(commit);
+    }
+
+    @Test
+    void anEventInATransactionThatIsMarkedForRollbackLetsItsObserversOfFailureSend() throws Exception {
+        assertThat(buy("doomed", "xa", "rollback", "doomed")).endsWith("row=false");
+        assertThat(committed()).containsOnlyOnce("doomed-failure", "doomed-completed").doesNotContain("doomed-success");
+    }
+
+    @Test
+    void aMethodWhoseTransactionHasTimedOutCannotSend() throws Exception {
+        assertThat(buy("late", "xa", "rollback", "late")).contains("MilenaException");
+        assertThat(committed()).doesNotContain("late");
+    }
+
+    @Test
+    void aRepeatedSendAndOneFromAThreadOfTheApplicationAreLogged() throws Exception {
+        assertThat(buy("twice", "xa", "commit", "twice")).isEqualTo("row=true");
+        assertThat(buy("thread", "xa", "rollback", "thread")).endsWith("row=false");
+
+        for (String warning : List.of("sent twice to topic " + ShopServlet.TOPIC, ShopServlet.TOPIC + " runs without a transaction")) {
+            Wait.until("the warning " + warning, () -> log().stream().anyMatch(line -> line.contains(warning)));
+        }
+    }
+
     @Test
     void aFailureToConnectRollsBackOnlyWithATransactionalFactory() throws Exception {
         assertThat(buy("plain", "broken", "commit", "unconnected")).contains("No connection to Milena").endsWith("row=false");

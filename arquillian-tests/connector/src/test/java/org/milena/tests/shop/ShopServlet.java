@@ -91,6 +91,32 @@ public class ShopServlet extends HttpServlet {
                     });
                 }
             }
+            case "observed" -> withRow(id, rollBack, () -> {
+                openAndSend.run();
+                transactions.afterwards(factory, id);
+            });
+            case "doomed" -> withRow(id, false, () -> {
+                markForRollback();
+                transactions.afterwards(factory, id);
+            });
+            case "observed-open" -> {
+                try (MilenaConnection connection = factory.getConnection()) {
+                    withRow(id, rollBack, () -> {
+                        connection.send(TOPIC, id);
+                        transactions.atCompletion(() -> connection.send(TOPIC, id + "-completed"));
+                    });
+                }
+            }
+            case "late" -> {
+                try (MilenaConnection connection = factory.getConnection()) {
+                    transactions.afterTimeout(() -> connection.send(TOPIC, id), openAndSend);
+                }
+            }
+            case "twice" -> withRow(id, rollBack, () -> {
+                openAndSend.run();
+                openAndSend.run();
+            });
+            case "thread" -> withRow(id, rollBack, () -> onOwnThread(openAndSend));
             case "avro" -> withRow(id, rollBack, () -> {
                 try (MilenaConnection connection = factory.getConnection()) {
                     connection.send(OutboundRecord.to(ReceiptBean.TOPIC).key("{\"number\": 7}").valueObject(Receipt.paid(id)));
@@ -116,11 +142,19 @@ public class ShopServlet extends HttpServlet {
 
     private static void throughContextService(Work work) throws Exception {
         Work proxy = InitialContext.<ContextService>doLookup("java:comp/DefaultContextService").createContextualProxy(work, Work.class);
+        onOwnThread(proxy, "shop");
+    }
+
+    private static void onOwnThread(Work work) throws Exception {
+        onOwnThread(work, "Thread-1");
+    }
+
+    private static void onOwnThread(Work work, String name) throws Exception {
         FutureTask<Void> task = new FutureTask<>(() -> {
-            proxy.run();
+            work.run();
             return null;
         });
-        new Thread(task, "shop").start();
+        new Thread(task, name).start();
         task.get();
     }
 

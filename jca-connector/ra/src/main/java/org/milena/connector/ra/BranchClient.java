@@ -65,7 +65,7 @@ public final class BranchClient implements AutoCloseable {
     /** @param userName null for the identity that the container or the factory has */
     public static BranchClient open(BranchFactory factory, ConnectionManager pool, String userName, String password) throws ResourceException {
         SignOn credentials = ConnectionProperties.stripped(userName) == null ? null : new SignOn(userName, Objects.requireNonNullElse(password, ""));
-        try (BranchConnection.Handle handle = (BranchConnection.Handle) pool.allocateConnection(factory, credentials)) {
+        try (BranchConnection.Handle handle = (BranchConnection.Handle) Completion.allocate(pool, factory, credentials)) {
             BranchClient client = new BranchClient(factory, pool, credentials, handle.lease());
             client.remember(handle);
             return client;
@@ -96,13 +96,17 @@ public final class BranchClient implements AutoCloseable {
     }
 
     /**
-     * Returns the branch of the caller's JTA transaction, which may have ended. Null if there is no transaction, or the pool takes part in none.
+     * Returns the branch of the caller's JTA transaction, which may have timed out. Null outside a transaction, after its completion, and
+     * if the pool takes part in none.
      *
      * @throws ResourceException if there is a transaction and the server does not enlist a connection in it
      */
     public Branch branch() throws ResourceException {
         int status = transactional ? lease.transactions().getTransactionStatus() : Status.STATUS_NO_TRANSACTION;
-        if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_COMMITTED) {
+        if (transactional && status == Status.STATUS_NO_TRANSACTION && SendWarnings.isOnWorkerThread()) {
+            lease.warnings().escaped("Work through " + PoolTransactions.jndiName(pool), "a connection factory with NoTransaction");
+        }
+        if (status == Status.STATUS_NO_TRANSACTION || Completion.isInCallback(status)) {
             enlisted = null;
             return null;
         }
@@ -112,8 +116,7 @@ public final class BranchClient implements AutoCloseable {
         }
         try (BranchConnection.Handle handle = (BranchConnection.Handle) pool.allocateConnection(factory, credentials)) {
             Branch branch = remember(handle);
-            // Only Payara has a connection for a rolled-back transaction, and there the caller is a callback after its completion.
-            if (branch == null && status != Status.STATUS_ROLLEDBACK) {
+            if (branch == null) {
                 throw new ResourceException(status != Status.STATUS_ACTIVE ? "The transaction is marked for rollback or is completing"
                         : "The application server did not enlist " + PoolTransactions.jndiName(pool) + " in the transaction. Give its pool the"
                                 + " transaction support XATransaction, and use it from an enterprise bean instead of a ContextService proxy");

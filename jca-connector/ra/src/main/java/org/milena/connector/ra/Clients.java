@@ -109,6 +109,7 @@ final class Clients implements AutoCloseable {
         private final Dialer dialer;
         private final Cluster cluster;
         private final SocketIo sockets;
+        private final SendWarnings warnings = new SendWarnings();
         private int users;
         /** Transactional ids are this and a number: of each incarnation its own, used again by later connections. */
         private final Uuid incarnation = Uuid.randomUuid();
@@ -142,6 +143,7 @@ final class Clients implements AutoCloseable {
         private final Clients clients;
         private final ClientSettings settings;
         private final int number;
+        private final SendWarnings warnings;
         private Shared shared;
 
         private Lease(Clients clients, ClientSettings settings, Shared shared, int number) {
@@ -149,6 +151,7 @@ final class Clients implements AutoCloseable {
             this.settings = settings;
             this.shared = shared;
             this.number = number;
+            this.warnings = shared.warnings;
         }
 
         /** Nobody else's while this is open. */
@@ -163,6 +166,10 @@ final class Clients implements AutoCloseable {
 
         Cluster cluster() {
             return shared.cluster;
+        }
+
+        SendWarnings warnings() {
+            return warnings;
         }
 
         /** Another one, with connections of its own; closed by whoever asks for it, before this. */

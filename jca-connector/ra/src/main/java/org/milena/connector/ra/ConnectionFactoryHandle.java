@@ -35,7 +35,7 @@ final class ConnectionFactoryHandle implements MilenaConnectionFactory {
     /** Takes a connection from the pool, which enlists it in the caller's transaction. */
     ConnectionHandle allocate() throws MilenaException {
         try {
-            return (ConnectionHandle) manager.allocateConnection(factory, null);
+            return (ConnectionHandle) Completion.allocate(manager, factory, null);
         } catch (MilenaException e) {
             throw e;
         } catch (ResourceException e) {

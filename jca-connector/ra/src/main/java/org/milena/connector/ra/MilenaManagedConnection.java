@@ -4,6 +4,7 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionRequestInfo;
 import jakarta.resource.spi.LocalTransaction;
 import jakarta.resource.spi.LocalTransactionException;
+import jakarta.transaction.Status;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,7 +58,30 @@ final class MilenaManagedConnection extends BaseManagedConnection {
     /** False also if the connection works in a transaction that the caller has suspended, or in that of another thread. */
     boolean isInCallersTransaction() {
         Object key = enlistedIn();
-        return key != null && (branch() != null || transaction() != null) && key.equals(transactions().getTransactionKey());
+        return key != null && isEnlisted() && key.equals(transactions().getTransactionKey());
+    }
+
+    /** Whether the connection works in any transaction. A send from another thread then becomes part of it. */
+    boolean isEnlisted() {
+        return branch() != null || transaction() != null;
+    }
+
+    SendWarnings warnings() {
+        return client.warnings();
+    }
+
+    /** Sends outside the completed transaction, from which the server may not have released this connection yet. */
+    List<RecordMetadata> sendAfterCompletion(ConnectionHandle handle, List<OutboundRecord> given) throws MilenaException {
+        try {
+            List<OutboundRecord> records = serialization.serialize(given);
+            synchronized (producer) {
+                return producer.send(records);
+            }
+        } catch (ClientException e) {
+            throw told(handle, e);
+        } catch (IllegalArgumentException e) {
+            throw new MilenaException(e.getMessage(), e);
+        }
     }
 
     /** @param enlisted whether to fail if the connection is in no transaction; the server may end one at any time, from another thread */
@@ -65,6 +89,9 @@ final class MilenaManagedConnection extends BaseManagedConnection {
         Branch branch = branch();
         try {
             List<OutboundRecord> records = serialization.serialize(given);
+            if (enlisted && transactions().getTransactionStatus() == Status.STATUS_ACTIVE) {
+                warnings().sendsInTransaction(transactions(), records);
+            }
             if (branch != null) {
                 return branch.send(client.cluster(), records);
             }

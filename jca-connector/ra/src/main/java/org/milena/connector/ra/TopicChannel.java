@@ -91,11 +91,14 @@ final class TopicChannel implements Channel, AutoCloseable {
     @Override
     public Receipt send(List<Outgoing> records) {
         int status = owner == null ? Status.STATUS_NO_TRANSACTION : client.transactions().getTransactionStatus();
-        boolean enlisted = status != Status.STATUS_NO_TRANSACTION && status != Status.STATUS_COMMITTED;
+        boolean enlisted = status != Status.STATUS_NO_TRANSACTION && !Completion.isInCallback(status);
         boolean sent = false;
         try {
             List<OutboundRecord> serialized = serialize(records);
-            List<RecordMetadata> positions = enlisted ? branch(status).send(cluster, serialized) : sendAlone(serialized);
+            if (owner != null && status == Status.STATUS_NO_TRANSACTION && SendWarnings.isOnWorkerThread()) {
+                client.warnings().escaped("A send to topic " + topic, "a sender with transactional = false");
+            }
+            List<RecordMetadata> positions = enlisted ? sendInTransaction(status, serialized) : sendAlone(serialized);
             sent = true;
             return new SendReceipt(null, null, false, positions);
         } catch (ClientException e) {
@@ -130,6 +133,13 @@ final class TopicChannel implements Channel, AutoCloseable {
             serialized.add(bytes);
         }
         return serialized;
+    }
+
+    private List<RecordMetadata> sendInTransaction(int status, List<OutboundRecord> records)
+            throws ClientException, RollbackException, SystemException {
+        Branch branch = branch(status);
+        client.warnings().sendsInTransaction(client.transactions(), records);
+        return branch.send(cluster, records);
     }
 
     private Branch branch(int status) throws RollbackException, SystemException {

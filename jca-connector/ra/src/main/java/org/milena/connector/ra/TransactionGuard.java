@@ -35,8 +35,14 @@ final class TransactionGuard {
     List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> records) throws MilenaException {
         MilenaManagedConnection connection = handle.open();
         int status = connection.transactions().getTransactionStatus();
-        if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_COMMITTED) {
+        if (status == Status.STATUS_NO_TRANSACTION) {
+            if (SendWarnings.isOnWorkerThread() && !connection.isEnlisted() && PoolTransactions.of(pool) == PoolTransactions.TRANSACTIONAL) {
+                connection.warnings().escaped("A send to topic " + records.get(0).topic(), "a connection factory with NoTransaction");
+            }
             return connection.send(handle, records, false);
+        }
+        if (Completion.isInCallback(status)) {
+            return connection.sendAfterCompletion(handle, records);
         }
         if (connection.isInCallersTransaction()) {
             return connection.send(handle, records, true);
@@ -47,18 +53,16 @@ final class TransactionGuard {
             return connection.send(handle, records, false);
         }
         try (ConnectionHandle borrowed = connections.allocate()) {
-            // Only Payara has a connection for a rolled-back transaction, and there the caller is a callback after its completion.
-            boolean enlisted = status != Status.STATUS_ROLLEDBACK;
-            if (enlisted && !borrowed.open().isInCallersTransaction()) {
+            if (!borrowed.open().isInCallersTransaction()) {
                 throw notEnlisted(status);
             }
-            return borrowed.open().send(borrowed, records, enlisted);
+            return borrowed.open().send(borrowed, records, true);
         }
     }
 
     private MilenaException notEnlisted(int status) {
         if (status != Status.STATUS_ACTIVE) {
-            return new MilenaException("Nothing was sent: the transaction is marked for rollback or is completing");
+            return new MilenaException("Nothing was sent: the transaction is marked for rollback, has timed out or is completing");
         }
         return new MilenaException("Nothing was sent, and the transaction can only roll back: the application server did not enlist the connection"
                 + " of " + PoolTransactions.jndiName(pool) + ". Open and close the connection inside one transaction, and send from an"

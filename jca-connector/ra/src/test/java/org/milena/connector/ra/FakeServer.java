@@ -47,6 +47,7 @@ final class FakeServer implements BootstrapContext {
                 new Class<?>[] {TransactionSynchronizationRegistry.class}, (proxy, method, arguments) -> switch (method.getName()) {
                     case "getTransactionStatus" -> inTransaction ? Status.STATUS_ACTIVE : Status.STATUS_NO_TRANSACTION;
                     case "getTransactionKey" -> inTransaction ? this : null;
+                    case "getResource", "putResource" -> null;
                     case "setRollbackOnly" -> {
                         doomed = true;
                         yield null;

@@ -11,8 +11,13 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.naming.InitialContext;
 
 /** Scenarios about sends and synchronous receives in JTA transactions. */
 @RequestScoped
@@ -87,6 +92,60 @@ public class TransactionScenarios {
             }
         }
         out.add("sent", Messages.drain(context, "outbox", 3).stream().sorted().toList());
+    }
+
+    /** Artemis has no transcript of this. */
+    public void sendsAfterCompletion(Transcript out) throws Exception {
+        TransactionSynchronizationRegistry registry = InitialContext.doLookup("java:comp/TransactionSynchronizationRegistry");
+        for (boolean commit : List.of(true, false)) {
+            try (JMSContext open = factory.createContext()) {
+                transaction.begin();
+                open.createProducer().send(Destinations.queue("outbox"), "inside " + commit);
+                registry.registerInterposedSynchronization(new SendsAfterCompletion(open, commit));
+                if (commit) {
+                    transaction.commit();
+                } else {
+                    transaction.rollback();
+                }
+            }
+        }
+        try (JMSContext open = factory.createContext()) {
+            transaction.setTransactionTimeout(1);
+            transaction.begin();
+            while (transaction.getStatus() != Status.STATUS_ROLLEDBACK && transaction.getStatus() != Status.STATUS_MARKED_ROLLBACK) {
+                TimeUnit.MILLISECONDS.sleep(20);
+            }
+            out.addOutcome("after a timeout", () -> open.createProducer().send(Destinations.queue("outbox"), "late"));
+        } finally {
+            transaction.setTransactionTimeout(0);
+            transaction.rollback();
+        }
+        out.add("sent", Messages.drain(context, "outbox", 5).stream().sorted().toList());
+    }
+
+    /** Sends through a context of its own, and through one that the transaction has used. */
+    private final class SendsAfterCompletion implements Synchronization {
+
+        private final JMSContext open;
+        private final boolean commit;
+
+        private SendsAfterCompletion(JMSContext open, boolean commit) {
+            this.open = open;
+            this.commit = commit;
+        }
+
+        @Override
+        public void beforeCompletion() {
+            // Only the end matters.
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            open.createProducer().send(Destinations.queue("outbox"), "open " + commit);
+            try (JMSContext created = factory.createContext()) {
+                created.createProducer().send(Destinations.queue("outbox"), "new " + commit);
+            }
+        }
     }
 
     public void receiveAndRollBack(Transcript out) throws Exception {

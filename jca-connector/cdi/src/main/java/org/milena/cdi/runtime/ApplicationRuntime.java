@@ -13,6 +13,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.milena.cdi.ListenerControl;
@@ -20,12 +21,15 @@ import org.milena.cdi.Listeners;
 import org.milena.cdi.OutgoingRecord;
 import org.milena.cdi.RecordPosition;
 import org.milena.cdi.SendException;
+import org.milena.cdi.runtime.WebModules.WebModule;
 import org.milena.connector.spi.Adapter;
+import org.milena.connector.spi.ServerDeployment;
 
 /**
- * Attaches an application to the resource adapter: at its first send, or else when it has started. Listeners run from {@link #start} to
- * {@link #stopListeners}. If the adapter is redeployed meanwhile, the application attaches to the new one. Thread-safe. The monitor guards
- * attaching and detaching, and is not held while deliveries are awaited, because they may send.
+ * Attaches an application to the resource adapter: at its first send, or else with its first web module. Each web module subscribes its listeners
+ * in {@link #start}, and they run from the start of the whole application to {@link #stopListeners}. If the adapter is redeployed meanwhile, the
+ * application attaches to the new one. Thread-safe. The monitor guards attaching and detaching, and is not held while deliveries are awaited,
+ * because they may send.
  */
 @ApplicationScoped
 public class ApplicationRuntime implements Listeners {
@@ -39,28 +43,52 @@ public class ApplicationRuntime implements Listeners {
     @Inject
     MilenaExtension extension;
 
+    private final WebModules webModules = new WebModules();
     private List<BeanListener> listeners;
     private volatile String name = "";
     private volatile Tracing tracing;
     /** Null until the first attempt to attach. */
     private AdapterLocator locator;
-    private ClassLoader classes;
-    /** Null until the start. */
-    private volatile ApplicationContexts contexts;
     /** Null while the application is not attached. */
     private volatile Attachment attachment;
     private boolean stopped;
+    private volatile boolean healthOffered;
 
     @PostConstruct
     void initialize() {
         extension.atShutdown(this::stop);
-        listeners = extension.listeners().stream().map(method -> new BeanListener(method, beans)).toList();
+        nameApplication();
+        listeners = extension.listeners().stream().map(method -> new BeanListener(method, beans, webModules)).toList();
     }
 
-    /** An EAR fires this for each module, and nothing tells whether a web module is still to come. */
-    void announce(@Observes @Initialized(ApplicationScoped.class) Object module) {
-        if (!(module instanceof ServletContext) && contexts == null && !listeners.isEmpty()) {
-            LOG.log(Level.INFO, "The listeners " + listenerNames() + " start with their application's first web module. If it has none, add one");
+    /** Reports the listeners that no web module will start. An EAR fires this for each module. */
+    void reportUnstartable(@Observes @Initialized(ApplicationScoped.class) Object event) {
+        for (BeanListener listener : listeners) {
+            if (event instanceof ServletContext context) {
+                if (!WebLifecycle.isInstalledIn(context) && isOnlyHostOf(listener.module())) {
+                    listener.cannotStart(BeanListener.NO_INITIALIZER);
+                }
+            } else if (hasWebModules(listener.module(), 0) && listener.cannotStart(BeanListener.NO_WEB_MODULE) && !healthOffered) {
+                healthOffered = true;
+                ServerDeployment.of(listener.module()).addReadinessCheckWithoutWebModule(() -> ListenerHealth.of(this));
+            }
+        }
+    }
+
+    /** Whether no other web module than the calling thread's can start the listeners of this class loader. */
+    private static boolean isOnlyHostOf(ClassLoader module) {
+        return module == Thread.currentThread().getContextClassLoader() || hasWebModules(module, 1);
+    }
+
+    private static boolean hasWebModules(ClassLoader module, int count) {
+        return ServerDeployment.of(module).webModules().equals(OptionalInt.of(count));
+    }
+
+    private void nameApplication() {
+        try {
+            name = InitialContext.doLookup("java:app/AppName");
+        } catch (NamingException e) {
+            name = "unnamed";
         }
     }
 
@@ -69,19 +97,19 @@ public class ApplicationRuntime implements Listeners {
     }
 
     /**
-     * Checks every topic, sender and listener, and starts the listeners in the calling thread's context. A later call only declares topics.
+     * Checks the topics, senders and listeners of the calling thread's web module, and subscribes the listeners in its context. The first call also
+     * takes those of the EJB jars and libraries.
      *
      * @throws RuntimeException for a mistake, with its place and remedy
      */
-    void start() {
+    void start(String contextPath) {
         try {
             synchronized (this) {
-                if (contexts != null) {
-                    attachment().declareTopics(extension.declaringClasses());
-                } else if (!(listeners.isEmpty() && extension.senders().isEmpty() && extension.declaringClasses().isEmpty())) {
+                if (!(listeners.isEmpty() && extension.senders().isEmpty() && extension.declaringClasses().isEmpty())) {
                     Attachment current = attachment();
-                    contexts = new ApplicationContexts(beans);
-                    activate(current);
+                    WebModule module = new WebModule(contextPath, Thread.currentThread().getContextClassLoader(), new ApplicationContexts(beans));
+                    webModules.add(module);
+                    activate(current, module);
                 }
             }
         } catch (RuntimeException | Error e) {
@@ -90,17 +118,21 @@ public class ApplicationRuntime implements Listeners {
         }
     }
 
-    private void activate(Attachment current) {
+    private void activate(Attachment current, WebModule module) {
         current.declareTopics(extension.declaringClasses());
-        extension.senders().values().forEach(current::sender);
-        for (BeanListener listener : listeners) {
+        List<SenderDefinition> senders = extension.senders().stream().filter(sender -> module.hosts(sender.module())).toList();
+        senders.forEach(current::sender);
+        List<BeanListener> added = listeners.stream().filter(listener -> module.hosts(listener.module()) && !listener.isSubscribed()).toList();
+        for (BeanListener listener : added) {
             Attachment.at("Listener " + listener.method(), () -> {
-                listener.subscribe(current.application(), contexts, tracing);
+                listener.subscribe(current.module(listener.module()), tracing);
+                listeners.forEach(listener::checkBeside);
                 return listener;
             });
         }
-        current.application().start();
-        LOG.log(Level.INFO, "Application " + name + " has " + extension.senders().size() + " sender(s) and the listeners " + listenerNames());
+        added.stream().map(BeanListener::module).distinct().forEach(classes -> current.module(classes).start());
+        LOG.log(Level.INFO, "Application " + name + " has " + senders.size() + " sender(s) and the listeners "
+                + added.stream().map(BeanListener::name).toList() + " in the web module \"" + module.contextPath() + "\"");
     }
 
     private synchronized Attachment attachment() {
@@ -111,14 +143,13 @@ public class ApplicationRuntime implements Listeners {
             throw new IllegalStateException("The application has stopped");
         }
         if (locator != null) {
-            Adapter adapter = contexts == null ? locator.find() : null;
+            Adapter adapter = webModules.isEmpty() ? locator.find() : null;
             if (adapter == null) {
                 throw new IllegalStateException("The resource adapter is not deployed. " + AdapterLocator.REMEDY);
             }
             return attach(adapter);
         }
-        classes = Thread.currentThread().getContextClassLoader();
-        name = applicationName();
+        nameApplication();
         tracing = Tracing.of(beans);
         locator = new AdapterLocator(this::adapterChanged);
         return attach(locator.await(ADAPTER_PATIENCE));
@@ -126,31 +157,23 @@ public class ApplicationRuntime implements Listeners {
 
     /** Senders get the attachment only when the topics are declared, so that a send cannot create one with the broker's defaults. */
     private Attachment attach(Adapter adapter) {
-        Attachment created = new Attachment(adapter.open(name, classes));
+        Attachment created = new Attachment(adapter, name);
         try {
             created.declareTopics(extension.declaringClasses());
         } catch (RuntimeException e) {
-            created.application().close();
+            created.close();
             throw e;
         }
         attachment = created;
         return created;
     }
 
-    private static String applicationName() {
-        try {
-            return InitialContext.doLookup("java:app/AppName");
-        } catch (NamingException e) {
-            return "unnamed";
-        }
-    }
-
     private void adapterChanged(boolean deployed) {
         try {
             if (!deployed && detach()) {
                 LOG.log(Level.INFO, "The resource adapter has stopped. Until it starts again, the listeners of " + name + " wait and its sends fail");
-            } else if (deployed && contexts != null) {
-                contexts.run(this::reattach);
+            } else if (deployed && !webModules.isEmpty()) {
+                webModules.all().get(0).contexts().run(this::reattach);
             }
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "Application " + name + " cannot use the redeployed resource adapter, so its listeners stay stopped and its sends"
@@ -162,7 +185,8 @@ public class ApplicationRuntime implements Listeners {
     private synchronized void reattach() {
         Adapter adapter = stopped || attachment != null ? null : locator.find();
         if (adapter != null) {
-            activate(attach(adapter));
+            Attachment current = attach(adapter);
+            webModules.all().forEach(module -> module.contexts().run(() -> activate(current, module)));
         }
     }
 
@@ -172,7 +196,7 @@ public class ApplicationRuntime implements Listeners {
         if (ending == null) {
             return false;
         }
-        ending.application().close();
+        ending.close();
         synchronized (this) {
             if (attachment == ending) {
                 attachment = null;
@@ -186,7 +210,7 @@ public class ApplicationRuntime implements Listeners {
     void stopListeners() {
         Attachment current = attachment;
         if (current != null) {
-            current.application().stopListeners();
+            current.stopListeners();
         }
     }
 
@@ -202,8 +226,8 @@ public class ApplicationRuntime implements Listeners {
         detach();
     }
 
-    List<RecordPosition> send(String id, List<? extends OutgoingRecord<?>> records) {
-        SenderDefinition sender = extension.senders().get(id);
+    List<RecordPosition> send(String id, Class<?> owner, List<? extends OutgoingRecord<?>> records) {
+        SenderDefinition sender = extension.sender(id, owner);
         try {
             if (records.isEmpty()) {
                 return List.of();

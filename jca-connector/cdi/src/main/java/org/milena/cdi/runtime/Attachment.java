@@ -4,26 +4,45 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.milena.cdi.DeclareTopic;
+import org.milena.connector.spi.Adapter;
 import org.milena.connector.spi.Application;
 import org.milena.connector.spi.Channel;
 
-/** An application's topics and senders in one run of the adapter. A mistake is an {@link IllegalArgumentException} that names its place. */
+/**
+ * An application's topics and senders in one run of the adapter. The adapter serves each module separately, with that module's config. A mistake is
+ * an {@link IllegalArgumentException} that names its place. Thread-safe.
+ */
 final class Attachment {
 
-    private final Application application;
-    private final Map<String, DeclareTopic> topics = new HashMap<>();
-    private final Map<String, Sends> senders = new ConcurrentHashMap<>();
-
-    Attachment(Application application) {
-        this.application = application;
+    private record Declaration(ClassLoader module, String topic) {
     }
 
-    Application application() {
-        return application;
+    private final Adapter adapter;
+    private final String name;
+    private final Map<ClassLoader, Application> modules = new ConcurrentHashMap<>();
+    private final Map<String, DeclareTopic> topics = new HashMap<>();
+    private final Set<Declaration> declarations = new HashSet<>();
+    private final Map<SenderDefinition.Key, Sends> senders = new ConcurrentHashMap<>();
+    private boolean closed;
+
+    Attachment(Adapter adapter, String name) {
+        this.adapter = adapter;
+        this.name = name;
+    }
+
+    /** Opens the module at its first use. */
+    synchronized Application module(ClassLoader module) {
+        if (closed) {
+            throw new IllegalStateException("The resource adapter no longer serves " + name);
+        }
+        return modules.computeIfAbsent(module, absent -> adapter.open(name, module));
     }
 
     /** Declares the topics of these classes, unless that has been done. */
@@ -34,11 +53,11 @@ final class Attachment {
 
     private void declare(Class<?> type, DeclareTopic topic) {
         at("Topic " + topic.name() + " of " + type.getName(), () -> {
-            DeclareTopic earlier = topics.putIfAbsent(topic.name(), topic);
-            if (earlier == null) {
-                application.declareTopic(topic.name(), Attributes.of(topic));
-            } else if (!earlier.equals(topic)) {
+            if (!topics.computeIfAbsent(topic.name(), absent -> topic).equals(topic)) {
                 throw new IllegalArgumentException("It is declared twice, with different attributes. Remove one @DeclareTopic");
+            }
+            if (declarations.add(new Declaration(type.getClassLoader(), topic.name()))) {
+                module(type.getClassLoader()).declareTopic(topic.name(), Attributes.of(topic));
             }
             return topic;
         });
@@ -46,11 +65,34 @@ final class Attachment {
 
     /** Opens the sender at its first use. */
     Sends sender(SenderDefinition sender) {
-        Sends open = senders.get(sender.id());
-        return open != null ? open : senders.computeIfAbsent(sender.id(), absent -> at("Sender " + sender.location(), () -> {
-            Channel channel = application.openSender(sender.name(), sender.valueType(), sender.properties());
+        Sends open = senders.get(sender.key());
+        if (open != null) {
+            return open;
+        }
+        Application module = module(sender.module());
+        return senders.computeIfAbsent(sender.key(), absent -> at("Sender " + sender.location(), () -> {
+            Channel channel = module.openSender(sender.name(), sender.valueType(), sender.properties());
             return new Sends(channel, channel.topic());
         }));
+    }
+
+    /** Waits for the deliveries in progress. */
+    void stopListeners() {
+        modules.values().forEach(Application::stopListeners);
+    }
+
+    /** All listeners stop first, because a delivery may use a sender of another module. */
+    void close() {
+        try {
+            stopListeners();
+        } finally {
+            markClosed().forEach(Application::close);
+        }
+    }
+
+    private synchronized List<Application> markClosed() {
+        closed = true;
+        return List.copyOf(modules.values());
     }
 
     static <T> T at(String place, Supplier<T> step) {

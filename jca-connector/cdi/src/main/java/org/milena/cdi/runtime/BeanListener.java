@@ -4,45 +4,57 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.milena.cdi.ListenerControl;
 import org.milena.cdi.ListenerStatus;
 import org.milena.connector.spi.Application;
 import org.milena.connector.spi.Incoming;
 import org.milena.connector.spi.Listener;
+import org.milena.connector.spi.ServerDeployment;
 import org.milena.connector.spi.Subscription;
 
 /** Calls one listener method for the adapter, and controls it for the application. A pause outlasts a redeployment of the adapter. Thread-safe. */
 final class BeanListener implements Listener, ListenerControl {
 
+    static final String NO_WEB_MODULE = "Its application has no web module. Add a WAR to the EAR, which may be empty";
+    static final String NO_INITIALIZER = "Its web module does not run the initializer of milena-cdi. Add <others/> to absolute-ordering in web.xml";
+
+    private static final System.Logger LOG = System.getLogger(BeanListener.class.getName());
     private static final ListenerStatus STOPPED = new ListenerStatus(ListenerStatus.State.STOPPED, 0, 0, 0, null, null);
 
     private final ListenerMethod method;
     private final BeanManager beans;
-    private volatile ApplicationContexts contexts;
+    private final WebModules webModules;
     private volatile Tracing tracing;
     /** The client proxy of a bean with a normal scope, once it has been used. */
     private volatile Object proxy;
+    /** Null until the first subscription. */
     private volatile String group;
     /** Null while there is no adapter. */
     private volatile Subscription subscription;
     /** What the last subscription has reported, so that a listener without an adapter is not taken for ready. */
     private volatile boolean affectsReadiness;
+    /** Why no web module will start the listener, or null. */
+    private volatile ListenerStatus unstartable;
     /** The application's last call of pause or resume, or null. */
     private Boolean paused;
 
-    BeanListener(ListenerMethod method, BeanManager beans) {
+    BeanListener(ListenerMethod method, BeanManager beans, WebModules webModules) {
         this.method = method;
         this.beans = beans;
+        this.webModules = webModules;
     }
 
     /** @throws IllegalArgumentException for a mistake in the listener or its config */
-    void subscribe(Application application, ApplicationContexts applicationContexts, Tracing applicationTracing) {
-        contexts = applicationContexts;
+    void subscribe(Application application, Tracing applicationTracing) {
+        unstartable = null;
         tracing = applicationTracing;
         Subscription subscribed = application.subscribe(this);
         group = subscribed.group();
@@ -52,6 +64,42 @@ final class BeanListener implements Listener, ListenerControl {
                 setPaused(paused);
             }
         }
+    }
+
+    /** @throws IllegalArgumentException if the two listeners cannot be in one application. The adapter compares those of one module itself */
+    void checkBeside(BeanListener other) {
+        if (other.isSubscribed() && other.module() != module()) {
+            subscription.checkBeside(other.subscription.handle());
+        }
+    }
+
+    boolean isSubscribed() {
+        return subscription != null;
+    }
+
+    ClassLoader module() {
+        return beanClass().getClassLoader();
+    }
+
+    /** Logs the reason. Returns false if the listener has been subscribed, or a reason is known already. */
+    synchronized boolean cannotStart(String reason) {
+        if (unstartable != null || group != null) {
+            return false;
+        }
+        unstartable = new ListenerStatus(ListenerStatus.State.STOPPED, 0, 0, 0, reason, Instant.now());
+        LOG.log(Level.ERROR, "Listener " + method() + " cannot start, and receives no records. " + reason);
+        return true;
+    }
+
+    /** Without the initializer of a web module, Payara fires no event by which this could be noticed earlier. */
+    private ListenerStatus statusWithoutSubscription() {
+        if (group == null && unstartable == null) {
+            ServerDeployment deployment = ServerDeployment.of(module());
+            if (deployment.webModules().orElse(0) > 0 && deployment.hasStarted()) {
+                cannotStart(NO_INITIALIZER);
+            }
+        }
+        return Objects.requireNonNullElse(unstartable, STOPPED);
     }
 
     void unsubscribed() {
@@ -103,7 +151,7 @@ final class BeanListener implements Listener, ListenerControl {
 
     @Override
     public void runInContext(List<Incoming> records, Supplier<Throwable> delivery) {
-        contexts.run(() -> tracing.process(method, group, records, delivery));
+        webModules.run(module(), () -> tracing.process(method, group, records, delivery));
     }
 
     @Override
@@ -172,7 +220,10 @@ final class BeanListener implements Listener, ListenerControl {
     @Override
     public ListenerStatus status() {
         Subscription current = subscription;
-        return current == null ? STOPPED : new ListenerStatus(ListenerStatus.State.valueOf(current.state()), current.processedRecords(),
+        if (current == null) {
+            return statusWithoutSubscription();
+        }
+        return new ListenerStatus(ListenerStatus.State.valueOf(current.state()), current.processedRecords(),
                 current.failedDeliveries(), current.deadLetters(), current.lastError(), current.lastErrorTime());
     }
 

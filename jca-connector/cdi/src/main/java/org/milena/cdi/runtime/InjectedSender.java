@@ -11,12 +11,13 @@ import org.milena.cdi.Sender;
  *
  * @param runtime the client proxy
  * @param id      that of its {@link SenderDefinition}
+ * @param owner   a class of its module; null if release 0.4 has serialized the sender
  */
-record InjectedSender<V>(ApplicationRuntime runtime, String id) implements Sender<V>, Serializable {
+record InjectedSender<V>(ApplicationRuntime runtime, String id, Class<?> owner) implements Sender<V>, Serializable {
 
     @Override
     public List<RecordPosition> sendAll(List<? extends OutgoingRecord<? extends V>> records) {
-        return runtime.send(id, records);
+        return runtime.send(id, owner, records);
     }
 
     /** The id may contain a password. */

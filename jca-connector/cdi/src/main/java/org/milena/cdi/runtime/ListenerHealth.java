@@ -8,11 +8,13 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
+import org.milena.cdi.ListenerStatus;
 import org.milena.cdi.ListenerStatus.State;
 
 /**
- * Reports the state of each listener. It is UP unless a listener opts in with the property {@code readiness}, because the server's readiness also
- * routes its HTTP requests and its Kafka clients. Health needs no login, so errors, which may quote a record, are left out.
+ * Reports the state of each listener. It is DOWN if one cannot start. Otherwise it is UP unless a listener opts in with the property
+ * {@code readiness}, because the server's readiness also routes its HTTP requests and its Kafka clients. Health needs no login, so errors, which may
+ * quote a record, are left out.
  */
 @Readiness
 @ApplicationScoped
@@ -23,14 +25,23 @@ public class ListenerHealth implements HealthCheck {
     @Inject
     ApplicationRuntime runtime;
 
+    /** A check that is not a bean. Its type is not declared, because a caller may run on a server without MicroProfile Health. */
+    static Object of(ApplicationRuntime runtime) {
+        ListenerHealth health = new ListenerHealth();
+        health.runtime = runtime;
+        return health;
+    }
+
     @Override
     public HealthCheckResponse call() {
         HealthCheckResponseBuilder response = HealthCheckResponse.named("milena-listeners " + runtime.name());
         boolean ready = true;
         for (BeanListener listener : runtime.listeners()) {
-            State state = listener.status().state();
+            ListenerStatus status = listener.status();
+            State state = status.state();
+            boolean cannotStart = state == State.STOPPED && status.lastError() != null;
             response.withData(listener.name(), state.name());
-            ready &= !(UNREADY.contains(state) && listener.affectsReadiness());
+            ready &= !cannotStart && !(UNREADY.contains(state) && listener.affectsReadiness());
         }
         return response.status(ready).build();
     }

@@ -119,7 +119,7 @@ record ListenerMethod(String name, String description, Bean<?> bean, Type viewTy
         return annotation.annotationType().getName().equals(type);
     }
 
-    private static String value(Annotation annotation) {
+    static String value(Annotation annotation) {
         try {
             return annotation.annotationType().getMethod("value").invoke(annotation).toString();
         } catch (ReflectiveOperationException e) {

@@ -12,6 +12,7 @@ import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessSessionBean;
+import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -29,8 +30,10 @@ import org.milena.cdi.Sender;
 /** Collects an application's listeners, senders and declared topics, and fails the deployment for the mistakes that need no adapter to find. */
 public class MilenaExtension implements Extension {
 
+    private static final System.Logger LOG = System.getLogger(MilenaExtension.class.getName());
+
     private final Map<String, ListenerMethod> listeners = new ConcurrentSkipListMap<>();
-    private final Map<String, SenderDefinition> senders = new ConcurrentHashMap<>();
+    private final Map<SenderDefinition.Key, SenderDefinition> senders = new ConcurrentHashMap<>();
     private final Set<Class<?>> declaringClasses = ConcurrentHashMap.newKeySet();
     private final Queue<InjectionPoint> sendersWithoutTopic = new ConcurrentLinkedQueue<>();
     private final Queue<String> mistakes = new ConcurrentLinkedQueue<>();
@@ -41,6 +44,7 @@ public class MilenaExtension implements Extension {
         if (type.getJavaClass().getAnnotationsByType(DeclareTopic.class).length > 0) {
             declaringClasses.add(type.getJavaClass());
         }
+        RetryCheck.warnings(event.getBean(), type, event instanceof ProcessSessionBean).forEach(warning -> LOG.log(Level.WARNING, warning));
         for (AnnotatedMethod<? super T> method : ListenerMethod.findIn(type)) {
             try {
                 ListenerMethod listener = ListenerMethod.of(event.getBean(), type, method, event instanceof ProcessSessionBean);
@@ -90,13 +94,19 @@ public class MilenaExtension implements Extension {
         shutdown = action;
     }
 
-    /** Also for a sender that is looked up at run time. Returns its id. */
-    String register(SenderDefinition sender) {
-        return senders.computeIfAbsent(sender.id(), absent -> sender).id();
+    /** Also for a sender that is looked up at run time. Returns the definition that it shares. */
+    SenderDefinition register(SenderDefinition sender) {
+        return senders.computeIfAbsent(sender.key(), absent -> sender);
     }
 
-    Map<String, SenderDefinition> senders() {
-        return senders;
+    /** @param owner null for any module */
+    SenderDefinition sender(String id, Class<?> owner) {
+        return owner != null ? senders.get(new SenderDefinition.Key(owner.getClassLoader(), id))
+                : senders.values().stream().filter(sender -> sender.id().equals(id)).findAny().orElse(null);
+    }
+
+    Collection<SenderDefinition> senders() {
+        return senders.values();
     }
 
     /** Sorted by name. */

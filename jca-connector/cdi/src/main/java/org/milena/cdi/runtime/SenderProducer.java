@@ -13,6 +13,7 @@ public class SenderProducer {
     @Produces
     @Topic("")
     <V> Sender<V> sender(InjectionPoint point, ApplicationRuntime runtime, MilenaExtension extension) {
-        return new InjectedSender<>(runtime, extension.register(SenderDefinition.of(point)));
+        SenderDefinition sender = extension.register(SenderDefinition.of(point));
+        return new InjectedSender<>(runtime, sender.id(), sender.owner());
     }
 }

@@ -17,14 +17,22 @@ import org.milena.cdi.DeclareTopic;
 import org.milena.cdi.OnRecord;
 
 /**
- * Starts the listeners after a web module's own initialization, such as a migration of its database, and stops them before its shutdown. It also
- * refuses {@link OnRecord} in a class that is not a bean, which CDI would never show to an extension.
+ * Hands the listeners of a web module to the adapter, which starts them when the whole application has started, and stops them before the module's
+ * shutdown. It also refuses {@link OnRecord} in a class that is not a bean, which CDI would never show to an extension.
  */
 @HandlesTypes({OnRecord.class, DeclareTopic.class, DeclareTopic.List.class})
 public class WebLifecycle implements ServletContainerInitializer {
 
+    private static final String INSTALLED = WebLifecycle.class.getName();
+
+    /** False if the module's {@code absolute-ordering} leaves out the initializers of this library. */
+    static boolean isInstalledIn(ServletContext context) {
+        return context.getAttribute(INSTALLED) != null;
+    }
+
     @Override
     public void onStartup(Set<Class<?>> annotated, ServletContext context) {
+        context.setAttribute(INSTALLED, Boolean.TRUE);
         context.addListener(new StartAndStop(annotated == null ? Set.of() : Set.copyOf(annotated)));
     }
 
@@ -43,7 +51,7 @@ public class WebLifecycle implements ServletContainerInitializer {
             annotated.forEach(type -> requireBean(type, found.extension().listeners()));
             annotated.stream().filter(type -> type.getAnnotationsByType(DeclareTopic.class).length > 0)
                     .forEach(found.extension().declaringClasses()::add);
-            found.start();
+            found.start(event.getServletContext().getContextPath());
             runtime = found;
         }
 

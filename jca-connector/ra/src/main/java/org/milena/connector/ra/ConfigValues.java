@@ -1,11 +1,13 @@
 package org.milena.connector.ra;
 
+import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.milena.connector.spi.ServerDeployment;
 
-/** The config of one application: its MicroProfile Config or, on a server without that, the system properties and environment variables. */
+/** The config of one module of an application: its MicroProfile Config or, on a server without that, the system properties and environment variables. */
 interface ConfigValues {
 
     /** Returns null if the key is not set. */
@@ -32,7 +34,17 @@ interface ConfigValues {
             } catch (IllegalStateException noImplementation) {
                 return new Environment();
             }
-            return new MicroProfile(resolver.getConfig(application));
+            Config own = resolver.getConfig(application);
+            ServerDeployment deployment = ServerDeployment.of(application);
+            if (deployment.ignoresConfigFilesOf(application) && application instanceof URLClassLoader module) {
+                return new MicroProfile(ModuleConfigFiles.addTo(own, module, resolver));
+            }
+            ClassLoader caller = Thread.currentThread().getContextClassLoader();
+            boolean startsInWebModule = caller != null && ServerDeployment.isWebModule(caller) && !ServerDeployment.isWebModule(application);
+            if (startsInWebModule && ServerDeployment.of(caller).webModules().orElse(0) == 1) {
+                return new WithFallback(new MicroProfile(own), new MicroProfile(resolver.getConfig(caller)));
+            }
+            return new MicroProfile(own);
         }
 
         @Override
@@ -50,6 +62,24 @@ interface ConfigValues {
         public Iterable<String> keys() {
             List<String> keys = new ArrayList<>();
             config.getConfigSources().forEach(source -> keys.addAll(source.getPropertyNames()));
+            return keys;
+        }
+    }
+
+    /** For an EJB jar or a library in an EAR with one WAR. Release 0.4 read the config of that WAR for them, so its keys still apply. */
+    record WithFallback(ConfigValues own, ConfigValues fallback) implements ConfigValues {
+
+        @Override
+        public String value(String key) {
+            String value = own.value(key);
+            return value != null ? value : fallback.value(key);
+        }
+
+        @Override
+        public Iterable<String> keys() {
+            List<String> keys = new ArrayList<>();
+            own.keys().forEach(keys::add);
+            fallback.keys().forEach(keys::add);
             return keys;
         }
     }

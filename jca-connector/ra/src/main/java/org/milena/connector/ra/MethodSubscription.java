@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.milena.connector.spi.Listener;
+import org.milena.connector.spi.ServerDeployment;
 import org.milena.connector.spi.Subscription;
 
 /**
- * A listener method with its config. It has an activation while its application wants one, and keeps its pause and its statistics between
- * activations. Thread-safe. The monitor is held while an activation starts or stops; pausing and observing do not wait for that, so a listener may
- * pause itself.
+ * A listener method with its config. It has an activation while its application has started and wants one, and keeps its pause and its statistics
+ * between activations. Thread-safe. The monitor is held while an activation starts or stops; pausing and observing do not wait for that, so a
+ * listener may pause itself.
  */
 final class MethodSubscription implements Subscription {
 
@@ -32,11 +33,15 @@ final class MethodSubscription implements Subscription {
     private final InboundConfig config;
     private final Receiver receiver;
     private final boolean readiness;
+    private final ApplicationStart applicationStart;
+    /** Null unless the listener is transactional. */
+    private final BranchOwner owner;
     private final Object pauseLock = new Object();
     /** Changed under {@link #pauseLock}. While there is an activation, that knows better: an operator can pause it too. */
     private volatile boolean paused;
     private volatile ActivationControl control;
     private String loggedFailure;
+    private boolean recoverable;
 
     /**
      * @param defaults the adapter whose connection properties apply, or null
@@ -72,6 +77,8 @@ final class MethodSubscription implements Subscription {
                 checked -> Deserialization.ofMethod(listener.beanClass(), types, checked),
                 delivering -> new ContextualDelivering(listener, delivering), new DeliveryStatistics());
         Activations.check(receiver, spec);
+        owner = transactional && config.resourceManager() != null ? BranchOwner.of(config) : null;
+        applicationStart = new ApplicationStart(ServerDeployment.of(listener.beanClass().getClassLoader()), method, statistics(), System::nanoTime);
     }
 
     private void require(boolean present, String attribute) {
@@ -79,6 +86,16 @@ final class MethodSubscription implements Subscription {
             throw new IllegalArgumentException("It has no " + attribute + ". Set " + attribute + " in @OnRecord, or the config milena.connector."
                     + ListenerConfig.KIND + "." + name + "." + attribute);
         }
+    }
+
+    @Override
+    public Object handle() {
+        return this;
+    }
+
+    @Override
+    public void checkBeside(Object handle) {
+        checkBeside((MethodSubscription) handle);
     }
 
     /** @throws IllegalArgumentException if the two listeners cannot be in one application */
@@ -107,6 +124,10 @@ final class MethodSubscription implements Subscription {
     /** Starts or stops the activation as the application demands. Stopping waits for the deliveries in progress. */
     synchronized void reconcile() throws ResourceException {
         boolean wanted = demand.get() == Demand.ACTIVE;
+        if (wanted && applicationStart.isPending()) {
+            setRecoverable(true);
+            return;
+        }
         if (wanted && control == null) {
             receiver.statistics().progressed();
             boolean startsPaused = paused;
@@ -123,6 +144,20 @@ final class MethodSubscription implements Subscription {
                 paused = control.isPaused();
                 control = null;
             }
+        }
+        setRecoverable(false);
+    }
+
+    /** Payara recovers only once, right after its applications have started. It must find the branches of a listener that is not active by then. */
+    private void setRecoverable(boolean wanted) {
+        if (owner == null || wanted == recoverable) {
+            return;
+        }
+        recoverable = wanted;
+        if (wanted) {
+            activations.addSender(owner);
+        } else {
+            activations.removeSender(owner);
         }
     }
 

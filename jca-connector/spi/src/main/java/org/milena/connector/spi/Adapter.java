@@ -9,10 +9,10 @@ public interface Adapter {
     String OPERATION = "connect";
 
     /**
-     * Begins to serve an application. This and the methods of the result are called in the application's naming context.
+     * Begins to serve a module of an application. This and the methods of the result are called in the application's naming context.
      *
      * @param name    identifies the application to operators
-     * @param classes loads the application's classes, and selects its MicroProfile Config
+     * @param classes loads the module's classes, and selects its MicroProfile Config
      */
     Application open(String name, ClassLoader classes);
 }

@@ -4,7 +4,7 @@ import java.lang.reflect.Type;
 import java.util.Map;
 
 /**
- * The topics, senders and listeners of one application. Each has properties, which the application's config overrides by its name. A method throws
+ * The topics, senders and listeners of one module. Each has properties, which the module's config overrides by its name. A method throws
  * {@link IllegalArgumentException} for a mistake, with the cause and the remedy. Thread-safe.
  */
 public interface Application {
@@ -14,7 +14,7 @@ public interface Application {
 
     Channel openSender(String name, Type valueType, Map<String, String> properties);
 
-    /** Checks the listener. It gets records after {@link #start}. */
+    /** Checks the listener. It gets records after {@link #start}, once all modules of the application have started. */
     Subscription subscribe(Listener listener);
 
     void start();

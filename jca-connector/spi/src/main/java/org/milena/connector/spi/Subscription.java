@@ -11,6 +11,16 @@ public interface Subscription {
     /** Whether the listener asks for the application's readiness to follow its state. Never true in a server that runs a broker. */
     boolean affectsReadiness();
 
+    /** Stands for this subscription in {@link #checkBeside}. It passes between the two sides unchanged. */
+    Object handle();
+
+    /**
+     * Checks this against a listener in another module of its application.
+     *
+     * @throws IllegalArgumentException if each would get only some of the records
+     */
+    void checkBeside(Object handle);
+
     void pause();
 
     void resume();

@@ -16,6 +16,10 @@
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-cdi</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId></dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.fault-tolerance</groupId><artifactId>microprofile-fault-tolerance-api</artifactId><version>4.0.2</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- for an application that collects its own spans -->
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-autoconfigure-spi</artifactId><version>${version.opentelemetry}</version><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -128,7 +132,7 @@
             <phase>${milena.it.phase}</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <includes><include>DatabaseOutageIT, ShopIT, Store*IT</include></includes>
+              <includes><include>DatabaseOutageIT, ModulesIT, ShopIT, Store*IT</include></includes>
               <skipITs>${ee11.skip}</skipITs>
               <reportNameSuffix>EE11</reportNameSuffix>
               <systemPropertyVariables>

@@ -17,7 +17,7 @@ public final class StoreArchive {
     }
 
     /** The jars as they were built. */
-    static List<Path> libraries() {
+    public static List<Path> libraries() {
         List<Path> jars = Stream.of(System.getProperty("milena.test.cdi").split(",")).map(String::strip).map(Path::of).toList();
         if (!jars.stream().allMatch(Files::exists)) {
             throw new AssertionError("Not built: " + jars);

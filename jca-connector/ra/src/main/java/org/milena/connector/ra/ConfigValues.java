@@ -7,7 +7,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.milena.connector.spi.ServerDeployment;
 
-/** The config of one module of an application: its MicroProfile Config or, on a server without that, the system properties and environment variables. */
+/** The config of one module: its MicroProfile Config or, on a server without that, the system properties and environment variables. */
 interface ConfigValues {
 
     /** Returns null if the key is not set. */

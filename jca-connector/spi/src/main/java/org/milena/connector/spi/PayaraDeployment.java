@@ -36,7 +36,8 @@ final class PayaraDeployment implements ServerDeployment {
     }
 
     static boolean isModule(ClassLoader loader) {
-        return loader.getClass().getName().startsWith("org.glassfish.");
+        String type = loader.getClass().getName();
+        return type.startsWith("org.glassfish.") || type.startsWith("com.sun.enterprise.loader.");
     }
 
     static boolean isWebModule(ClassLoader loader) {

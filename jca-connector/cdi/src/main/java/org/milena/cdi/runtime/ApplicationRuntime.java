@@ -114,6 +114,7 @@ public class ApplicationRuntime implements Listeners {
             }
         } catch (RuntimeException | Error e) {
             stop();
+            ServerDeployment.of(Thread.currentThread().getContextClassLoader()).removeHealthChecks();
             throw e;
         }
     }

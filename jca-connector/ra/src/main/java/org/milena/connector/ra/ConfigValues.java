@@ -34,17 +34,21 @@ interface ConfigValues {
             } catch (IllegalStateException noImplementation) {
                 return new Environment();
             }
-            Config own = resolver.getConfig(application);
-            ServerDeployment deployment = ServerDeployment.of(application);
-            if (deployment.ignoresConfigFilesOf(application) && application instanceof URLClassLoader module) {
-                return new MicroProfile(ModuleConfigFiles.addTo(own, module, resolver));
-            }
+            ConfigValues own = ofModule(application, resolver);
             ClassLoader caller = Thread.currentThread().getContextClassLoader();
             boolean startsInWebModule = caller != null && ServerDeployment.isWebModule(caller) && !ServerDeployment.isWebModule(application);
             if (startsInWebModule && ServerDeployment.of(caller).webModules().orElse(0) == 1) {
-                return new WithFallback(new MicroProfile(own), new MicroProfile(resolver.getConfig(caller)));
+                return new WithFallback(own, ofModule(caller, resolver));
             }
-            return new MicroProfile(own);
+            return own;
+        }
+
+        private static ConfigValues ofModule(ClassLoader module, ConfigProviderResolver resolver) {
+            Config config = resolver.getConfig(module);
+            if (module instanceof URLClassLoader files && ServerDeployment.of(module).ignoresConfigFilesOf(module)) {
+                return new MicroProfile(ModuleConfigFiles.addTo(config, files, resolver));
+            }
+            return new MicroProfile(config);
         }
 
         @Override

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 /** Reads a deployment's state from Payara's application registry, by reflection. */
 final class PayaraDeployment implements ServerDeployment {
 
+    private static final System.Logger LOG = System.getLogger(PayaraDeployment.class.getName());
+
     private static final String DATA = "org.glassfish.internal.data.";
     private static final String HEALTH = "fish.payara.microprofile.healthcheck.";
     private static final String WEB_LOADER = "org.glassfish.web.loader.WebappClassLoader";
@@ -98,8 +100,19 @@ final class PayaraDeployment implements ServerDeployment {
             serviceType.getMethod("registerHealthCheck", String.class, checkType, kind)
                     .invoke(service(application, serviceType), name, check.get(), kind.getField("READINESS").get(null));
         } catch (ReflectiveOperationException | RuntimeException e) {
-            System.getLogger(PayaraDeployment.class.getName()).log(Level.WARNING, "This Payara version is not recognized, so its health does not"
-                    + " show the listeners of " + name + ". Add a web module to that application", e);
+            LOG.log(Level.WARNING, "This Payara version is not recognized, so its health does not show the listeners of " + name
+                    + ". Add a web module to that application", e);
+        }
+    }
+
+    /** The stale check of a failed EAR would make every request for Payara's health fail, until a restart. */
+    @Override
+    public void removeHealthChecks() {
+        try {
+            Class<?> serviceType = application.loadClass(HEALTH + "HealthCheckService");
+            serviceType.getMethod("unregisterHealthCheck", String.class).invoke(service(application, serviceType), name);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.log(Level.DEBUG, "The health checks of " + name + " cannot be removed", e);
         }
     }
 

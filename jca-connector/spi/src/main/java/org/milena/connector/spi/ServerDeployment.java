@@ -39,6 +39,11 @@ public interface ServerDeployment {
         // WildFly finds it.
     }
 
+    /** Removes the health checks of a deployment that is failing, on a server that would keep them. */
+    default void removeHealthChecks() {
+        // WildFly removes them.
+    }
+
     /** @param module the class loader of any module or library of the deployment */
     static ServerDeployment of(ClassLoader module) {
         try {

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import javax.naming.InitialContext;
+import org.milena.cdi.SendException;
 import org.milena.cdi.Sender;
 import org.milena.cdi.Topic;
 
@@ -130,11 +131,20 @@ public class Sends {
     }
 
     void completing(@Observes(during = TransactionPhase.BEFORE_COMPLETION) Done event) {
-        notes.send(event.id() + " completing");
+        sendUnlessRefused(event.id() + " completing");
     }
 
     void succeeded(@Observes(during = TransactionPhase.AFTER_SUCCESS) Done event) {
-        notes.send(event.id() + " success");
+        sendUnlessRefused(event.id() + " success");
+    }
+
+    /** In a failed transaction, Weld may notify all observers at once. An exception would keep it from notifying the others. */
+    private void sendUnlessRefused(String note) {
+        try {
+            notes.send(note);
+        } catch (SendException e) {
+            System.getLogger(Sends.class.getName()).log(System.Logger.Level.INFO, "Refused: " + note);
+        }
     }
 
     void failed(@Observes(during = TransactionPhase.AFTER_FAILURE) Done event) {

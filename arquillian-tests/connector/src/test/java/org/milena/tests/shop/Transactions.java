@@ -82,7 +82,7 @@ public class Transactions {
                 });
     }
 
-    /** Lets a transaction time out, and then tries the first work in it. If that is refused, it tries the second. */
+    /** Lets a transaction time out, and then tries the first work in it. If that is refused, it tries the second, and throws the refusal. */
     public void afterTimeout(Work first, Work second) throws Exception {
         UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
         transaction.setTransactionTimeout(1);
@@ -93,7 +93,12 @@ public class Transactions {
             }
             first.run();
         } catch (MilenaException | IllegalStateException refused) { // WildFly closes the connection
-            second.run();
+            try {
+                second.run();
+            } catch (MilenaException e) {
+                refused.addSuppressed(e);
+            }
+            throw refused;
         } finally {
             transaction.setTransactionTimeout(0);
             transaction.rollback();

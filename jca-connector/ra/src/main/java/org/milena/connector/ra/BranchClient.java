@@ -114,12 +114,14 @@ public final class BranchClient implements AutoCloseable {
         if (known != null && known.transaction.equals(lease.transactions().getTransactionKey())) {
             return known.branch;
         }
+        if (status != Status.STATUS_ACTIVE) {
+            throw new ResourceException("The transaction is marked for rollback, has timed out or is completing");
+        }
         try (BranchConnection.Handle handle = (BranchConnection.Handle) pool.allocateConnection(factory, credentials)) {
             Branch branch = remember(handle);
             if (branch == null) {
-                throw new ResourceException(status != Status.STATUS_ACTIVE ? "The transaction is marked for rollback or is completing"
-                        : "The application server did not enlist " + PoolTransactions.jndiName(pool) + " in the transaction. Give its pool the"
-                                + " transaction support XATransaction, and use it from an enterprise bean instead of a ContextService proxy");
+                throw new ResourceException("The application server did not enlist " + PoolTransactions.jndiName(pool) + " in the transaction. Give"
+                        + " its pool the transaction support XATransaction, and use it from an enterprise bean instead of a ContextService proxy");
             }
             return branch;
         }

@@ -52,18 +52,18 @@ final class TransactionGuard {
             warnOnce(support);
             return connection.send(handle, records, false);
         }
+        if (status != Status.STATUS_ACTIVE) {
+            throw new MilenaException("Nothing was sent: the transaction is marked for rollback, has timed out or is completing");
+        }
         try (ConnectionHandle borrowed = connections.allocate()) {
             if (!borrowed.open().isInCallersTransaction()) {
-                throw notEnlisted(status);
+                throw notEnlisted();
             }
             return borrowed.open().send(borrowed, records, true);
         }
     }
 
-    private MilenaException notEnlisted(int status) {
-        if (status != Status.STATUS_ACTIVE) {
-            return new MilenaException("Nothing was sent: the transaction is marked for rollback, has timed out or is completing");
-        }
+    private MilenaException notEnlisted() {
         return new MilenaException("Nothing was sent, and the transaction can only roll back: the application server did not enlist the connection"
                 + " of " + PoolTransactions.jndiName(pool) + ". Open and close the connection inside one transaction, and send from an"
                 + " enterprise bean instead of directly from a ContextService proxy");

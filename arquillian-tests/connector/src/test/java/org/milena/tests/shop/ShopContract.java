@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
 
 /** What the deployed shop observes on every application server: its database and its topic agree, and its bean gets the types that it declares. */
 abstract class ShopContract {
@@ -106,6 +107,48 @@ abstract class ShopContract {
             assertThat(response).isEqualTo("row=true");
         } else {
             assertThat(response).containsAnyOf("did not enlist the connection", "a nested transaction has ended").endsWith("row=false");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"xa, commit, -success", "xa, rollback, -failure", "local, commit, -success", "local, rollback, -failure"})
+    void callbacksSendAfterTheirTransactionHasCompleted(String factory, String end, String observer) throws Exception {
+        String observed = "observed-" + factory + "-" + end;
+        String open = "open-" + factory + "-" + end;
+        boolean commit = end.equals("commit");
+
+        assertThat(List.of(buy("observed", factory, end, observed), buy("observed-open", factory, end, open))).containsOnly("row=" + commit);
+
+        List<String> committed = committed();
+        assertThat(committed).containsOnlyOnce(observed + observer, observed + "-completed", open + "-completed");
+        assertThat(List.of(committed.contains(observed), committed.contains(open))).containsOnly(commit);
+    }
+
+    @Test
+    void anEventInATransactionThatIsMarkedForRollbackLetsItsObserversOfFailureSend() throws Exception {
+        assertThat(buy("doomed", "xa", "rollback", "doomed")).endsWith("row=false");
+        assertThat(committed()).containsOnlyOnce("doomed-failure", "doomed-completed").doesNotContain("doomed-success");
+    }
+
+    /** Payara only marks the transaction for rollback, so its enlisted connection still sends in it. */
+    @Test
+    void aMethodWhoseTransactionHasTimedOutLeavesNoRecord() throws Exception {
+        String response = buy("late", "xa", "rollback", "late");
+
+        assertThat(response).endsWith("row=false");
+        if (AppServer.isWildFly()) {
+            assertThat(response).containsAnyOf("has timed out", "This connection is closed");
+        }
+        assertThat(committed()).doesNotContain("late");
+    }
+
+    @Test
+    void aRepeatedSendAndOneFromAThreadOfTheApplicationAreLogged() throws Exception {
+        assertThat(buy("twice", "xa", "commit", "twice")).isEqualTo("row=true");
+        assertThat(buy("thread", "xa", "rollback", "thread")).endsWith("row=false");
+
+        for (String warning : List.of("sent twice to topic " + ShopServlet.TOPIC, ShopServlet.TOPIC + " runs without a transaction")) {
+            Wait.until("the warning " + warning, () -> log().stream().anyMatch(line -> line.contains(warning)));
         }
     }
 

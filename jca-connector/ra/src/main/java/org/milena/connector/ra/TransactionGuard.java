@@ -35,8 +35,14 @@ final class TransactionGuard {
     List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> records) throws MilenaException {
         MilenaManagedConnection connection = handle.open();
         int status = connection.transactions().getTransactionStatus();
-        if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_COMMITTED) {
+        if (status == Status.STATUS_NO_TRANSACTION) {
+            if (SendWarnings.isOnWorkerThread() && !connection.isEnlisted() && PoolTransactions.of(pool) == PoolTransactions.TRANSACTIONAL) {
+                connection.warnings().escaped("A send to topic " + records.get(0).topic(), "a connection factory with NoTransaction");
+            }
             return connection.send(handle, records, false);
+        }
+        if (Completion.isInCallback(status)) {
+            return connection.sendAfterCompletion(handle, records);
         }
         if (connection.isInCallersTransaction()) {
             return connection.send(handle, records, true);
@@ -46,20 +52,18 @@ final class TransactionGuard {
             warnOnce(support);
             return connection.send(handle, records, false);
         }
+        if (status != Status.STATUS_ACTIVE) {
+            throw new MilenaException("Nothing was sent: the transaction is marked for rollback, has timed out or is completing");
+        }
         try (ConnectionHandle borrowed = connections.allocate()) {
-            // Only Payara has a connection for a rolled-back transaction, and there the caller is a callback after its completion.
-            boolean enlisted = status != Status.STATUS_ROLLEDBACK;
-            if (enlisted && !borrowed.open().isInCallersTransaction()) {
-                throw notEnlisted(status);
+            if (!borrowed.open().isInCallersTransaction()) {
+                throw notEnlisted();
             }
-            return borrowed.open().send(borrowed, records, enlisted);
+            return borrowed.open().send(borrowed, records, true);
         }
     }
 
-    private MilenaException notEnlisted(int status) {
-        if (status != Status.STATUS_ACTIVE) {
-            return new MilenaException("Nothing was sent: the transaction is marked for rollback or is completing");
-        }
+    private MilenaException notEnlisted() {
         return new MilenaException("Nothing was sent, and the transaction can only roll back: the application server did not enlist the connection"
                 + " of " + PoolTransactions.jndiName(pool) + ". Open and close the connection inside one transaction, and send from an"
                 + " enterprise bean instead of directly from a ContextService proxy");

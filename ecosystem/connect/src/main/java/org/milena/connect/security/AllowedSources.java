@@ -67,6 +67,11 @@ record AllowedSources(ServiceSettings settings, List<String> listedDirectories, 
         return (url.startsWith("https://") || url.startsWith("http://")) && urls.contains(url);
     }
 
+    /** The further schema registries that get the login of the worker's converters. */
+    List<String> converterLoginUrls() {
+        return settings.values().getList(ConnectKeys.CONVERTER_LOGIN_URLS);
+    }
+
     String directoriesKey() {
         return settings.fullKey(DIRECTORIES);
     }

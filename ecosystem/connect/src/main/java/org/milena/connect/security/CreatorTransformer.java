@@ -100,6 +100,7 @@ final class CreatorTransformer extends WorkerConfigTransformer {
     private Map<String, String> withLogins(String connector, String grant, Map<String, String> config) {
         String job = job(connector, config);
         LoginInjection injection = new LoginInjection(config, logins.of(grant, job), workerConfig, this::isBundledConverter);
+        injection.setConverterLoginUrls(policy.sources().converterLoginUrls());
         injection.setPluginLogin(() -> logins.of(grant, connector + CreatorLogins.SINK)); // MirrorMaker must not copy the offsets topic
         if (job.equals(connector) && worker.config().exactlyOnceSourceEnabled()) {
             ownLogins.grants(connector, config).forEach((prefix, own) -> injection.replaceLogin(prefix, logins.of(own, job)));

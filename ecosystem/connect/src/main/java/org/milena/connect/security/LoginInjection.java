@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -34,6 +35,7 @@ final class LoginInjection {
     private final Predicate<String> bundledConverter;
     private final SortedSet<String> added = new TreeSet<>();
     private Supplier<ClientAccess> pluginLogin;
+    private List<String> converterLoginUrls = List.of();
 
     /** @param bundledConverter whether a class name or alias means one of the bundled converters for the schema registry */
     LoginInjection(Map<String, String> config, ClientAccess login, Map<String, String> workerConfig, Predicate<String> bundledConverter) {
@@ -47,6 +49,11 @@ final class LoginInjection {
     /** Sets another login for the clients that the plugin creates itself. */
     void setPluginLogin(Supplier<ClientAccess> access) {
         pluginLogin = access;
+    }
+
+    /** Sets the schema registries that get the login of the worker's converters, besides the worker's own. */
+    void setConverterLoginUrls(List<String> urls) {
+        converterLoginUrls = urls;
     }
 
     /** Replaces the login that the config has for one of Connect's clients. */
@@ -119,8 +126,7 @@ final class LoginInjection {
             return;
         }
         if (!config.containsKey(key)) {
-            String url = config.get(key + ".schema.registry.url");
-            boolean otherRegistry = url != null && !url.equals(workerConfig.get(key + ".schema.registry.url")); // it must not get the worker's login
+            boolean otherRegistry = !mayGetWorkersLogin(key + ".schema.registry.url");
             workerConfig.forEach((name, value) -> {
                 if (name.equals(key) || name.startsWith(key + ".") && !(otherRegistry && name.endsWith(".user.info"))) {
                     add(name, value);
@@ -132,6 +138,17 @@ final class LoginInjection {
         add(prefix + "url", registry.url().toString());
         add(prefix + "user", registry.user());
         add(prefix + "password", registry.password());
+    }
+
+    /** The login has a password, and the connector's creator chooses the URLs. */
+    private boolean mayGetWorkersLogin(String urlKey) {
+        List<String> trusted = urls(workerConfig.getOrDefault(urlKey, "") + "," + String.join(",", converterLoginUrls));
+        return trusted.containsAll(urls(Objects.toString(config.get(urlKey), "")));
+    }
+
+    private static List<String> urls(String list) {
+        return Arrays.stream(list.split(",")).map(String::strip).filter(url -> !url.isEmpty())
+                .map(url -> url.endsWith("/") ? url : url + "/").toList();
     }
 
     private void add(String key, String value) {

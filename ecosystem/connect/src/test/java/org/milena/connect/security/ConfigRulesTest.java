@@ -136,4 +136,16 @@ class ConfigRulesTest {
                 .doesNotContainValue("worker:secret");
         assertThat(new LoginInjection(Map.of(), LOGIN, worker, name -> false).result().keySet()).noneMatch(key -> key.contains("converter"));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "http://worker/ | true", "https://listed/sr | true", "https://listed/sr/ , http://worker | true",
+        "https://listed/sr,http://other | false", "https://listed/sr/other | false", "https://listed | false", "http://listed/sr | false"})
+    void theWorkersRegistryLoginReachesOnlyListedUrls(String url, boolean reaches) {
+        Map<String, String> worker = Map.of("value.converter", "Avro", "value.converter.basic.auth.user.info", "worker:secret",
+                "value.converter.schema.registry.url", "http://worker");
+        LoginInjection injection = new LoginInjection(Map.of("value.converter.schema.registry.url", url), LOGIN, worker, name -> true);
+        injection.setConverterLoginUrls(sources(Map.of("converter.login.urls", "https://first, https://listed/sr/")).converterLoginUrls());
+        assertThat(injection.result().containsValue("worker:secret")).isEqualTo(reaches);
+    }
 }

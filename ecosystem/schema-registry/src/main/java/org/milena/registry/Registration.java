@@ -1,5 +1,6 @@
 package org.milena.registry;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +37,10 @@ final class Registration {
     private final Schema sent;
     private final Candidate candidate;
     private final boolean normalize;
-    private List<String> warnings = List.of();
+    private final SchemaTags tags;
+    /** The version whose inline tags the schema inherits. */
+    private final Optional<SchemaVersion> tagSource;
+    private final List<String> warnings = new ArrayList<>();
 
     /**
      * What a client wants to register.
@@ -45,7 +49,7 @@ final class Registration {
      * @param guid    of an imported schema; null to compute it
      * @param version null for the next one
      */
-    record Request(String subject, Schema schema, Sender sender, Integer id, UUID guid, Integer version) {
+    record Request(String subject, Schema schema, Sender sender, Integer id, UUID guid, Integer version, boolean propagatesTags) {
     }
 
     /** An import is stored as it is sent: no alias and no config applies to it. */
@@ -58,8 +62,15 @@ final class Registration {
         this.subject = importing ? request.subject() : state.settings().target(request.subject());
         rights.requireToLookUp(subject);
         this.sent = view.resolve(subject, request.schema());
-        this.candidate = new Candidate(state, parser, subject, importing ? List.of(sent) : parser.spellings(state, sent, request.sender(), false));
+        this.tags = new SchemaTags(state, parser);
+        this.tagSource = request.propagatesTags() ? state.latest(subject, false) : Optional.empty();
+        this.candidate = new Candidate(state, parser, subject, importing ? List.of(sent) : spellings());
         this.normalize = request.sender().normalize() || !importing && candidate.config().normalizes();
+    }
+
+    private List<Schema> spellings() {
+        return parser.spellings(state, sent, request.sender(), false).stream()
+                .map(spelling -> tagSource.map(previous -> tags.inherit(spelling, previous)).orElse(spelling)).toList();
     }
 
     /** The requested subject, or the target of that alias. */
@@ -126,6 +137,7 @@ final class Registration {
             }
         }
         Schema stored = candidate.check(this::accept).withContract(contract);
+        tagSource.ifPresent(previous -> warnings.addAll(tags.dropped(stored, previous)));
         Predicate<Contract> identical = identicalTo(contract);
         Optional<SchemaVersion> same = withText(stored).or(() -> withText(schema).filter(verbatim -> !normalize))
                 .or(() -> parser.find(state, state.versions(subject).descendingMap().values().stream()
@@ -139,7 +151,7 @@ final class Registration {
             throw RegistryError.INCOMPATIBLE_SCHEMA.exception("Schema being registered is incompatible with an earlier schema for subject \""
                     + subject + "\" at level " + candidate.config().level() + ", details: " + String.join(" ", result.reasons()));
         }
-        warnings = result.warnings();
+        warnings.addAll(result.warnings());
         return SchemaParser.toStore(candidate.schema(), parsed, normalize);
     }
 

@@ -3,7 +3,9 @@ package org.milena.registry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaStorage.Right;
@@ -13,7 +15,9 @@ import org.milena.registry.model.SchemaVersion;
 import org.milena.registry.store.LogReader;
 import org.milena.registry.store.LogWriter;
 import org.milena.schema.InvalidPayloadException;
+import org.milena.schema.format.InlineTags;
 import org.milena.schema.format.ParsedSchema;
+import org.milena.schema.format.ProtobufExtensions;
 import org.milena.schema.wire.SchemaId;
 
 /**
@@ -137,6 +141,16 @@ public final class Registry {
      */
     public ParsedSchema parsed(Schema schema) {
         return parser.forDisplay(reader.state(), schema);
+    }
+
+    /** Returns the records and fields that have tags in a stored schema's text. */
+    public Map<InlineTags.Entity, Set<String>> inlineTags(Schema schema) {
+        return new SchemaTags(reader.state(), parser).of(schema);
+    }
+
+    /** Returns a stored Protobuf schema without its extensions and custom options. */
+    public Schema withoutExtensions(Schema schema) {
+        return parser.with(reader.state(), schema, ProtobufExtensions::textWithout).map(schema::withText).orElse(schema);
     }
 
     void validate(Schema schema, ByteBuffer payload) throws InvalidPayloadException {

@@ -63,16 +63,17 @@ public final class RegistryEditor {
 
     /** Returns the subject's version that is this schema, which is added if there is none. */
     public SchemaVersion register(String subject, Schema schema, boolean normalize) {
-        return register(subject, schema, new Sender(normalize, null), null, null, null);
+        return register(subject, schema, new Sender(normalize, null), null, null, null, false);
     }
 
     /**
      * @param id      the id to import the schema with; null outside {@link Mode#IMPORT}
      * @param guid    the GUID to import the schema with; null to compute it
      * @param version the number that the version must get; null for the next one
+     * @param propagatesTags whether the schema inherits the inline tags of the latest version, unless it is imported
      */
-    public SchemaVersion register(String subject, Schema schema, Sender sender, Integer id, UUID guid, Integer version) {
-        Registration.Request request = new Registration.Request(subject, schema, sender, id, guid, version);
+    public SchemaVersion register(String subject, Schema schema, Sender sender, Integer id, UUID guid, Integer version, boolean propagatesTags) {
+        Registration.Request request = new Registration.Request(subject, schema, sender, id, guid, version, propagatesTags);
         Registered result = audited("RegisterSchema", subject, () -> {
             rights.requireToLookUp(subject);
             // Every producer registers its schemas when it starts, so this case does not wait for writers.

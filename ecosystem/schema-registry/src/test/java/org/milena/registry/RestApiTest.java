@@ -197,10 +197,12 @@ class RestApiTest {
     void unsupportedFeaturesAreRefusedUnlessTheyAreEmpty() {
         api.ok("POST /subjects/s/versions", "{'schema':'\\'int\\'','schemaType':null,'references':[],'metadata':{'tags':{}},'ruleSet':null,'id':-1}");
         api.fails(42210, "POST /subjects/s/versions", "{'schema':'\\'int\\'','ruleSet':{'domainRules':[{'name':'encrypt'}]}}");
-        api.fails(42201, "POST /subjects/s/versions", schema("'int'").put("propagateSchemaTags", true));
+        api.fails(42201, "POST /subjects/s/versions", "{'schema':'\\'int\\'','schemaTagsToAdd':[{'tags':['PII']}]}");
         api.fails(42205, "PUT /config/s", "{'aliasForDeks':'t'}");
         api.ok("PUT /config/s", "{'compatibility':'FULL','aliasForDeks':'','alias':null,'defaultRuleSet':{}}");
-        api.fails(400, "GET /schemas/ids/1?findTags=PII");
+        assertThat(api.ok("PUT /config/s", "{'compatibility':'FULL','alias':false,'compatibilityGroup':{},'compatibilityPolicy':false,"
+                + "'validateRules':'','defaultMetadata':false,'overrideRuleSet':false}")).isEqualTo("{'compatibility':'FULL'}");
+        assertThat(api.register("s", schema("'int'").put("guid", "only an import has one"))).isEqualTo(1);
         assertThat(api.ok("GET /subjects/:.:s/versions")).isEqualTo("[1]");
         api.fails(404, "GET /associations/resources/-/orders");
     }

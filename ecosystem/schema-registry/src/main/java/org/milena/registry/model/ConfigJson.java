@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Arrays;
+import java.util.Set;
 import org.milena.schema.format.CompatibilityLevel;
 import org.milena.schema.format.CompatibilityPolicy;
 
 /** Reads and checks the members of a config. Every member that it accepts has an effect. */
 public final class ConfigJson {
+
+    private static final Set<String> CHECKS = Set.of("validateFields", "validateNewSchemas", "validateRules");
+    private static final Set<String> NAMES = Set.of(Config.ALIAS, "compatibilityGroup");
 
     private ConfigJson() {
     }
@@ -20,11 +24,27 @@ public final class ConfigJson {
             given.set(Config.LEVEL, given.remove("compatibility"));
         }
         ObjectNode members = SchemaJson.object();
-        given.forEachEntry((name, value) -> read(name, value, members));
+        given.forEachEntry((name, value) -> {
+            if (!isPlaceholder(name, value)) {
+                read(name, value, members);
+            }
+        });
         if (members.isEmpty()) {
             throw invalidLevel();
         }
         return new Config(members);
+    }
+
+    /** Whether the value is false or empty, but not of the member's type. Clients send such values for members that they do not set. */
+    private static boolean isPlaceholder(String name, JsonNode value) {
+        if (name.equals(Config.LEVEL) || name.equals("normalize")) {
+            return false;
+        }
+        if (CHECKS.contains(name)) {
+            return !SchemaJson.isFilled(value);
+        }
+        boolean emptyContainer = value.isContainerNode() && !SchemaJson.isFilled(value);
+        return value.equals(BooleanNode.FALSE) || (emptyContainer && NAMES.contains(name));
     }
 
     /** The members of a stored config that are supported and valid. */

@@ -32,7 +32,8 @@ import org.milena.schema.wire.SchemaId;
 /** A request that has matched a route: its path variables, query parameters and body. An invalid one throws the error that clients expect. */
 final class Call {
 
-    private static final Pattern EXTENSION = Pattern.compile("\\b(extend\\s+[\\w.]+\\s*\\{|extensions\\s+\\d)");
+    /** What a Protobuf text with an extension or a custom option contains. Any other need not be parsed. */
+    private static final Pattern EXTENSION = Pattern.compile("extend|extensions|[(]");
 
     private final Registry registry;
     private final Caller caller;
@@ -55,9 +56,6 @@ final class Call {
         for (String pair : request.rawQuery() == null ? new String[0] : request.rawQuery().split("&")) {
             String[] parts = pair.split("=", 2);
             parameters.computeIfAbsent(decode(parts[0]), name -> new ArrayList<>()).add(parts.length == 2 ? decode(parts[1]) : "");
-        }
-        if (!parameter("findTags").isEmpty()) {
-            throw RegistryError.BAD_REQUEST.exception("The parameter findTags is not supported. Read the tags from the schema and its metadata");
         }
     }
 
@@ -208,12 +206,28 @@ final class Call {
             return schema.withText(registry.parsed(stored).serializedText());
         }
         if (format.equals("ignore_extensions") && schema.type() == SchemaType.PROTOBUF && EXTENSION.matcher(schema.text()).find()) {
-            throw RegistryError.BAD_REQUEST.exception("format=ignore_extensions is not supported for a schema with extensions");
+            return schema.withText(registry.withoutExtensions(stored).text());
         }
         if (format.equals("resolved") && schema.type() == SchemaType.AVRO && !schema.references().isEmpty()) {
             throw RegistryError.BAD_REQUEST.exception("format=resolved is not supported. Fetch the schema's references instead");
         }
         return schema;
+    }
+
+    /** Adds the records and fields that have one of the tags in {@code findTags}, where {@code *} stands for any. */
+    ObjectNode withFoundTags(ObjectNode json, Schema stored) {
+        List<String> wanted = parameters("findTags");
+        if (wanted.isEmpty()) {
+            return json;
+        }
+        registry.inlineTags(stored).forEach((entity, tags) -> {
+            if (wanted.contains("*") || wanted.stream().anyMatch(tags::contains)) {
+                ObjectNode found = json.withArrayProperty("schemaTags").addObject();
+                found.putObject("schemaEntity").put("entityPath", entity.path()).put("entityType", entity.isField() ? "sr_field" : "sr_record");
+                tags.forEach(found.putArray("tags")::add);
+            }
+        });
+        return json;
     }
 
     static Schema withQualifiedReferences(Schema schema) {
@@ -227,7 +241,7 @@ final class Call {
 
     /** The schema in a request's body. Its text is empty if the request only changes metadata or rules. */
     static Schema schema(ObjectNode body) {
-        for (String member : List.of("schemaTagsToAdd", "schemaTagsToRemove", "propagateSchemaTags")) {
+        for (String member : List.of("schemaTagsToAdd", "schemaTagsToRemove")) {
             if (SchemaJson.isFilled(body.path(member)) && !body.get(member).equals(BooleanNode.FALSE)) {
                 throw RegistryError.INVALID_SCHEMA.exception(member + " is not supported. Put the tags in the schema or in metadata.tags");
             }

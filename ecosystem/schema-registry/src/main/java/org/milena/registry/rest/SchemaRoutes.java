@@ -43,6 +43,7 @@ final class SchemaRoutes {
         Schema schema = Call.withQualifiedReferences(call.formatted(version.schema()));
         ObjectNode json = call.isTolerant() ? SchemaJson.write(version.withSchema(schema)).put("guid", version.guid().toString())
                 : SchemaJson.write(schema, SchemaJson.object());
+        call.withFoundTags(json, version.schema());
         return Response.of(call.flag("fetchMaxId") ? json.put("maxId", view.highestId(schema.context())) : json);
     }
 

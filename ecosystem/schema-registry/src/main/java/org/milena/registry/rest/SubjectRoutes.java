@@ -30,7 +30,7 @@ final class SubjectRoutes {
         routes.add("DELETE", "/subjects/{subject}", SubjectRoutes::deleteSubject);
         routes.add("GET", "/subjects/{subject}/versions", SubjectRoutes::versions);
         routes.add("POST", "/subjects/{subject}/versions", SubjectRoutes::register);
-        routes.add("GET", "/subjects/{subject}/versions/{version}", call -> Response.of(json(call, version(call))));
+        routes.add("GET", "/subjects/{subject}/versions/{version}", SubjectRoutes::describe);
         routes.add("DELETE", "/subjects/{subject}/versions/{version}", call ->
                 Response.of(IntNode.valueOf(call.editor().deleteVersion(call.subject(), call.version(), call.flag("permanent")))));
         routes.add("GET", "/subjects/{subject}/versions/{version}/schema", call -> Response.text(call.formatted(version(call).schema()).text()));
@@ -60,6 +60,11 @@ final class SubjectRoutes {
                 .map(version -> version.deleted() ? deletedSign * version.version() : version.version()), ArrayNode::add);
     }
 
+    private static Response describe(Call call) {
+        SchemaVersion version = version(call);
+        return Response.of(call.withFoundTags(json(call, version), version.schema()));
+    }
+
     private static SchemaVersion version(Call call) {
         return call.view().version(call.subject(), call.version(), call.flag("deleted"));
     }
@@ -80,15 +85,22 @@ final class SubjectRoutes {
     /** A serializer executes the rules in the response, so every client gets the whole schema if it has any. */
     private static Response register(Call call) {
         ObjectNode body = call.body();
-        UUID guid = !SchemaJson.isFilled(body.path("guid")) ? null : SchemaGuids.parse(body.get("guid").asText())
-                .orElseThrow(() -> RegistryError.INVALID_SCHEMA.exception("The member 'guid' must be a UUID"));
-        SchemaVersion version = call.editor().register(call.subject(), Call.schema(body), call.sender(), optional(body, "id", 0), guid,
-                optional(body, "version", 1));
+        Integer id = optional(body, "id", 0);
+        SchemaVersion version = call.editor().register(call.subject(), Call.schema(body), call.sender(), id, id == null ? null : guid(body),
+                optional(body, "version", 1), body.path("propagateSchemaTags").asBoolean());
         if (call.isTolerant()) {
             return Response.of(json(call, version));
         }
         return Response.of(version.schema().ruleSetJson() == null ? SchemaJson.object().put("id", version.id())
                 : json(call, version).without("subject"));
+    }
+
+    private static UUID guid(JsonNode body) {
+        if (!SchemaJson.isFilled(body.path("guid"))) {
+            return null;
+        }
+        return SchemaGuids.parse(body.get("guid").asText())
+                .orElseThrow(() -> RegistryError.INVALID_SCHEMA.exception("The member 'guid' must be a UUID"));
     }
 
     /** Clients send null, -1 or version 0 for "none". */

@@ -3,6 +3,7 @@ package org.milena.schema.format;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,17 @@ public final class ProtobufMeta {
         return params.entrySet().stream()
                 .map(entry -> "{ key: " + ProtoOptions.quote(entry.getKey()) + ", value: " + ProtoOptions.quote(entry.getValue()) + " }")
                 .collect(Collectors.joining(", ", "{ params: [", "] }"));
+    }
+
+    /** Returns the {@code tags} of one of the two options. */
+    static List<String> tags(Message options, String name) {
+        List<String> tags = new ArrayList<>();
+        options.getAllFields().forEach((option, value) -> {
+            if (option.getFullName().equals(name) && member(value, "tags") instanceof List<?> entries) {
+                entries.forEach(entry -> tags.add(entry.toString()));
+            }
+        });
+        return tags;
     }
 
     private static Map<String, String> params(Message options, String name) {

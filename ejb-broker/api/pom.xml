@@ -5,10 +5,32 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-ejb-broker-parent</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-broker-api</artifactId>
   <name>Milena: broker, service interfaces and health</name>
+  <properties>
+    <maven.install.skip>false</maven.install.skip>
+    <milena.first-tier-only>true</milena.first-tier-only>
+  </properties>
   <dependencies>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.eclipse.microprofile.health</groupId><artifactId>microprofile-health-api</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <executions><execution><phase>verify</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
+      </plugin>
+    </plugins>
+  </build>
+  <profiles>
+    <profile>
+      <id>test-modules</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -16,6 +16,8 @@
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-spi</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-test</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-jms</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-jdbc</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><version>${project.version}</version></dependency>
       <!-- provided: milena-connector.rar brings it -->
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>rar</type></dependency>

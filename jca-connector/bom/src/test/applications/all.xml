@@ -5,5 +5,5 @@
   <artifactId>all</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
-  <modules><module>tutorial</module><module>direct</module></modules>
+  <modules><module>tutorial</module><module>direct</module><module>libraries</module></modules>
 </project>

@@ -7,5 +7,13 @@
     <exclude name="org.milena.broker.api.health.*">
       <if-class-not-available name="org.eclipse.microprofile.health.HealthCheck"/>
     </exclude>
+    <!-- An application that bundles this jar has no broker to check. -->
+    <exclude name="org.milena.broker.api.health.*">
+      <if-class-not-available name="org.milena.broker.Broker"/>
+    </exclude>
+    <!-- In Milena's EAR, the enterprise beans themselves are injected. -->
+    <exclude name="org.milena.broker.api.application.*">
+      <if-class-available name="org.milena.broker.Broker"/>
+    </exclude>
   </scan>
 </beans>

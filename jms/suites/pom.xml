@@ -5,7 +5,7 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-jms-parent</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-jms-suites</artifactId>
   <name>Milena: Jakarta Messaging, tests with JORAM and Spring</name>
-  <description>Runs the JORAM conformance tests and Spring JMS on milena-jms.jar.</description>
+  <description>Runs the JORAM conformance tests, Spring JMS and a Spring Boot application on milena-jms.jar.</description>
   <properties>
     <milena.second-tier-only>true</milena.second-tier-only>
     <milena.second-tier.groups>any() | none()</milena.second-tier.groups>
@@ -28,6 +28,13 @@
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>9.9.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
+    <!-- the database of the Spring Boot application, and the agent that halts it -->
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><version>${version.byteman}</version><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
@@ -41,6 +48,13 @@
         <configuration>
           <classpathDependencyExcludes><exclude>org.milena:milena-jms-provider</exclude></classpathDependencyExcludes>
           <additionalClasspathElements><element>${project.basedir}/../jar/target/milena-jms.jar</element></additionalClasspathElements>
+          <!-- The Spring Boot application has other versions of Spring, so a second Maven resolves its libraries. -->
+          <systemPropertyVariables>
+            <milena.version>${project.version}</milena.version>
+            <milena.test.maven.home>${maven.home}</milena.test.maven.home>
+            <milena.test.maven.repository>${settings.localRepository}</milena.test.maven.repository>
+            <milena.test.maven.mode>offline=${settings.offline}</milena.test.maven.mode>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -382,7 +382,9 @@ class MilenaSession implements QueueSession, TopicSession {
     @Override
     public void setMessageListener(MessageListener listener) throws JMSException {
         checkOpen();
-        throw new JMSException("A session has no listener of its own. Set it on a consumer");
+        if (listener != null) { // pooled-jms clears the listener of each session that it takes back
+            throw new JMSException("A session has no listener of its own. Set it on a consumer");
+        }
     }
 
     @Override

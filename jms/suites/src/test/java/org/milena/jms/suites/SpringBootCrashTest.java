@@ -198,6 +198,7 @@ class SpringBootCrashTest {
         } catch (AssertionError e) {
             throw new AssertionError(application.describe(e.getMessage()), e);
         }
+        assertThat(application.out()).as("the pool takes its sessions back").noneMatch(line -> line.contains("WARN") && line.contains("pooled.jms"));
     }
 
     private static void assertAgreement() throws Exception {

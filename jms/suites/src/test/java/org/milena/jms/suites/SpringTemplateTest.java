@@ -1,6 +1,7 @@
 package org.milena.jms.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -117,6 +118,15 @@ class SpringTemplateTest extends SpringFixture {
                 bodies.add(((Message) messages.nextElement()).getBody(String.class));
             }
             return bodies;
+        });
+    }
+
+    @Test
+    void aPoolCanClearASessionsListenerButNotSetOne() {
+        template.execute(session -> {
+            session.setMessageListener(null);
+            assertThatThrownBy(() -> session.setMessageListener(message -> { })).hasMessageContaining("Set it on a consumer");
+            return null;
         });
     }
 }

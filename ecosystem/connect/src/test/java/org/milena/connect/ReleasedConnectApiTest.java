@@ -13,10 +13,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.testing.FrozenList;
 import org.milena.connect.converter.AvroConverter;
 import org.milena.connect.converter.JsonSchemaConverter;
+import org.milena.connect.converter.ProtobufConverter;
 import org.milena.connect.migration.MigrationResource;
+import org.milena.testing.release.FrozenList;
 
 /** The converters' configs and the migration routes of a release remain. {@code UpgradeIT} calls the routes that need no second cluster. */
 class ReleasedConnectApiTest {
@@ -25,7 +26,7 @@ class ReleasedConnectApiTest {
 
     @Test
     void convertersKeepTheirNamesAndConfigKeys() throws IOException {
-        for (Converter converter : List.of(new AvroConverter(), new JsonSchemaConverter())) {
+        for (Converter converter : List.of(new AvroConverter(), new JsonSchemaConverter(), new ProtobufConverter())) {
             String name = converter.getClass().getName();
             today.offer(name);
             converter.config().configKeys().values().forEach(key -> {
@@ -37,7 +38,7 @@ class ReleasedConnectApiTest {
             });
         }
 
-        today.assertCompatibleWith("converter-keys", "0.3");
+        today.assertCompatibleWith("converter-keys", "0.3", "0.4");
     }
 
     @Test
@@ -49,7 +50,7 @@ class ReleasedConnectApiTest {
                     .filter(Objects::nonNull).forEach(verb -> describeRoute(verb.value() + " " + path, method));
         }
 
-        today.assertCompatibleWith("migration-api", "0.3");
+        today.assertCompatibleWith("migration-api", "0.3", "0.4");
     }
 
     private void describeRoute(String route, Method method) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.testing.FrozenList;
+import org.milena.testing.release.FrozenList;
 
 /**
  * Scripts that were written against the REST API of a release keep working. This test reads {@code openapi.json}, and {@link OpenApiTest}
@@ -40,8 +40,7 @@ class ReleasedRestApiTest {
             }
         }));
 
-        today.assertCompatibleWith("rest-api", "0.2");
-        today.assertCompatibleWith("rest-api", "0.3");
+        today.assertCompatibleWith("rest-api", "0.2", "0.3", "0.4");
     }
 
     private void describeOperation(String name, JsonObject path, JsonObject operation) {

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.milena.broker.testing.FrozenList;
 import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.oidc.MockOidcProvider;
+import org.milena.testing.release.FrozenList;
 import org.milena.testing.server.AppServer;
 
 /**

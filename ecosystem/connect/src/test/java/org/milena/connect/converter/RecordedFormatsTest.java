@@ -20,6 +20,7 @@ class RecordedFormatsTest {
     void milenasNamesWriteWhatTheReleaseWroteWhateverKeysTheyIgnore() throws Exception {
         assertMatches("/release/converter-avro-0.3.properties", AvroConverter::new);
         assertMatches("/release/converter-json-0.3.properties", JsonSchemaConverter::new);
+        assertMatches("/release/converter-protobuf-0.4.properties", ProtobufConverter::new);
     }
 
     @Test

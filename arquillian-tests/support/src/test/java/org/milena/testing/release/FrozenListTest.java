@@ -1,4 +1,4 @@
-package org.milena.broker.testing;
+package org.milena.testing.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

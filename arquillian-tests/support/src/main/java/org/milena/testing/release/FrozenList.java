@@ -1,6 +1,7 @@
-package org.milena.broker.testing;
+package org.milena.testing.release;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,12 +34,16 @@ public final class FrozenList {
         lines.add(subject + REQUIRES + requirement);
     }
 
-    /** Compares with the file {@code name-commit.txt}. */
-    public void assertCompatibleWith(String name, String commit) throws IOException {
+    /** Compares with the file {@code name-release.txt} of each release. */
+    public void assertCompatibleWith(String name, String... releases) throws IOException {
         Files.write(Files.createDirectories(Path.of("target", "release")).resolve(name + ".txt"), lines);
-        List<String> released = Files.readAllLines(Path.of("src", "test", "resources", "release", name + "-" + commit + ".txt"));
-        assertThat(released).isNotEmpty();
-        assertThat(breaks(Set.copyOf(released))).as("incompatible changes since release " + commit).isEmpty();
+        for (String release : releases) {
+            Path file = Path.of("src", "test", "resources", "release", name + "-" + release + ".txt");
+            Set<String> released = Set.copyOf(Files.readAllLines(file));
+            assertFalse(released.isEmpty(), file + " is empty");
+            List<String> breaks = breaks(released);
+            assertTrue(breaks.isEmpty(), () -> "Incompatible changes since release " + release + ":\n" + String.join("\n", breaks));
+        }
     }
 
     List<String> breaks(Set<String> released) {

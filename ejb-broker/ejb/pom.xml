@@ -15,12 +15,21 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin><!-- As in persistence: H2's assertions fail during compaction, which the renewals of a bucket's ownership cause here. -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><argLine>${milena.test.jvm.options} -da:org.h2.mvstore...</argLine></configuration>
+      </plugin>
+    </plugins>
+  </build>
   <profiles>
     <profile>
       <id>test-modules</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
         <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.milena</groupId><artifactId>milena-jms-provider</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
       </dependencies>

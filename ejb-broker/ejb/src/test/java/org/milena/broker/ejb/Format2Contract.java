@@ -18,6 +18,10 @@ abstract class Format2Contract extends ReleasedDataContract {
     /** As it was typed into the console's form. The release decoded its UTF-8 bytes as Latin-1 before it hashed them. */
     private static final String CONSOLE_PASSWORD = "Köln 5 € 암호";
 
+    Format2Contract(Fixture fixture) {
+        super(fixture);
+    }
+
     @Override
     List<User> releasedUsers() {
         return List.of(ADMINISTRATOR, OPERATOR, READER);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -25,6 +26,10 @@ import org.milena.testing.Wait;
 abstract class Format4Contract extends ReleasedDataContract {
 
     private static final User SINGLE_SIGN_ON = new User("sam", Role.OPERATOR, List.of("shop"), List.of(), true);
+
+    Format4Contract(Fixture fixture) {
+        super(fixture);
+    }
 
     @Override
     List<User> releasedUsers() {
@@ -60,16 +65,23 @@ abstract class Format4Contract extends ReleasedDataContract {
     /** Of the offsets 2490 to 2499, the release's member accepted 2490, 2491 and 2495, rejected 2493 and released the others. */
     @Test
     void aShareGroupDeliversOnlyItsReleasedRecordsAndContinuesTheirCounts() throws Exception {
-        Map<Long, Integer> deliveryCounts = new TreeMap<>();
-        try (KafkaShareConsumer<String, String> member = new KafkaShareConsumer<>(Map.of("bootstrap.servers", brokers().bootstrap(),
-                "group.id", "queue"), new StringDeserializer(), new StringDeserializer())) {
-            member.subscribe(List.of("segmented"));
-            Wait.until("the last record", () -> {
-                member.poll(Duration.ofMillis(100)).forEach(each -> deliveryCounts.put(each.offset(), (int) each.deliveryCount().orElseThrow()));
-                return deliveryCounts.containsKey(2499L);
-            });
-        }
-        assertThat(deliveryCounts).isEqualTo(Map.of(2492L, 2, 2494L, 2, 2496L, 2, 2497L, 2, 2498L, 2, 2499L, 2));
+        assertThat(deliveryCounts("queue", "segmented", counts -> counts.containsKey(2499L)))
+                .isEqualTo(Map.of(2492L, 2, 2494L, 2, 2496L, 2, 2497L, 2, 2498L, 2, 2499L, 2));
         assertThat(config(ConfigResource.Type.GROUP, "queue", "share.delivery.count.limit")).isEqualTo("7");
+    }
+
+    /** Accepts the records of a share group until the condition holds, and returns their delivery counts by offset. */
+    Map<Long, Integer> deliveryCounts(String group, String topic, Predicate<Map<Long, Integer>> isComplete) {
+        Map<Long, Integer> counts = new TreeMap<>();
+        try (KafkaShareConsumer<String, String> member = new KafkaShareConsumer<>(Map.of("bootstrap.servers", brokers().bootstrap(),
+                "group.id", group), new StringDeserializer(), new StringDeserializer())) {
+            member.subscribe(List.of(topic));
+            Wait.until("the records of " + topic, () -> {
+                member.poll(Duration.ofMillis(100)).forEach(each -> counts.put(each.offset(), (int) each.deliveryCount().orElseThrow()));
+                return isComplete.test(counts);
+            });
+            member.commitSync();
+        }
+        return counts;
     }
 }

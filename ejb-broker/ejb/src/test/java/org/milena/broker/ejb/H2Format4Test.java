@@ -1,30 +1,12 @@
 package org.milena.broker.ejb;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.SecondTier;
 
-/** Opens the data directory of a single broker on H2, as release 0.3 left it when it was killed. */
+/** Opens the data of a single broker of release 0.3. */
+@SecondTier
 class H2Format4Test extends Format4Contract {
 
-    private static UpgradedBrokers brokers;
-
-    @BeforeAll
-    static void start(@TempDir Path dir) throws IOException {
-        brokers = new UpgradedBrokers("format-4-h2.zip", dir);
-        brokers.start(1, Map.of());
-    }
-
-    @AfterAll
-    static void stop() {
-        brokers.close();
-    }
-
-    @Override
-    UpgradedBrokers brokers() {
-        return brokers;
+    H2Format4Test() {
+        super(new Fixture(4, Store.H2));
     }
 }

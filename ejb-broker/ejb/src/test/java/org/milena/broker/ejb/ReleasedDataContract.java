@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -24,9 +27,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.WaitingBranch;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
@@ -36,9 +44,11 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.TransactionOperations;
+import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.Wait;
 
 /** What must be found in the data that {@code src/test/scripts/write-release-data} wrote with any release. */
+@TestInstance(Lifecycle.PER_CLASS)
 abstract class ReleasedDataContract {
 
     static final int PATIENCE_S = 60;
@@ -48,10 +58,59 @@ abstract class ReleasedDataContract {
     static final User OPERATOR = new User("jürgen", Role.OPERATOR, List.of("accounts", "greetings"), List.of("bücher-"), false);
     static final User READER = new User("minji", Role.READER, List.of(), List.of(), false);
 
+    /** The metadata database of a fixture. */
+    enum Store {
+        /** A single broker, which was killed. */
+        H2,
+        /** Three brokers. Broker 3 was killed; then brokers 2 and 1 shut down cleanly. */
+        POSTGRESQL
+    }
+
+    /** The data that the tests of a class share. */
+    record Fixture(int format, Store store) {
+
+        String file() {
+            return "format-" + format + "-" + store.name().toLowerCase(Locale.ROOT) + ".zip";
+        }
+    }
+
+    private final Fixture fixture;
+    private PostgreSql postgreSql;
+    private UpgradedBrokers brokers;
     private Admin admin;
     private Users users;
 
-    abstract UpgradedBrokers brokers();
+    ReleasedDataContract(Fixture fixture) {
+        this.fixture = fixture;
+    }
+
+    @BeforeAll
+    void start(@TempDir Path dir) throws Exception {
+        brokers = new UpgradedBrokers(fixture.file(), dir);
+        if (fixture.store() == Store.H2) {
+            brokers.start(1, Map.of());
+        } else {
+            postgreSql = PostgreSql.startOrSkip();
+            brokers.startCluster(postgreSql);
+        }
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        try (PostgreSql running = postgreSql) {
+            if (brokers != null) {
+                brokers.close();
+            }
+        }
+    }
+
+    UpgradedBrokers brokers() {
+        return brokers;
+    }
+
+    List<String> releasedTopics() {
+        return List.of("codecs", "segmented", "compacted", "accounts", "doubted", "busy", "again", "greetings");
+    }
 
     /** Ordered by name. */
     abstract List<User> releasedUsers();
@@ -73,6 +132,11 @@ abstract class ReleasedDataContract {
     @AfterEach
     void disconnect() {
         admin.close();
+    }
+
+    @Test
+    void brokersKeepTheirIdsAndReplicas() {
+        brokers.assertBrokersAre(fixture.store() == Store.H2 ? List.of(1) : List.of(3, 2, 1));
     }
 
     @Test
@@ -114,8 +178,7 @@ abstract class ReleasedDataContract {
 
     @Test
     void topicsKeepTheirRecords() throws Exception {
-        assertThat(admin.listTopics().names().get(PATIENCE_S, SECONDS))
-                .containsExactlyInAnyOrder("codecs", "segmented", "compacted", "accounts", "doubted", "busy", "again", "greetings");
+        assertThat(admin.listTopics().names().get(PATIENCE_S, SECONDS)).containsExactlyInAnyOrderElementsOf(releasedTopics());
         assertThat(read("greetings")).extracting(ConsumerRecord::key, ConsumerRecord::value).containsExactly(tuple("키", "Köln 5 €"));
         assertThat(read("again")).extracting(ConsumerRecord::value).containsExactly("of the second topic");
         assertThat(read("codecs")).extracting(ConsumerRecord::value).containsExactlyInAnyOrderElementsOf(
@@ -218,7 +281,7 @@ abstract class ReleasedDataContract {
     }
 
     /** Returns the committed records up to the current last stable offset. */
-    private List<ConsumerRecord<String, String>> read(String topic) {
+    List<ConsumerRecord<String, String>> read(String topic) {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", brokers().bootstrap(),
                 "isolation.level", "read_committed", "fetch.max.wait.ms", 10), new StringDeserializer(), new StringDeserializer())) {
             List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
@@ -228,11 +291,15 @@ abstract class ReleasedDataContract {
             consumer.seekToBeginning(partitions);
             List<ConsumerRecord<String, String>> all = new ArrayList<>();
             Wait.until("the end offsets " + ends, () -> {
-                if (partitions.stream().allMatch(partition -> consumer.position(partition) >= ends.get(partition))) {
-                    return true;
+                // A fetch returns one remote segment, so there is no pause while records arrive.
+                while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+                    ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
+                    if (records.isEmpty()) {
+                        return false;
+                    }
+                    records.forEach(all::add);
                 }
-                consumer.poll(Duration.ofMillis(100)).forEach(all::add);
-                return false;
+                return true;
             });
             return all;
         }

@@ -47,6 +47,7 @@ final class UpgradedBrokers implements AutoCloseable {
     private final Path dir;
     private final List<Broker> brokers = new ArrayList<>();
     private final List<Database> databases = new ArrayList<>();
+    private final List<String> releasedObjects = new ArrayList<>();
     private final long shiftMs = START.toEpochMilli() - System.currentTimeMillis();
     private final BrokerClock clock = new BrokerClock() {
         @Override
@@ -69,6 +70,9 @@ final class UpgradedBrokers implements AutoCloseable {
                 Path file = dir.resolve(entry.getName());
                 Files.createDirectories(file.getParent());
                 Files.copy(zip, file);
+                if (file.startsWith(bucket())) {
+                    releasedObjects.add(entry.getName().substring(entry.getName().indexOf('/') + 1));
+                }
             }
         }
     }
@@ -78,6 +82,9 @@ final class UpgradedBrokers implements AutoCloseable {
         Map<String, String> all = new HashMap<>(serverSettings);
         all.put("milena.data.dir", dir.resolve("node-" + node).toString());
         all.put("milena.listeners", "PLAINTEXT://127.0.0.1:0");
+        if (!releasedObjects.isEmpty()) {
+            all.put("milena.remote.url", "file:" + bucket());
+        }
         Settings settings = new Settings(key -> Optional.ofNullable(all.get(key)).map(value -> new Setting(value, "test")), Optional.empty());
         Database database = Database.open(settings.database());
         databases.add(database);
@@ -121,12 +128,21 @@ final class UpgradedBrokers implements AutoCloseable {
                 .flatMap(topic -> topic.partitions().stream()).toList();
     }
 
-    /** Checks that the brokers of a cluster have their IDs and replicas. */
-    void assertClusterIsComplete() {
-        assertThat(brokers).extracting(broker -> broker.config().get().nodeId()).containsExactly(3, 2, 1);
-        assertThat(partitions()).isNotEmpty().allSatisfy(partition -> assertThat(partition.replicas()).containsExactlyInAnyOrder(1, 2, 3));
+    /** Checks that the brokers have these IDs, and that each has its replicas. */
+    void assertBrokersAre(List<Integer> ids) {
+        assertThat(brokers).extracting(broker -> broker.config().get().nodeId()).isEqualTo(ids);
+        assertThat(partitions()).isNotEmpty().allSatisfy(partition -> assertThat(partition.replicas()).containsExactlyInAnyOrderElementsOf(ids));
         assertThat(brokers).extracting(broker -> broker.logs().log(new TopicPartition("segmented", 0)).orElseThrow().logEndOffset())
                 .containsOnly(2500L);
+    }
+
+    Path bucket() {
+        return dir.resolve("bucket");
+    }
+
+    /** The keys that the bucket had before the first start. */
+    List<String> releasedObjects() {
+        return List.copyOf(releasedObjects);
     }
 
     List<Broker> all() {

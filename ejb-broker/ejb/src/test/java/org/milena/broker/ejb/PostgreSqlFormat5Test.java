@@ -1,0 +1,12 @@
+package org.milena.broker.ejb;
+
+import org.milena.testing.SecondTier;
+
+/** Opens the data of a cluster of release 0.4. */
+@SecondTier
+class PostgreSqlFormat5Test extends Format5Contract {
+
+    PostgreSqlFormat5Test() {
+        super(new Fixture(5, Store.POSTGRESQL));
+    }
+}

@@ -13,20 +13,23 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.release.FrozenList;
 import org.milena.testing.server.AppServer;
 
 /**
- * Deploys the EAR and both services on the data of release 0.3, with SASL and enforced ACLs.
+ * Deploys the EAR and both services on the data of a release, with SASL and enforced ACLs.
  *
  * <p>The release has processed three orders with olga's connectors {@code copy} and {@code print}, her query {@code shop_paused}, and the query
  * {@code shop_running} of sam, who uses single sign-on. A fourth order arrives during the upgrade. The tests that change the jobs run last.
@@ -34,16 +37,20 @@ import org.milena.testing.server.AppServer;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SecondTier
 @Order(Servers.REPLACES_EAR)
+@ParameterizedClass
+@MethodSource("releases")
 class UpgradeIT {
 
-    private static final String RELEASE = "0.3";
+    /** The provider's port when the fixtures were written. An account is bound to its issuer. */
+    private static final int OIDC_PORT = 20991;
     private static final String CONSOLE = "/milena/api/v1";
     private static final String REGISTRY = "/milena/registry";
     private static final String CONNECT = "/milena-connect";
     private static final String SQL = "/milena-sql/api/v1";
     private static final List<String> ORDERS = List.of(order("Ada", 10), order("Bo", 5), order("Ada", 20), order("Ada", 3));
     private static final List<String> UNKNOWN_KEYS = List.of("milena.connect.misspelled", "milena.sql.misspelled");
-    private static final String FIXED_SQL_MEMBERS = ".*\\.(kind|op|author|found|done|corrected|values\\[]|row\\.\\w+|columns\\[]\\.type)";
+    private static final String FIXED_SQL_MEMBERS = ".*\\.(kind|op|author|found|done|corrected|values\\[]|row\\.\\w+|columns\\[]\\.type)"
+            + "|body\\.(stateTtlMs|correction\\.(valueFormat|csv\\.delimiter|timePath|timeUnit))";
     private static final Pattern SERVICE_SAMPLE = Pattern.compile("(?m)^(milena_(?:connect|sql)_\\w+)(\\{.*})? ");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
 
@@ -51,16 +58,34 @@ class UpgradeIT {
     private static UpgradedServer upgraded;
     private static int logStart;
 
-    @BeforeAll
-    static void deploy() throws Exception {
+    private final Release release;
+
+    /** @param jobLoginStatus the registry's response to a login that the release issued to a connector */
+    record Release(String version, int format, int jobLoginStatus) {
+    }
+
+    UpgradeIT(Release release) {
+        this.release = release;
+    }
+
+    /** CI upgrades only from the latest release, whose lists include those of the earlier ones. */
+    static List<Release> releases() {
+        Release latest = new Release("0.4", 5, 200);
+        return Seeds.isLongRun() ? List.of(latest, new Release("0.3", 4, 401)) : List.of(latest);
+    }
+
+    @BeforeParameterizedClassInvocation
+    static void deploy(Release release) throws Exception {
         server = Servers.emptyWithoutTieredStorage();
         logStart = server.log().size();
-        upgraded = new UpgradedServer(server, "format-4-services.zip");
+        upgraded = new UpgradedServer(server, "format-" + release.format() + "-services.zip");
+        server.config().put("milena.login.oidc.issuer", MockOidcProvider.issuer(OIDC_PORT));
         new SqlOnServer(server).configure();
         server.config().put("milena.sql.checkpoint.interval.ms", "1500");
         server.config().put("log.roll.ms", String.valueOf(Long.MAX_VALUE)); // results are counted, so they must not be compacted as the fixture ages
         // An empty value has no effect, but a service reports its key unless it knows it.
-        Files.readAllLines(UpgradedServer.RESOURCES.resolve("service-keys-" + RELEASE + ".txt")).forEach(key -> server.config().putIfAbsent(key, ""));
+        Files.readAllLines(UpgradedServer.RESOURCES.resolve("service-keys-" + release.version() + ".txt"))
+                .forEach(key -> server.config().putIfAbsent(key, ""));
         UNKNOWN_KEYS.forEach(key -> server.config().put(key, ""));
         server.deploy(AppServer.ear());
         produce("admin", ORDERS.get(3));
@@ -100,7 +125,7 @@ class UpgradeIT {
     void aSingleSignOnAccountKeepsItsTokenAndLimitsThroughItsNextLogin() throws Exception {
         String records = CONSOLE + "/topics/shop_orders/records?last=1";
         upgraded.expect(200, "sam", "GET", records, "");
-        try (MockOidcProvider provider = MockOidcProvider.start(Servers.OIDC_PORT)) {
+        try (MockOidcProvider provider = MockOidcProvider.start(OIDC_PORT)) {
             assertThat(upgraded.getAfterSingleSignOn("""
                     {"iss": "%s", "sub": "subject-of-sam", "preferred_username": "sam", "realm_access": {"roles": ["kafka-operators"]}}"""
                     .formatted(provider.issuer()), records)).isEqualTo(200);
@@ -113,7 +138,7 @@ class UpgradeIT {
     @Test
     @Order(1)
     void theRegistryHasItsSchemasAndItsRestApi() throws Exception {
-        new ReleasedExchanges(upgraded, REGISTRY, "(?!body\\.(message|.*[bB]ytes)).*").replay("registry-api", RELEASE);
+        new ReleasedExchanges(upgraded, REGISTRY, "(?!body\\.(message|.*[bB]ytes)).*").replay("registry-api", release.version());
 
         assertThat(upgraded.expect(200, "admin", "GET", REGISTRY + "/subjects", "").getAsJsonArray()).extracting(JsonElement::getAsString)
                 .contains("address").doesNotContain("retired", "purged");
@@ -166,16 +191,16 @@ class UpgradeIT {
                 .containsExactly(totals);
     }
 
-    /** The release stored this login in the task configs. */
+    /** Release 0.3 stored such a login in the task configs, so it must be replaced. A later one remains valid. */
     @Test
     @Order(5)
-    void theReleasedLoginOfAConnectorIsRefused() {
-        Wait.untilAsserted("the switch to new logins", () -> upgraded.expect(401, "copy", "GET", REGISTRY + "/subjects", ""));
+    void theLoginOfAConnectorIsRefusedOnlyIfTheReleaseStoredIt() {
+        Wait.untilAsserted("the login's status", () -> upgraded.expect(release.jobLoginStatus(), "copy", "GET", REGISTRY + "/subjects", ""));
     }
 
     @Test
     @Order(6)
-    void theJobsContinueWithTheirNewLogins() throws Exception {
+    void theJobsContinueWithTheirCurrentLogins() throws Exception {
         String order = order("Bo", 2);
         produce("admin", order);
 
@@ -193,7 +218,7 @@ class UpgradeIT {
                 today.offer(sample.group(1));
                 LABEL.matcher(sample.group()).results().forEach(label -> today.offer(sample.group(1) + " has the label " + label.group(1)));
             });
-            today.assertCompatibleWith("service-metrics", RELEASE);
+            today.assertCompatibleWith("service-metrics", release.version());
         });
     }
 
@@ -202,18 +227,18 @@ class UpgradeIT {
     @Order(6)
     @LongRun
     void theOtherKindsOfSqlStatementAreCompatible() throws Exception {
-        new ReleasedExchanges(upgraded, SQL, FIXED_SQL_MEMBERS).replay("sql-statements", RELEASE);
+        new ReleasedExchanges(upgraded, SQL, FIXED_SQL_MEMBERS).replay("sql-statements", release.version());
     }
 
     @Test
     @Order(7)
     void theRestApiOfSqlIsCompatible() throws Exception {
-        new ReleasedExchanges(upgraded, SQL, FIXED_SQL_MEMBERS).replay("sql-api", RELEASE);
+        new ReleasedExchanges(upgraded, SQL, FIXED_SQL_MEMBERS).replay("sql-api", release.version());
     }
 
     @Test
     @Order(8)
     void theRestApiOfConnectIsCompatible() throws Exception {
-        new ReleasedExchanges(upgraded, CONNECT, ".*\\.(error_code|creator|connector\\.state)").replay("connect-api", RELEASE);
+        new ReleasedExchanges(upgraded, CONNECT, ".*\\.(error_code|creator|connector\\.state)").replay("connect-api", release.version());
     }
 }

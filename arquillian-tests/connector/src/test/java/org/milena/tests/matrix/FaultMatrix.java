@@ -177,7 +177,8 @@ abstract class FaultMatrix {
     void theManualsCommandsDeleteWildFlysHeuristicEntries() throws Exception {
         Assumptions.assumeTrue(AppServer.isWildFly(), "Payara keeps no entry");
         AppServer server = journal.server();
-        List<String> manual = Files.readAllLines(DatabaseServer.MANUAL).stream().map(String::strip).filter(line -> line.contains("log-store")).toList();
+        List<String> manual = Files.readAllLines(DatabaseServer.MANUAL).stream().map(String::strip)
+                .filter(line -> line.contains("log-store")).toList();
         List<String> script = new ArrayList<>(manual.subList(0, 2));
         Recovery.decisions(server).forEach(entry -> script.add(manual.get(2).replace("ID", entry.getFileName().toString().replace('_', ':'))));
         assertThat(script).hasSizeGreaterThan(2);

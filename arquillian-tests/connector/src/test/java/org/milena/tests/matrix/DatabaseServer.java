@@ -44,8 +44,8 @@ interface DatabaseServer extends AutoCloseable {
 
     int preparedBranches() throws SQLException;
 
-    /** The manual's remedy for a split transaction. */
-    void commitByHand(String globalId) throws Exception;
+    /** The manual's remedy for a split transaction. The decision is COMMIT or ROLLBACK. */
+    void completeByHand(String globalId, String decision) throws Exception;
 
     @Override
     void close() throws IOException, InterruptedException;

@@ -38,6 +38,7 @@ abstract class FaultMatrix {
     static final int TRANSACTIONS = 4;
     /** The JMS bean's transaction has a branch in each of the two adapters, and both report it. */
     static final int REPORTS = TRANSACTIONS + 1;
+    static final String REMEDY = "that branch by hand before this server restarts";
     private static final String UNGUARDED_WARNING = "An unguarded XA data source";
 
     /** What happens to the database. */
@@ -154,7 +155,7 @@ abstract class FaultMatrix {
         trap.whenAllAreHeld(database::endSessions);
 
         assertThat(response.get()).isNotEqualTo(JournalServlet.COMMITTED);
-        List<String> reports = Wait.forValue("the reports", () -> journal.logged("by hand before this server restarts"),
+        List<String> reports = Wait.forValue("the reports", () -> journal.logged(REMEDY),
                 lines -> lines.size() >= REPORTS);
         assertThat(journal.records(Journal.OUTPUT, prefix)).containsExactlyInAnyOrderElementsOf(JournalDeployment.all(prefix));
         assertThat(database.rows(prefix)).isEmpty();
@@ -164,24 +165,46 @@ abstract class FaultMatrix {
         Wait.forValue("the broker's count", () -> journal.metric(SPLITS), count -> count == REPORTS);
 
         for (String report : reports) {
-            database.commitByHand(report.replaceFirst(".*Transaction \\d+:(\\p{XDigit}+):.*", "$1"));
+            followTheRemedy(report);
         }
         assertAgreement(prefix, JournalServlet.COMMITTED);
         journal.server().await("the warning of the unguarded driver",
                 () -> !journal.send(Journal.UNGUARDED + "-probe-").get().isEmpty() && !journal.logged(UNGUARDED_WARNING).isEmpty());
     }
 
+    /** If PostgreSQL fails first, WildFly rolls Milena's branch back, and leaves the database's prepared. */
     @Test
-    @Order(6)
+    @Order(5)
+    void anUnguardedFailureOfTheFirstCommitIsReported() throws Exception {
+        String prefix = Journal.UNGUARDED + "-" + Journal.ROW_FIRST + "-";
+        int earlier = journal.logged(REMEDY).size();
+        FaultProxy.Trap trap = proxy.holdAt(Step.BETWEEN_PHASES, 1);
+        Future<String> response = journal.send(prefix);
+        trap.whenAllAreHeld(database::endSessions);
+        assertThat(response.get()).isNotEqualTo(JournalServlet.COMMITTED);
+
+        followTheRemedy(Wait.forValue("the report", () -> journal.logged(REMEDY), lines -> lines.size() > earlier).get(earlier));
+
+        assertThat(database.preparedBranches()).isZero();
+        assertThat(database.rows(prefix)).isEqualTo(journal.records(Journal.OUTPUT, prefix));
+    }
+
+    private void followTheRemedy(String report) throws Exception {
+        String globalId = report.replaceFirst(".*Transaction \\d+:(\\p{XDigit}+):.*", "$1");
+        database.completeByHand(globalId, report.contains("commit " + REMEDY) ? "COMMIT" : "ROLLBACK");
+    }
+
+    @Test
+    @Order(7)
     @LongRun
     void theManualsCommandsDeleteWildFlysHeuristicEntries() throws Exception {
         Assumptions.assumeTrue(AppServer.isWildFly(), "Payara keeps no entry");
         AppServer server = journal.server();
         List<String> manual = Files.readAllLines(DatabaseServer.MANUAL).stream().map(String::strip)
                 .filter(line -> line.contains("log-store")).toList();
-        List<String> script = new ArrayList<>(manual.subList(0, 2));
-        Recovery.decisions(server).forEach(entry -> script.add(manual.get(2).replace("ID", entry.getFileName().toString().replace('_', ':'))));
-        assertThat(script).hasSizeGreaterThan(2);
+        List<String> script = new ArrayList<>(manual.subList(0, 1));
+        Recovery.decisions(server).forEach(entry -> script.add(manual.get(1).replace("ID", entry.getFileName().toString().replace('_', ':'))));
+        assertThat(script).hasSizeGreaterThan(1);
 
         server.administer(Files.write(server.directory().resolve("delete.cli"), script));
 

@@ -2,6 +2,7 @@ package org.milena.tests.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -36,9 +37,28 @@ class FaultMatrixOnPostgreSqlIT extends FaultMatrix {
 
     @Test
     @Order(5)
+    void aDataSourceWithoutXaIsWarnedOf() throws Exception {
+        String warning = "A data source of PostgreSQL without XA";
+        assertThat(journal.logged(warning)).isEmpty();
+        String definition = AppServer.isWildFly() ? """
+                /subsystem=datasources/data-source=local:add(jndi-name="java:/jdbc/local", driver-name="milena-postgresql.jar", \
+                user-name="orders", password="orders", connection-url="jdbc:postgresql://127.0.0.1:%d/orders")
+                """ : """
+                create-jdbc-connection-pool --restype javax.sql.DataSource --datasourceclassname org.postgresql.ds.PGSimpleDataSource \
+                --property 'user=orders:password=orders:serverName=127.0.0.1:portNumber=%d:databaseName=orders' local
+                create-jdbc-resource --connectionpoolid local jdbc/local
+                """;
+        AppServer server = journal.server();
+        server.administer(Files.writeString(server.directory().resolve("local"), definition.formatted(database.port())));
+
+        server.await("the warning", () -> !journal.send(Journal.LOCAL + "-").get().isEmpty() && !journal.logged(warning).isEmpty());
+    }
+
+    @Test
+    @Order(6)
     void withoutTheGuardACaughtExceptionIsReported() throws Exception {
         String prefix = Journal.UNGUARDED + "-" + Journal.CAUGHT + "-";
-        double splits = journal.metric(SPLITS);
+        int splits = journal.logged(REMEDY).size();
 
         assertThat(journal.beginAll(prefix).get()).isNotEqualTo(JournalServlet.COMMITTED);
 

@@ -131,13 +131,14 @@ final class MariaDbServer implements DatabaseServer {
     }
 
     @Override
-    public void commitByHand(String globalId) throws SQLException {
+    public void completeByHand(String globalId, String decision) throws SQLException {
         try (Connection connection = connect(); Statement statement = connection.createStatement();
              ResultSet branches = statement.executeQuery("XA RECOVER")) {
             while (branches.next()) {
                 String data = HexFormat.of().formatHex(branches.getBytes("data"));
                 if (data.startsWith(globalId)) {
-                    sql("XA COMMIT X'" + globalId + "', X'" + data.substring(globalId.length()) + "', " + branches.getInt("formatID"));
+                    String qualifier = data.substring(globalId.length());
+                    sql("XA " + decision + " X'" + globalId + "', X'" + qualifier + "', " + branches.getInt("formatID"));
                 }
             }
         }

@@ -77,10 +77,10 @@ record PostgreSqlServer(PostgreSql server) implements DatabaseServer {
 
     /** Runs the manual's query, which prints the commands. */
     @Override
-    public void commitByHand(String globalId) throws Exception {
+    public void completeByHand(String globalId, String decision) throws Exception {
         String query = Files.readString(MANUAL).replaceFirst("(?s).*?```sql\n *(SELECT format.*?)```.*", "$1");
         for (String command : sql(query.replace("GLOBAL_ID", globalId))) {
-            sql(command);
+            sql(command.replaceFirst("COMMIT", decision));
         }
     }
 

@@ -1,5 +1,6 @@
 package org.milena.connector.ra;
 
+import jakarta.resource.ResourceException;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.System.Logger;
@@ -66,8 +67,10 @@ final class CompletionWatch {
                 failures.accept(failure);
             }
             if (drivers.isDue()) {
-                drivers.check(transaction.resources());
+                drivers.check(transaction);
             }
+        } catch (ResourceException e) {
+            LOG.log(Level.DEBUG, "The database of a transaction cannot be identified, because its connection has failed", e);
         } catch (ReflectiveOperationException | RuntimeException e) {
             warnOfUnknownServer(e);
         }

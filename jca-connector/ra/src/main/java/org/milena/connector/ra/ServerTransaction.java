@@ -1,5 +1,7 @@
 package org.milena.connector.ra;
 
+import jakarta.resource.ResourceException;
+import jakarta.resource.spi.ManagedConnection;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Field;
 import java.util.Collection;
@@ -17,6 +19,9 @@ interface ServerTransaction {
 
     /** The XA resources that took part, as the transaction manager saw them. */
     Collection<?> resources() throws ReflectiveOperationException;
+
+    /** Returns the product name of the resource that took part without XA, or null if there was none. */
+    String productWithoutXa() throws ReflectiveOperationException, ResourceException;
 
     /** Returns why a resource has not carried out the decision and will not by itself, or null if there is no such resource. */
     String failure() throws ReflectiveOperationException;
@@ -50,7 +55,9 @@ interface ServerTransaction {
     /** WildFly's. A commit that Narayana will retry is no failure. */
     record OfNarayana(Object transaction) implements ServerTransaction {
 
-        /** The constants HEURISTIC_MIXED and HEURISTIC_HAZARD of Narayana's TwoPhaseOutcome. */
+        /** A constant of Narayana's TwoPhaseOutcome. */
+        private static final Integer HEURISTIC_ROLLBACK = 3;
+        /** Its constants HEURISTIC_MIXED and HEURISTIC_HAZARD. */
         private static final List<Integer> SPLIT_OUTCOMES = List.of(5, 6);
 
         @Override
@@ -59,14 +66,31 @@ interface ServerTransaction {
         }
 
         @Override
+        public String productWithoutXa() throws ReflectiveOperationException {
+            for (Object resource : resources()) {
+                if (resource.getClass().getSimpleName().startsWith("LocalXAResource")) {
+                    return (String) read(resource, "productName");
+                }
+            }
+            return null;
+        }
+
+        @Override
         public String failure() throws ReflectiveOperationException {
             Object action = read(transaction, "_theTransaction");
-            if (!SPLIT_OUTCOMES.contains(read(action, "heuristicDecision"))) {
+            Object outcome = read(action, "heuristicDecision");
+            if (!SPLIT_OUTCOMES.contains(outcome) && !outcome.equals(HEURISTIC_ROLLBACK)) {
                 return null;
             }
             List<?> causes = (List<?>) read(action, "deferredThrowables");
-            return causes.stream().filter(XAException.class::isInstance).map(cause -> DeadLetters.message((Throwable) cause))
-                    .reduce((earlier, later) -> later).orElse("A resource reported a heuristic outcome");
+            XAException last = causes.stream().filter(XAException.class::isInstance).map(XAException.class::cast)
+                    .reduce((earlier, later) -> later).orElse(null);
+            // After XAER_RMERR from the first commit, Narayana rolls the other branches back, although that one may still be prepared.
+            boolean isInDoubt = last != null && last.errorCode == XAException.XAER_RMERR;
+            if (outcome.equals(HEURISTIC_ROLLBACK) && !isInDoubt) {
+                return null;
+            }
+            return last == null ? "A resource reported a heuristic outcome" : DeadLetters.message(last);
         }
     }
 
@@ -76,6 +100,13 @@ interface ServerTransaction {
         @Override
         public Collection<?> resources() throws ReflectiveOperationException {
             return ((Map<?, ?>) read(read(read(transaction, "jtsTx"), "tranState"), "resourceStates")).keySet();
+        }
+
+        @Override
+        public String productWithoutXa() throws ReflectiveOperationException, ResourceException {
+            Object handle = read(transaction, "laoResource");
+            Object pooled = handle == null ? null : handle.getClass().getMethod("getResource").invoke(handle);
+            return pooled instanceof ManagedConnection connection ? connection.getMetaData().getEISProductName() : null;
         }
 
         @Override

@@ -1,9 +1,9 @@
 package org.milena.connector.ra;
 
+import jakarta.resource.ResourceException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Field;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +18,7 @@ final class UnguardedDrivers {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** A server wraps a driver's resource two or three times. */
     private static final int MAX_WRAPPERS = 5;
+    private static final String POSTGRESQL = "PostgreSQL";
     private static final String GUARD_PACKAGE = "org.milena.jdbc.";
     /** The guarded data source, by the package of the driver's resource. */
     private static final Map<String, String> GUARDS = Map.of("org.postgresql.xa", GUARD_PACKAGE + "GuardedPostgreSqlDataSource",
@@ -30,10 +31,15 @@ final class UnguardedDrivers {
         return System.nanoTime() - dueNanos >= 0;
     }
 
-    void check(Collection<?> resources) throws ReflectiveOperationException {
+    void check(ServerTransaction transaction) throws ReflectiveOperationException, ResourceException {
         dueNanos = System.nanoTime() + INTERVAL_NANOS;
-        for (Object resource : resources) {
+        for (Object resource : transaction.resources()) {
             check(resource, MAX_WRAPPERS);
+        }
+        if (POSTGRESQL.equals(transaction.productWithoutXa()) && reported.add(POSTGRESQL)) {
+            LOG.log(Level.WARNING, "A data source of PostgreSQL without XA takes part in transactions with Milena. After a crash or a failed"
+                    + " statement, records and rows can disagree without a report. Replace it by a guarded XA data source, as"
+                    + " docs/operate/data-sources.md describes. This is logged once");
         }
     }
 

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.stream.Stream;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -25,6 +26,8 @@ public class Journal {
     public static final String OUTPUT = "entries";
     /** Uses the driver's own data source. */
     public static final String UNGUARDED = "unguarded";
+    /** Uses a data source without XA. */
+    public static final String LOCAL = "local";
     /** Catches a duplicate key after the row is inserted. */
     public static final String CAUGHT = "caught";
     /** Enlists the database before Milena. A delivery always enlists Milena first. */
@@ -58,7 +61,7 @@ public class Journal {
 
     private static void insert(String id) throws SQLException, NamingException {
         String prefix = System.getProperty("jboss.home.dir") == null ? "jdbc/" : "java:/jdbc/";
-        DataSource database = InitialContext.doLookup(prefix + (id.contains(UNGUARDED) ? UNGUARDED : "orders"));
+        DataSource database = InitialContext.doLookup(prefix + Stream.of(UNGUARDED, LOCAL).filter(id::contains).findAny().orElse("orders"));
         try (Connection connection = database.getConnection();
              PreparedStatement insert = connection.prepareStatement("INSERT INTO entries VALUES (?)")) {
             insert.setString(1, id);

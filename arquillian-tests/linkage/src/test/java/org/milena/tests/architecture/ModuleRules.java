@@ -59,7 +59,7 @@ final class ModuleRules {
                 forbid(in("~connector"), in("org.apache.kafka.."), "~connector.A > org.apache.kafka.common.B"),
                 ofMilenaOnly("~cdi..", "~connector.spi", "~cdi.runtime.A > ~connector.B"),
                 only("~connector.spi", "", "~connector.spi.A > ~connector.B"),
-                ofMilenaOnly("~jdbc", "", "~jdbc.A > ~common.B"),
+                only("~jdbc", "org.postgresql.. org.mariadb..", "~jdbc.A > ~common.B"),
                 only("~test.bridge", "", "~test.bridge.A > org.apache.kafka.common.B"),
                 only("~test", "~test.bridge ~cdi ~connector ~connector.json ~connector.serde org.junit..", "~test.A > ~test.runtime.B"),
                 forbid(in("~tools.."), in("jakarta.. java.nio.channels..").or(named("java.net.Socket")), "~tools.A > java.net.Socket"),

@@ -29,6 +29,10 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-messaging</artifactId><version>7.1.1</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>7.1.1</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId></dependency>
   </dependencies>

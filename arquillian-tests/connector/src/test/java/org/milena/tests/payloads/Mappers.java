@@ -10,17 +10,17 @@ import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbConfig;
 import jakarta.json.bind.config.PropertyNamingStrategy;
 
-/** The application's mappers: one of the dependent scope, and one behind a client proxy. */
+/** The application's mappers: one of the application scope, for which CDI has no usable client proxy, and one of the dependent scope. */
 @ApplicationScoped
 public class Mappers {
 
     @Produces
+    @ApplicationScoped
     ObjectMapper jackson() {
         return new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
     }
 
     @Produces
-    @ApplicationScoped
     @Named("dashes")
     Jsonb jsonb() {
         return JsonbBuilder.create(new JsonbConfig().withPropertyNamingStrategy(PropertyNamingStrategy.LOWER_CASE_WITH_DASHES));

@@ -1,5 +1,6 @@
 package org.milena.connector.ra;
 
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
 import jakarta.enterprise.inject.spi.Bean;
@@ -116,14 +117,22 @@ final class MapperChoice {
         }
         CreationalContext<?> creation = beans.createCreationalContext(bean);
         try {
-            Object mapper = beans.getReference(bean, Object.class, creation);
-            String description = mapper.toString(); // a client proxy creates its instance now, so that a failure is not blamed on a record
-            LOG.log(Level.DEBUG, "jsonMapper=" + name + " selects " + description);
+            Object mapper = beans.isNormalScope(bean.getScope()) ? sharedInstance(bean) : beans.getReference(bean, Object.class, creation);
+            LOG.log(Level.DEBUG, "jsonMapper=" + name + " selects " + mapper);
             return new Lease(new CheckedJson(mapper, mode), creation::release);
         } catch (RuntimeException e) {
             creation.release();
             throw new IllegalArgumentException("jsonMapper=" + name + " cannot be used: " + DeadLetters.message(e), e);
         }
+    }
+
+    /** An {@code ObjectMapper} has final methods, so its client proxy is not one. The application's context destroys the instance. */
+    private <T> T sharedInstance(Bean<T> scoped) {
+        if (scoped.getScope() != ApplicationScoped.class) {
+            throw new IllegalArgumentException("its scope @" + scoped.getScope().getSimpleName()
+                    + " may end before the application. Use @ApplicationScoped, @Singleton or @Dependent");
+        }
+        return beans.getContext(ApplicationScoped.class).get(scoped, beans.createCreationalContext(scoped));
     }
 
     /** Logs once that the type is written for Jackson, unless the application has chosen a mapper. */

@@ -41,6 +41,7 @@ import org.milena.connector.json.JsonMode;
 import org.slf4j.Logger;
 import org.springframework.kafka.support.JacksonMapperUtils;
 import org.springframework.kafka.support.JacksonUtils;
+import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
 import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
 import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
 import org.springframework.kafka.support.serializer.JsonDeserializer;
@@ -105,12 +106,34 @@ public class SpringPayloadsTest {
         assertThat(sent.headers().get(1).value()).asString().isEqualTo("booking");
         assertThat(spring.deserializer().deserialize("t", sent.value())).usingRecursiveComparison().isEqualTo(BOOKING);
 
+        try (Deserialization listener = Payloads.listener(Booking.class, "valueDeserializer=" + spring.deserializer().getClass().getName(),
+                "valueDeserializerConfig=spring.json.type.mapping=booking:" + Booking.class.getName())) {
+            assertThat(Payloads.read(listener, sent.value(), sent.headers())).usingRecursiveComparison().isEqualTo(BOOKING);
+        }
+
         RecordHeaders headers = new RecordHeaders();
         byte[] written = spring.serializer().serialize("t", headers, BOOKING);
         try (Deserialization listener = Payloads.listener(Booking.class, "valueDeserializer=" + spring.deserializer().getClass().getName(),
                 "valueDeserializerConfig=spring.json.trusted.packages=" + Booking.class.getPackageName())) {
             assertThat(Payloads.read(listener, written, List.of(new RecordHeader("__TypeId__", headers.lastHeader("__TypeId__").value()))))
                     .usingRecursiveComparison().isEqualTo(BOOKING);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("springs")
+    void aFailureThatSpringReportsInAHeaderIsNoTombstone(Spring spring) {
+        try (Deserialization listener = Payloads.listener(Order.class, "valueDeserializer=" + ErrorHandlingDeserializer.class.getName(),
+                "valueDeserializerConfig=spring.deserializer.value.delegate.class=" + spring.deserializer().getClass().getName()
+                        + ";spring.json.type.mapping=order:" + Order.class.getName())) {
+            List<RecordHeader> headers = List.of(new RecordHeader("__TypeId__", "order".getBytes(StandardCharsets.UTF_8)),
+                    new RecordHeader("springDeserializerExceptionKey", new byte[1]));
+            Function<String, Object> orders = text -> Payloads.read(listener, text.getBytes(StandardCharsets.UTF_8), headers);
+
+            assertThatThrownBy(() -> orders.apply("{broken")).hasMessageContaining("header springDeserializerExceptionValue");
+            assertThat(orders.apply("{\"id\":\"o-1\",\"itemCount\":2}")).isEqualTo(new Order("o-1", 2));
+            assertThat(orders.apply("null")).isNull();
+            assertThat(Payloads.read(listener, null, headers)).isNull();
         }
     }
 

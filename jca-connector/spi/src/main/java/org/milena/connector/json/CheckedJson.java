@@ -80,7 +80,7 @@ public final class CheckedJson implements AutoCloseable {
      */
     public CheckedJson(Object mapper, JsonMode mode) {
         this.chosen = mapper != null;
-        this.mapper = chosen && !BUILT_IN.equals(mapper) ? ApplicationMapper.of(mapper) : null;
+        this.mapper = chosen && !BUILT_IN.equals(mapper) ? ApplicationMapper.of(mapper, this::exactReader) : null;
         this.mode = mode;
         if (this.mapper != null && mode == JsonMode.STRICT) {
             throw new IllegalArgumentException("jsonMode=strict needs the built-in JSON-B. Configure the application's mapper to refuse unknown and"
@@ -119,7 +119,8 @@ public final class CheckedJson implements AutoCloseable {
     /** Returns the warning for a type that is written for Jackson, unless the application has chosen a mapper. */
     public Optional<String> warning(Type type) {
         return Optional.ofNullable(chosen ? null : JacksonMapping.findIn(type)).map(found -> found.getName() + " is written for Jackson, but JSON-B"
-                + " converts it, so a record that would lose or disclose data fails. " + (JacksonMapping.isTree(found) ? TREE_REMEDY : CHOICE));
+                + " converts it, so a record that would lose, disclose or misread data fails. "
+                + (JacksonMapping.isTree(found) ? TREE_REMEDY : CHOICE));
     }
 
     /**
@@ -159,7 +160,7 @@ public final class CheckedJson implements AutoCloseable {
     /** Like {@link #write}, but the result is always JSON. */
     public String toJson(Object data, Type declared) {
         if (mapper != null) {
-            return mapper.writer().apply(data);
+            return mapper.writer().apply(data, declared);
         }
         new ObjectCheck(this::mapping, this::jackson, this::checkWritableOnce).check(data, declared);
         return jsonb(Purpose.WRITING).toJson(data);
@@ -189,7 +190,16 @@ public final class CheckedJson implements AutoCloseable {
         Function<String, Object> own = mapper.readers().apply(type);
         Function<String, Object> reader = Times.occurIn(type) && Times.areMisreadBy(mapper) ? own.compose(json -> correctTimes(json, type)) : own;
         boolean checked = mode == JsonMode.NORMAL && mapping(erased).kind() == JsonClass.Kind.BEAN;
-        return checked ? new EmptyResultCheck(erased, reader, mapper.writer(), this::parse) : reader;
+        return checked ? new EmptyResultCheck(erased, reader, data -> mapper.writer().apply(data, type), this::parse) : reader;
+    }
+
+    /** Yasson would ignore a second JSON value. */
+    private Function<String, Object> exactReader(Jsonb jsonb, Type type) {
+        ExactJsonBinding binding = new ExactJsonBinding(jsonb, syntax().parsers(), type);
+        return json -> {
+            parse(json);
+            return binding.apply(json);
+        };
     }
 
     private String correctTimes(String json, Type type) {
@@ -238,7 +248,7 @@ public final class CheckedJson implements AutoCloseable {
     }
 
     private JacksonMapping jackson(Class<?> type) {
-        return chosen ? JacksonMapping.NONE : annotations.computeIfAbsent(type, JacksonMapping::of);
+        return chosen ? JacksonMapping.NONE : annotations.computeIfAbsent(type, absent -> JacksonMapping.of(type, this::mapping));
     }
 
     private Jsonb jsonb(Purpose purpose) {

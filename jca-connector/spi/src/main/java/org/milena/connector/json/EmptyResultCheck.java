@@ -5,23 +5,36 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import jakarta.json.bind.JsonbException;
 import java.lang.reflect.Field;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Reads a class with the application's mapper, and refuses an envelope, or a result that took nothing from its JSON. The mapper's names are unknown,
- * so a result is compared with that of an empty object. Only a suspect's JSON is parsed again. Used by one thread at a time.
+ * Reads a class with the application's mapper, and refuses an envelope, a member in another naming convention, or a result that took nothing from its
+ * JSON. The mapper's names are unknown, so a result is compared with that of an empty object. Only a suspect's JSON is parsed again. Used by one
+ * thread at a time.
  */
 final class EmptyResultCheck implements Function<String, Object> {
+
+    /** A mapper that knows a member refuses this value, or changes the instance. */
+    private static final String PROBE = "987654321";
 
     private final Class<?> type;
     private final Function<String, Object> reader;
     private final Function<Object, String> writer;
     private final Function<String, JsonValue> parser;
+    /** The spellings of fields that the mapper ignores, each with the one that it reads. */
+    private final Map<String, String> misspelled = new HashMap<>();
     /** What the mapper creates from an empty object; null if it refuses that. */
     private Object empty;
     /** The fields that are equal in all such instances. Null until the first record, because the mapper may not be usable earlier. */
@@ -41,22 +54,58 @@ final class EmptyResultCheck implements Function<String, Object> {
             return null;
         }
         boolean isEmpty = isEmpty(result);
-        boolean suspect = isEmpty || MemberCheck.mayBeEnvelope(text);
+        boolean suspect = isEmpty || MemberCheck.mayBeEnvelope(text)
+                || misspelled.keySet().stream().anyMatch(name -> text.contains('"' + name + '"'));
         if (suspect && parseOrNull(text) instanceof JsonObject object) {
-            Set<String> known = knownNames(result);
+            Set<String> written = writtenNames(result);
+            Set<String> known = new HashSet<>(written);
+            JsonClass.fields(result.getClass()).forEach(field -> known.add(field.getName()));
             MemberCheck.refuseEnvelope(object, known, result.getClass());
-            if (isEmpty && object.values().stream().anyMatch(EmptyResultCheck::hasContent)) {
-                MemberCheck.requireKnownMember(object, known, type);
+            if (isEmpty && object.values().stream().anyMatch(EmptyResultCheck::hasContent) && !readsAny(object.keySet())) {
+                written.addAll(misspelled.values());
+                MemberCheck.requireKnownMember(object, written, type);
+            }
+            if (result.getClass() == type) {
+                refuseMisspelled(object);
             }
         }
         return result;
     }
 
+    private void refuseMisspelled(JsonObject object) {
+        misspelled.forEach((ignored, read) -> {
+            if (object.containsKey(ignored) && !object.isNull(ignored) && !object.containsKey(read)) {
+                throw new JsonbException("The mapper would drop the member " + ignored + ", because it reads that of " + type.getName() + " as "
+                        + read + ". Give the mapper the producer's naming. If the member is not needed, set jsonMode=lenient");
+            }
+        });
+    }
+
+    private boolean readsAny(Collection<String> names) {
+        String probe = names.stream().filter(name -> name.chars().noneMatch(each -> each == '"' || each == '\\' || each < ' '))
+                .map(name -> '"' + name + "\":" + PROBE).collect(Collectors.joining(",", "{", "}"));
+        try {
+            return !isEmpty(reader.apply(probe));
+        } catch (RuntimeException doesNotFit) {
+            return true;
+        }
+    }
+
+    private void findMisspellings(String field) {
+        String snake = field.replaceAll("(?<=[\\p{Ll}\\d])(?=\\p{Lu})", "_").toLowerCase(Locale.ROOT);
+        String pascal = Character.toUpperCase(field.charAt(0)) + field.substring(1);
+        Map<Boolean, List<String>> byReading = Stream.of(field, snake, snake.replace('_', '-'), snake.toUpperCase(Locale.ROOT), pascal,
+                field.toLowerCase(Locale.ROOT)).distinct().collect(Collectors.partitioningBy(name -> readsAny(List.of(name))));
+        byReading.get(true).stream().findFirst().ifPresent(read -> byReading.get(false).forEach(ignored -> misspelled.put(ignored, read)));
+    }
+
     private boolean isEmpty(Object result) {
         if (comparable == null) {
             findComparableFields();
+            comparable.forEach(field -> findMisspellings(field.getName()));
         }
-        return result.getClass() == type && !comparable.isEmpty() && comparable.stream().allMatch(field -> isEqual(field, result, empty));
+        return result != null && result.getClass() == type && !comparable.isEmpty()
+                && comparable.stream().allMatch(field -> isEqual(field, result, empty));
     }
 
     private void findComparableFields() {
@@ -73,11 +122,8 @@ final class EmptyResultCheck implements Function<String, Object> {
         return Objects.deepEquals(JsonClass.value(one, field), JsonClass.value(other, field));
     }
 
-    /** The names that the mapper writes, and those of the fields, which it may omit. */
-    private Set<String> knownNames(Object result) {
+    private Set<String> writtenNames(Object result) {
         Set<String> names = new HashSet<>();
-        JsonClass.fields(result.getClass()).forEach(field -> names.add(field.getName()));
-        names.addAll(JacksonMapping.of(result.getClass()).boundNames());
         try {
             if (parser.apply(writer.apply(result)) instanceof JsonObject written) {
                 names.addAll(written.keySet());

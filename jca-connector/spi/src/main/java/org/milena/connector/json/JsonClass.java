@@ -78,11 +78,12 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<
     enum Kind { SCALAR, SEQUENCE, MAP, OPTIONAL, BEAN, OPEN, TREE, UNSUPPORTED }
 
     /**
+     * @param name        that in Java
      * @param custom      whether an adapter or a deserializer reads it
      * @param dateFormat  null without one
      * @param writtenName differs from the name that is read if only one of its accessors has {@code @JsonbProperty}
      */
-    record Property(Type declared, boolean custom, JsonbDateFormat dateFormat, String writtenName) {
+    record Property(String name, Type declared, boolean custom, JsonbDateFormat dateFormat, String writtenName) {
 
         /** The type that the JSON must fit. */
         Type type() {
@@ -175,7 +176,7 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<
                 .map(each -> each.getAnnotation(JsonbDateFormat.class)).filter(Objects::nonNull).findFirst().orElse(null);
         String writtenName = jsonName(owner, name, method(owner, name, 0, "get", "is", ""));
         properties.putIfAbsent(jsonName(owner, name, element),
-                new Property(type, isCustom(elements.stream()) || isIgnored(owner, name), format, writtenName));
+                new Property(name, type, isCustom(elements.stream()) || isIgnored(owner, name), format, writtenName));
     }
 
     /**
@@ -269,6 +270,11 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<
     static String propertyName(Member member) {
         boolean hasPrefix = member instanceof Method && !member.getDeclaringClass().isRecord() && member.getName().matches("(get|set|is)\\p{Lu}.*");
         return hasPrefix ? property((Method) member) : member.getName();
+    }
+
+    /** @param member a getter or a field */
+    static Type typeOf(Member member) {
+        return member instanceof Method getter ? getter.getGenericReturnType() : ((Field) member).getGenericType();
     }
 
     /** Returns null for a property that cannot be read here. JSON-B reads it too, and reports its own failure. */

@@ -1,6 +1,7 @@
 package org.milena.connector.json;
 
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import jakarta.json.bind.JsonbException;
 import java.util.Collection;
 import java.util.Collections;
@@ -54,10 +55,20 @@ record MemberCheck(JsonMode mode, Function<Class<?>, JacksonMapping> jackson) {
                 checkIgnored(name, object, mapping);
             }
         }
+        checkAnnotations(object, mapping.type());
         if (mode == JsonMode.STRICT) {
             checkStrictly(object, mapping);
         } else if (mode == JsonMode.NORMAL && mapping.hasState()) {
             requireKnownMember(object, known, mapping.type());
+        }
+    }
+
+    /** @throws JsonbException if Jackson's annotations give the value another meaning */
+    void checkAnnotations(JsonValue value, Class<?> type) {
+        for (JacksonMapping.Risk<JsonValue> risk : jackson.apply(type).reading()) {
+            if (risk.applies().test(value)) {
+                throw new JsonbException(JacksonMapping.refusal(type, risk.effect()));
+            }
         }
     }
 

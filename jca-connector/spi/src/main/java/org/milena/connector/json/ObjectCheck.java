@@ -1,9 +1,7 @@
 package org.milena.connector.json;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Member;
-import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -47,12 +45,13 @@ record ObjectCheck(Function<Class<?>, JsonClass> classes, Function<Class<?>, Jac
                     + CheckedJson.TREE_REMEDY);
         }
         checkClass.accept(data.getClass());
-        if (mapping.kind() == JsonClass.Kind.BEAN) {
-            checkAnnotations(data, declared);
+        JacksonMapping annotations = jackson.apply(data.getClass());
+        refuse(data, annotations.writing());
+        if (annotations.hasTypeId() && !mentions(declared, data.getClass())) {
+            throw new IllegalArgumentException(JacksonMapping.refusal(data.getClass(), "leave out the type id of @JsonTypeInfo"));
         }
         for (Member member : mapping.writable()) {
-            check(JsonClass.value(data, member), member instanceof Method getter ? getter.getGenericReturnType() : ((Field) member).getGenericType(),
-                    seen);
+            check(JsonClass.value(data, member), JsonClass.typeOf(member), seen);
         }
         elements(data).forEach(each -> check(each, declared, seen));
         if (data instanceof Map<?, ?> map) {
@@ -65,28 +64,22 @@ record ObjectCheck(Function<Class<?>, JsonClass> classes, Function<Class<?>, Jac
         if (key instanceof TimeZone && mentions(declared, TimeZone.class)) {
             throw new IllegalArgumentException("JSON-B cannot write a TimeZone as the key of a map. Use a ZoneId");
         }
+        if (key != null && classes.apply(key.getClass()).kind() == JsonClass.Kind.BEAN) {
+            refuse(key, jackson.apply(key.getClass()).writingAsKey());
+        }
         check(key, declared, seen);
     }
 
-    private void checkAnnotations(Object data, Type declared) {
-        JacksonMapping annotations = jackson.apply(data.getClass());
-        annotations.faults().forEach((member, fault) -> {
-            if (JsonClass.value(data, member) != null) {
-                throw refusal(data, fault);
+    private static void refuse(Object data, List<JacksonMapping.Risk<Object>> risks) {
+        for (JacksonMapping.Risk<Object> risk : risks) {
+            if (risk.applies().test(data)) {
+                throw new IllegalArgumentException(JacksonMapping.refusal(data.getClass(), risk.effect()));
             }
-        });
-        if (annotations.hasTypeId() && !mentions(declared, data.getClass())) {
-            throw refusal(data, "leave out the type id of @JsonTypeInfo");
         }
     }
 
-    private static IllegalArgumentException refusal(Object data, String fault) {
-        return new IllegalArgumentException("JSON-B ignores Jackson's annotations of " + data.getClass().getName() + ", and would " + fault + ". "
-                + CheckedJson.CHOICE);
-    }
-
     /** A reader that declares the very class needs no type id. */
-    private static boolean mentions(Type declared, Class<?> type) {
+    static boolean mentions(Type declared, Class<?> type) {
         if (declared instanceof ParameterizedType generic) {
             return generic.getRawType() == type || Arrays.stream(generic.getActualTypeArguments()).anyMatch(each -> mentions(each, type));
         }
@@ -96,7 +89,7 @@ record ObjectCheck(Function<Class<?>, JsonClass> classes, Function<Class<?>, Jac
         return declared == type || declared instanceof Class<?> plain && plain.isArray() && mentions(plain.getComponentType(), type);
     }
 
-    private static Collection<?> elements(Object data) {
+    static Collection<?> elements(Object data) {
         if (data instanceof Collection<?> collection) {
             return collection;
         }

@@ -146,6 +146,9 @@ final class ShapeCheck {
             return;
         }
         JsonClass mapping = classes.apply(type);
+        if (members != null && mapping.kind() != JsonClass.Kind.BEAN && mapping.kind() != JsonClass.Kind.OPEN) {
+            members.checkAnnotations(value, type);
+        }
         switch (bound.type() instanceof GenericArrayType ? JsonClass.Kind.SEQUENCE : mapping.kind()) {
             case SCALAR -> {
                 require(fits(value, MethodType.methodType(type).wrap().returnType(), place), value, type, place);

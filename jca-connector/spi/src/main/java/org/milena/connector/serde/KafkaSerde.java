@@ -15,6 +15,8 @@ public final class KafkaSerde {
     private static final String SERIALIZER = "org.apache.kafka.common.serialization.Serializer";
     private static final String DESERIALIZER = "org.apache.kafka.common.serialization.Deserializer";
     private static final String HEADER_PACKAGE = "org.apache.kafka.common.header.";
+    /** Spring's {@code ErrorHandlingDeserializer} reports a failure by returning null and adding a header with this prefix. */
+    private static final String SPRING_FAILURE = "springDeserializerException";
 
     private final Object instance;
     private final Method configure;
@@ -118,10 +120,30 @@ public final class KafkaSerde {
         return bytes;
     }
 
-    /** @param kafkaHeaders a result of {@link #toKafkaHeaders}, which the deserializer may change */
+    /**
+     * @param kafkaHeaders a result of {@link #toKafkaHeaders}, which the deserializer may change
+     * @throws IllegalArgumentException if the deserializer reports a failure in a header, so that the record would look like a tombstone
+     */
     public Object deserialize(String topic, Object kafkaHeaders, byte[] data) {
         boolean takesBuffer = convert.getParameterTypes()[2] == ByteBuffer.class;
-        return call(convert, instance, topic, kafkaHeaders, takesBuffer ? ByteBuffer.wrap(data) : data);
+        List<Object> earlier = new ArrayList<>();
+        ((Iterable<?>) kafkaHeaders).forEach(earlier::add);
+        Object result = call(convert, instance, topic, kafkaHeaders, takesBuffer ? ByteBuffer.wrap(data) : data);
+        if (result == null) {
+            refuseFailure(kafkaHeaders, earlier);
+        }
+        return result;
+    }
+
+    /** The header's value is a serialized Java object, which is not read. */
+    private void refuseFailure(Object kafkaHeaders, List<Object> earlier) {
+        for (Object header : (Iterable<?>) kafkaHeaders) {
+            String name = (String) call(headerName, header);
+            if (name.startsWith(SPRING_FAILURE) && earlier.stream().noneMatch(each -> each == header)) {
+                throw new IllegalArgumentException(instance.getClass().getName() + " has reported a failure in the header " + name
+                        + ". To see the cause in the dead letter, use its delegate as the deserializer");
+            }
+        }
     }
 
     /** Calls a method, and throws what it throws. A checked exception becomes the cause of an {@link IllegalStateException}. */

@@ -64,11 +64,10 @@ final class JacksonReading {
         return new Risk<>(json -> json instanceof JsonObject object && object.containsKey(name) && valueAtRisk.test(object.get(name)), effect);
     }
 
-    /** Whether the annotation keeps Jackson from setting the property. */
+    /** Whether the annotation keeps Jackson from setting the property. READ_ONLY does not count, because a sender writes such a property. */
     private boolean protects(JacksonMark mark, String property) {
         return switch (mark.name()) {
             case "JsonIgnore" -> mark.has("value", "true") && (mark.isForReading() || !properties.isExplicit(property, true));
-            case "JsonProperty" -> mark.has("access", "READ_ONLY");
             case "JacksonInject" -> mark.has("useInput", "FALSE");
             case "JsonBackReference" -> true;
             case "JsonIgnoreType" -> !mark.isOnClass() && mark.has("value", "true");

@@ -49,7 +49,7 @@ class InstallTest {
     @Test
     void onlyWhatApplicationsAndServersNeedIsInstalled() {
         assertThat(installed.keySet()).containsExactlyInAnyOrder(BOM, "milena-connector-api", "milena-connector", "milena-ear",
-                "milena-cdi", "milena-connector-spi", "milena-test", "milena-jms", "milena-jms-connector");
+                "milena-cdi", "milena-connector-spi", "milena-test", "milena-jms", "milena-jms-connector", "milena-jdbc", "milena-broker-api");
     }
 
     /** Otherwise an application's build would look for parent POMs and internal modules, which are not installed. */

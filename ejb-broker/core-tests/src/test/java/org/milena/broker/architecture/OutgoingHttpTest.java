@@ -20,6 +20,7 @@ class OutgoingHttpTest {
     private static final List<String> EXCEPTIONS = List.of(
             "CertificateProbe.java", // needs the address of its own socket, sends no credentials and uses no response
             "LocalRestClient.java", // sets up the client of Kafka's Connect runtime
+            "ModuleConfigFiles.java", // opens the URL of a class loader's resource
             "RuntimeClassLoader.java", // serves the entries of its own jars as URLs
             "ServerPhase.java"); // opens the URL of a local file
 

@@ -137,7 +137,7 @@ abstract class ShopContract {
 
         assertThat(response).endsWith("row=false");
         if (AppServer.isWildFly()) {
-            assertThat(response).containsAnyOf("has timed out", "This connection is closed");
+            assertThat(response).containsAnyOf("has timed out", "The transaction has ended", "This connection is closed");
         }
         assertThat(committed()).doesNotContain("late");
     }

@@ -104,7 +104,7 @@ interface ServerTransaction {
 
         @Override
         public String productWithoutXa() throws ReflectiveOperationException, ResourceException {
-            Object handle = read(transaction, "laoResource");
+            Object handle = read(transaction, "nonXAResource");
             Object pooled = handle == null ? null : handle.getClass().getMethod("getResource").invoke(handle);
             return pooled instanceof ManagedConnection connection ? connection.getMetaData().getEISProductName() : null;
         }

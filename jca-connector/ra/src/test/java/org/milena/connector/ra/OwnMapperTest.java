@@ -61,6 +61,13 @@ public class OwnMapperTest {
         }
     }
 
+    /** Has no type arguments. */
+    public static class Kennel extends Box<Pet> {
+        Kennel(Pet content) {
+            super(content);
+        }
+    }
+
     /** Applies to one type argument only. */
     public static class Unboxing implements JsonbAdapter<Box<String>, String> {
         @Override
@@ -115,6 +122,19 @@ public class OwnMapperTest {
         assertThat(json(mapper, Map.of("k", pets), new TypeReference<Object>() { })).isEqualTo("{\"k\":" + expected + "}");
         assertThat(json(mapper, new EnumMap<>(Map.of(DayOfWeek.MONDAY, pets)), new TypeReference<Map<DayOfWeek, ? extends List<Pet>>>() { }))
                 .contains(expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("jacksons")
+    void aGenericClassWithoutTypeArgumentsIsRefusedOnlyIfItWouldLoseATypeId(Object mapper) {
+        TypeReference<Object> undeclared = new TypeReference<>() { };
+        Dog rex = new Dog("rex");
+
+        for (Object value : List.of(new Box<>(rex), new Parcel<>(List.of(rex)), List.of(new Box<>(new Box<>(Map.of("k", rex)))))) {
+            assertThatThrownBy(() -> json(mapper, value, undeclared)).hasMessageContainingAll("type id", "Dog", "Box.content", "not generic");
+        }
+        assertThat(json(mapper, new Box<>(new Tag("a")), undeclared)).isEqualTo("{\"content\":{\"name\":\"a\"}}");
+        assertThat(json(mapper, new Kennel(rex), undeclared)).contains("dog");
     }
 
     @Test

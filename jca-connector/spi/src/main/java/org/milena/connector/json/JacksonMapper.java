@@ -65,6 +65,9 @@ final class JacksonMapper {
 
     /** Unlike {@code writerFor}, {@code forType} does not cut the elements of a container down to their declared class. */
     String write(Object data, Type declared) {
+        if (declared instanceof Class) {
+            ErasedTypeIds.check(data);
+        }
         boolean isUndeclared = declared instanceof Class && JsonClass.isPlatform(data.getClass());
         Object type = isUndeclared && (data instanceof Collection || data instanceof Map) ? polymorphicType(List.of(data)) : null;
         if (type == null) {

@@ -241,6 +241,25 @@ class ModulesIT {
 
     @Test
     @LongRun
+    void aKeyForTheListenerOfAnotherModuleIsRefused() {
+        EnterpriseArchive ear = ear("misplaced").addAsModule(war("first", "milena.connector.listener.Depot.report.group=unread"))
+                .addAsModule(war("second", "")).addAsModule(jar("misplaced-ejb", "modules.name=misplaced", Depot.class, Placeholder.class));
+
+        assertThatThrownBy(() -> Servers.deploy(server, ear)).hasMessageContaining("sets [milena.connector.listener.Depot.report.group]");
+    }
+
+    @Test
+    @LongRun
+    void aDefaultThatDoesNotReachAnEjbJarIsWarnedOf() throws Exception {
+        Servers.deploy(server, ear("partial").addAsModule(war("third", "milena.connector.json.mapper=builtin")).addAsModule(war("fourth", ""))
+                .addAsModule(jar("partial-ejb", "modules.name=partial", Depot.class, Placeholder.class)));
+
+        server.awaitLog("sets [milena.connector.json.mapper]. In an EAR with several WARs");
+        server.undeploy("partial.ear");
+    }
+
+    @Test
+    @LongRun
     void anEjbJarStillHasTheConfigOfTheOnlyWar() throws Exception {
         Servers.deploy(server, ear("single").addAsModule(war("only", "modules.name=single"))
                 .addAsModule(jar("single-ejb", "milena.connector.listener.Depot.report.topic=modules-single-requests", Depot.class,

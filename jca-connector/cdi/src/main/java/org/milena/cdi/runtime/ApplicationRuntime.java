@@ -120,6 +120,7 @@ public class ApplicationRuntime implements Listeners {
     }
 
     private void activate(Attachment current, WebModule module) {
+        new MisplacedConfig(listeners, extension.senders()).check(module, current);
         current.declareTopics(extension.declaringClasses());
         List<SenderDefinition> senders = extension.senders().stream().filter(sender -> module.hosts(sender.module())).toList();
         senders.forEach(current::sender);

@@ -3,11 +3,14 @@ package org.milena.connector.ra;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Finds what an application's config sets for its listeners, senders and topics: {@code milena.connector.KIND.NAME.PROPERTY}. */
 final class ApplicationConfig {
@@ -52,6 +55,18 @@ final class ApplicationConfig {
             LOG.log(Level.INFO, "The config sets " + String.join(", ", overrides.keySet()) + " of " + kind + " " + name);
         }
         return overrides;
+    }
+
+    /** The keys that begin with this name, as a config file spells it. */
+    List<String> overrideKeys(String kind, String name) {
+        String prefix = "milena.connector." + kind + "." + name + ".";
+        return StreamSupport.stream(values.keys().spliterator(), false).filter(key -> key.startsWith(prefix)).toList();
+    }
+
+    /** The keys that are set and apply to every listener and sender. */
+    List<String> defaultKeys() {
+        return Stream.of(ServerDefaults.BOOTSTRAP_SERVERS, ServerDefaults.CLIENT_CONFIG_FILE, ServerDefaults.SCHEMA_REGISTRY_URL,
+                ServerDefaults.SCHEMA_REGISTRY_USER_INFO, MapperChoice.CONFIG_KEY).filter(key -> own(key) != null).toList();
     }
 
     private void put(Map<String, String> overrides, String property, String key) {

@@ -96,6 +96,16 @@ final class HostedApplication implements Application {
     }
 
     @Override
+    public List<String> overrideKeys(String kind, String owner) {
+        return config.overrideKeys(kind, owner);
+    }
+
+    @Override
+    public List<String> defaultKeys() {
+        return config.defaultKeys();
+    }
+
+    @Override
     public synchronized void start() {
         checkOpen();
         if (subscriptions.isEmpty()) {

@@ -1,6 +1,7 @@
 package org.milena.connector.spi;
 
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,6 +17,20 @@ public interface Application {
 
     /** Checks the listener. It gets records after {@link #start}, once all modules of the application have started. */
     Subscription subscribe(Listener listener);
+
+    /**
+     * The keys by which the module's config overrides properties, wherever the listener or sender is.
+     *
+     * @param kind listener or sender
+     */
+    default List<String> overrideKeys(String kind, String name) {
+        return List.of();
+    }
+
+    /** The keys by which the module's config sets defaults for all its listeners and senders. */
+    default List<String> defaultKeys() {
+        return List.of();
+    }
 
     void start();
 

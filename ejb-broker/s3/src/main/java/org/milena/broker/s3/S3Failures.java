@@ -13,6 +13,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 /** Describes a failed request for an operator: its cause, and the config or permission to check. */
 final class S3Failures {
 
+    static final int NOT_FOUND = 404;
     static final int CONFLICT = 409;
     static final int PRECONDITION_FAILED = 412;
     static final int RANGE_NOT_SATISFIABLE = 416;
@@ -59,20 +60,22 @@ final class S3Failures {
             case "PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException", "InvalidRegion" ->
                     "The bucket is in " + region + ". Check " + ObjectStoreKeys.REGION;
             case "AccessDenied", "AllAccessDisabled" -> "Access is denied. The broker needs s3:ListBucket on the bucket, and s3:GetObject, "
-                    + "s3:PutObject and s3:DeleteObject on its objects";
+                    + "s3:PutObject and s3:DeleteObject on its objects. With SSE-KMS, it also needs kms:GenerateDataKey and kms:Decrypt on the key";
             case "RequestTimeTooSkewed" -> "The clocks of the broker and the server differ too much. Synchronize them";
             case "BadDigest" -> "The upload was damaged on its way, and the server has discarded it";
             case "InvalidRange" -> "The object ends before the requested range";
             case "NotImplemented" -> "The server lacks a part of the S3 API. Tiered storage needs conditional writes (If-None-Match)";
             case "" -> "The response is not one of S3. Check " + ObjectStoreKeys.ENDPOINT + " and the proxies before it";
-            default -> "The server has refused the request";
+            default -> code.regionMatches(true, 0, "KMS", 0, "KMS".length())
+                    ? "The KMS key cannot be used. Check its state, " + ObjectStoreKeys.KMS_KEY_ID + " and the bucket's default encryption"
+                    : "The server has refused the request";
         };
         String text = refusal.awsErrorDetails().errorMessage();
         return explanation + " (HTTP " + refusal.statusCode() + (code.isEmpty() ? "" : " " + code)
                 + (text == null || text.length() > MAX_SERVER_TEXT ? "" : ": " + text.replaceAll("\\p{Cntrl}+", " ")) + ")";
     }
 
-    private static <T extends Throwable> T cause(Throwable failure, Class<T> type) {
+    static <T extends Throwable> T cause(Throwable failure, Class<T> type) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (type.isInstance(cause)) {
                 return type.cast(cause);

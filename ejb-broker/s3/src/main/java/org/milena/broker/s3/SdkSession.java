@@ -1,6 +1,8 @@
 package org.milena.broker.s3;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -8,12 +10,8 @@ import org.milena.broker.config.ObjectStoreKeys;
 import org.milena.broker.objects.ObjectStoreException;
 import org.milena.broker.objects.S3Settings;
 import org.milena.broker.objects.StoreCall;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -34,13 +32,15 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
  */
 final class SdkSession {
 
+    private static final Logger LOG = System.getLogger(SdkSession.class.getName());
+
     /** The remote log repeats a failed call itself. */
     private static final int MAX_ATTEMPTS = 3;
 
     private final S3Settings settings;
     private final SdkTransport transport;
     private volatile S3Client client;
-    private volatile AwsCredentialsProvider provider;
+    private volatile CredentialSource source;
     private volatile AwsCredentials lastCredentials;
 
     /** Requests to S3. */
@@ -72,7 +72,8 @@ final class SdkSession {
     private synchronized S3Client client() {
         if (client == null) {
             Region region = region();
-            provider = provider();
+            source = CredentialSource.of(settings);
+            LOG.log(Level.INFO, "Tiered storage takes its credentials for S3 from {0}", source.name());
             client = S3Client.builder().httpClient(transport).region(region).endpointOverride(settings.endpoint())
                     .forcePathStyle(settings.pathStyle()).credentialsProvider(this::credentials)
                     // Content-MD5 is the one checksum that all compatible servers verify.
@@ -101,24 +102,13 @@ final class SdkSession {
         }
     }
 
-    private AwsCredentialsProvider provider() {
-        if (settings.accessKeyId() == null) {
-            return DefaultCredentialsProvider.builder().build(); // Not the shared instance, which could not be closed.
-        }
-        String id = settings.accessKeyId().value();
-        String secret = settings.secretAccessKey().value();
-        return StaticCredentialsProvider.create(settings.sessionToken() == null ? AwsBasicCredentials.create(id, secret)
-                : AwsSessionCredentials.create(id, secret, settings.sessionToken().value()));
-    }
-
     private AwsCredentials credentials() {
         try {
-            AwsCredentials found = provider.resolveCredentials();
+            AwsCredentials found = source.provider().resolveCredentials();
             lastCredentials = found;
             return found;
-        } catch (SdkException e) {
-            throw new ObjectStoreException("No credentials were found. Set " + ObjectStoreKeys.ACCESS_KEY_ID + " and "
-                    + ObjectStoreKeys.SECRET_ACCESS_KEY + ", or give the broker a role. " + withoutCredentials(e.getMessage()));
+        } catch (RuntimeException e) {
+            throw new ObjectStoreException(withoutCredentials(source.describe(e)));
         }
     }
 
@@ -138,7 +128,7 @@ final class SdkSession {
         if (client != null) {
             client.close();
         }
-        if (provider instanceof SdkAutoCloseable closeable) {
+        if (source != null && source.provider() instanceof SdkAutoCloseable closeable) {
             closeable.close();
         }
     }

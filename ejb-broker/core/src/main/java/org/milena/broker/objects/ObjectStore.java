@@ -23,7 +23,10 @@ public interface ObjectStore extends AutoCloseable {
     /** Reads a small object as a whole. Fails with {@link ObjectMissingException} if there is none. */
     CompletableFuture<byte[]> read(String key);
 
-    /** Reads exactly {@code length} bytes, or fails. Fails with {@link ObjectMissingException} if there is no such object. */
+    /**
+     * Reads exactly {@code length} bytes, or fails. Fails with {@link ObjectMissingException} only if the bucket exists and has no such object, and
+     * not if the object is too short.
+     */
     CompletableFuture<byte[]> read(String key, long position, int length);
 
     /**

@@ -8,11 +8,12 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.milena.broker.config.ObjectStoreKeys;
 import org.milena.broker.objects.BlockingStore;
 import org.milena.broker.objects.ObjectContent;
-import org.milena.broker.objects.ObjectKeys;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStoreException;
 import org.milena.broker.objects.S3Settings;
@@ -22,6 +23,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.core.sync.ResponseTransformer;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
@@ -42,6 +44,7 @@ final class S3Store implements BlockingStore {
     /** Enough for a full page, and for any error. */
     private static final int MAX_XML_BYTES = 8 << 20;
     private static final int COPY_BYTES = 128 << 10;
+    private static final String NO_SUCH_KEY = "NoSuchKey";
 
     private final S3Settings settings;
     private final SdkSession session;
@@ -148,35 +151,27 @@ final class S3Store implements BlockingStore {
             return s3.getObject(request -> request.bucket(settings.bucket()).key(settings.prefix() + key).range(range),
                     ResponseTransformer.toInputStream(Duration.ZERO));
         } catch (S3Exception e) {
-            throw S3Failures.code(e).equals("NoSuchKey") ? new ObjectMissingException(key) : e;
+            boolean isMissing = e.statusCode() == S3Failures.NOT_FOUND && S3Failures.code(e).equals(NO_SUCH_KEY);
+            throw isMissing ? new ObjectMissingException(key) : e;
         }
     }
 
     @Override
     public List<String> list(String prefix, int limit, StoreCall call) throws IOException {
         return session.run(call, MAX_XML_BYTES, s3 -> {
-            ListObjectsV2Request.Builder request = ListObjectsV2Request.builder().bucket(settings.bucket()).prefix(settings.prefix() + prefix);
-            List<String> keys = new ArrayList<>();
-            String token = null;
+            // Full pages whatever the limit, because a server may count the delete markers that it skips.
+            ListObjectsV2Request.Builder request = ListObjectsV2Request.builder().bucket(settings.bucket()).prefix(settings.prefix() + prefix)
+                    .maxKeys(MAX_KEYS);
+            S3Listing listing = new S3Listing(settings.prefix(), prefix, limit);
             while (true) {
-                ListObjectsV2Response page = s3.listObjectsV2(request.continuationToken(token).maxKeys(Math.min(MAX_KEYS, limit)).build());
+                ListObjectsV2Response page = s3.listObjectsV2(request.continuationToken(listing.token()).build());
                 if (page.isTruncated() == null) {
                     throw notS3();
                 }
-                // Other tools may have added keys, such as the markers of directories.
-                page.contents().stream().map(object -> object.key()).filter(key -> key.startsWith(settings.prefix() + prefix))
-                        .map(key -> key.substring(settings.prefix().length())).filter(ObjectKeys::isValid).limit(limit - keys.size())
-                        .forEach(keys::add);
-                if (!page.isTruncated() || keys.size() == limit) {
-                    return keys;
+                if (!listing.add(page)) {
+                    return listing.keys();
                 }
-                if (page.nextContinuationToken() == null || page.nextContinuationToken().equals(token)) {
-                    throw new ObjectStoreException("The server has truncated the listing, and cannot continue it");
-                }
-                token = page.nextContinuationToken();
-                if (!page.contents().isEmpty()) {
-                    call.advanced();
-                }
+                call.advanced();
             }
         });
     }
@@ -186,15 +181,28 @@ final class S3Store implements BlockingStore {
         for (int from = 0; from < keys.size(); from += MAX_KEYS) {
             List<ObjectIdentifier> batch = keys.subList(from, Math.min(keys.size(), from + MAX_KEYS)).stream()
                     .map(key -> ObjectIdentifier.builder().key(settings.prefix() + key).build()).toList();
-            List<S3Error> errors = session.run(call, MAX_XML_BYTES,
-                    s3 -> s3.deleteObjects(request -> request.bucket(settings.bucket()).delete(delete -> delete.objects(batch).quiet(true))))
-                    .errors().stream().filter(error -> !"NoSuchKey".equals(error.code())).toList();
-            if (!errors.isEmpty()) {
-                S3Error first = errors.get(0);
-                throw new ObjectStoreException(session.withoutCredentials("The server has kept " + errors.size() + " of the objects, such as "
-                        + first.key() + " (" + first.code() + ": " + first.message() + "). The broker needs s3:DeleteObject"));
-            }
+            requireDeleted(batch, session.run(call, MAX_XML_BYTES,
+                    s3 -> s3.deleteObjects(request -> request.bucket(settings.bucket()).delete(delete -> delete.objects(batch)))));
             call.advanced();
+        }
+    }
+
+    /** The status is 200 whatever has happened to the keys, and a response without errors may be a proxy's. So each key needs its confirmation. */
+    private void requireDeleted(List<ObjectIdentifier> batch, DeleteObjectsResponse response) {
+        List<S3Error> errors = response.errors().stream().filter(error -> !NO_SUCH_KEY.equals(error.code())).toList();
+        if (!errors.isEmpty()) {
+            S3Error first = errors.get(0);
+            throw new ObjectStoreException(session.withoutCredentials("The server has kept " + errors.size() + " of the objects, such as "
+                    + first.key() + " (" + first.code() + ": " + first.message() + "). The broker needs s3:DeleteObject"));
+        }
+        Set<String> gone = new HashSet<>();
+        response.deleted().forEach(deleted -> gone.add(deleted.key()));
+        response.errors().forEach(missing -> gone.add(missing.key()));
+        for (ObjectIdentifier object : batch) {
+            if (!gone.contains(object.key())) {
+                throw new ObjectStoreException("The server has not confirmed the deletion of " + object.key() + ". Check "
+                        + ObjectStoreKeys.ENDPOINT + " and the proxies before it");
+            }
         }
     }
 

@@ -101,6 +101,28 @@ abstract class ObjectStoreContract {
     }
 
     @Test
+    void aReadOfTheLastByteShowsWhetherAnObjectIsWhole() {
+        store.create("p/whole", SMALL).join();
+        store.create("p/empty", ObjectContent.of(new byte[0])).join();
+        assertThat(store.read("p/whole", 2, 1).join()).containsExactly(3);
+        assertThat(List.of(store.read("p/whole", 3, 1), store.read("p/whole", 1 << 20, 1), store.read("p/empty", 0, 1), store.read("p/empty", 2, 1)))
+                .allSatisfy(call -> assertThat(failure(call)).isNotInstanceOf(ObjectMissingException.class));
+        store.delete(List.of("p/whole")).join();
+        assertThat(failure(store.read("p/whole", 2, 1))).isInstanceOf(ObjectMissingException.class);
+    }
+
+    /** Some servers close the connection after each refusal. */
+    @Test
+    void manyTakenKeysAreRefusedAtOnce() {
+        List<String> keys = IntStream.range(0, 16).mapToObj(i -> "probe/" + i).toList();
+        for (boolean isFree : List.of(true, false)) {
+            assertThat(keys.stream().map(key -> store.create(key, SMALL)).toList()).map(CompletableFuture::join).containsOnly(isFree);
+        }
+        store.delete(keys).join();
+        assertThat(store.create(keys.get(0), SMALL).join()).isTrue();
+    }
+
+    @Test
     void contentThatFailsCreatesNothing() {
         int length = 1 << 20;
         AtomicInteger opened = new AtomicInteger();

@@ -1,5 +1,6 @@
 package org.milena.broker.s3;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.broker.s3.ObjectStoreContract.SMALL;
@@ -89,6 +90,18 @@ class S3FaultsTest {
     }
 
     @Test
+    void aLastingConflictDoesNotMeanThatTheKeyIsTaken() throws IOException {
+        ObjectStore store = storeOn(error(409, "ConditionalRequestConflict", ""));
+        assertThat(failure(store.create("a/b", SMALL))).hasMessageContaining("HTTP 409 ConditionalRequestConflict");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, NoSuchKey, true", "404, NoSuchBucket, false", "403, AccessDenied, false", "403, NoSuchKey, false", "416, InvalidRange, false"})
+    void onlyOneResponseMeansThatAnObjectIsMissing(int status, String code, boolean isMissing) throws IOException {
+        assertThat(failure(storeOn(error(status, code, "")).read("a/b", 8, 1)) instanceof ObjectMissingException).isEqualTo(isMissing);
+    }
+
+    @Test
     void aConnectionIsReusedUntilTheServerClosesIt() throws IOException {
         ObjectStore store = storeOn(ok(""), ok("x"), HttpExchange::close, ok("y"), HttpExchange::close, ok(""));
         store.create("a/b", Stores.segment(1 << 20)).join();
@@ -109,8 +122,9 @@ class S3FaultsTest {
     @ValueSource(ints = {200, 404})
     void aWebPageIsNeitherAnObjectNorTheLackOfOne(int status) throws IOException {
         ObjectStore store = storeOn(reply(status, "<html><body>Welcome</body></html>"));
-        assertThat(List.of(store.create("a/b", SMALL), store.read("a/b"), store.list("a/", 1))).allSatisfy(call ->
-                assertThat(failure(call)).isNotInstanceOf(ObjectMissingException.class).hasMessageContaining(ObjectStoreKeys.ENDPOINT));
+        assertThat(List.of(store.create("a/b", SMALL), store.read("a/b"), store.list("a/", 1), store.delete(List.of("a/b"))))
+                .allSatisfy(call -> assertThat(failure(call)).isNotInstanceOf(ObjectMissingException.class)
+                        .hasMessageContaining(ObjectStoreKeys.ENDPOINT));
     }
 
     @Test
@@ -124,9 +138,44 @@ class S3FaultsTest {
         assertThat(failure(store.list("a/", 10))).hasMessageContaining("cannot continue");
     }
 
+    /** A page of a versioned bucket that has only delete markers. A whole period of the timeout passes before it is sent. */
+    private HttpHandler slowEmptyPage(String token) {
+        return exchange -> {
+            if (server.requests.size() > 1) {
+                timer.expire();
+            }
+            ok("<ListBucketResult><IsTruncated>true</IsTruncated><NextContinuationToken>" + token + "</NextContinuationToken></ListBucketResult>")
+                    .handle(exchange);
+        };
+    }
+
+    @Test
+    void aListingSurvivesPagesOfDeleteMarkers() throws IOException {
+        ObjectStore store = storeOn(slowEmptyPage("1"), slowEmptyPage("2"), slowEmptyPage("3"),
+                ok("<ListBucketResult><IsTruncated>false</IsTruncated><Contents><Key>prefix/a/x</Key></Contents></ListBucketResult>"));
+        assertThat(store.list("a/", 1).join()).containsExactly("a/x");
+        assertThat(server.requests).allMatch(request -> request.uri().contains("max-keys=1000"));
+    }
+
+    private static HttpHandler deleted(IntStream keys) {
+        return ok(keys.mapToObj(i -> "<Deleted><Key>prefix/a/" + i + "</Key></Deleted>").collect(joining("", "<DeleteResult>", "</DeleteResult>")));
+    }
+
+    @Test
+    void aDeletionSucceedsOnlyIfTheServerConfirmsEachKey() throws IOException {
+        ObjectStore store = storeOn(deleted(IntStream.of(0)), ok(""),
+                ok("<DeleteResult><Deleted><Key>prefix/a/0</Key></Deleted><Error><Key>prefix/a/1</Key><Code>NoSuchKey</Code></Error></DeleteResult>"),
+                error(200, "InternalError", ""));
+        List<String> keys = List.of("a/0", "a/1");
+        assertThat(failure(store.delete(keys))).hasMessageContaining("prefix/a/1");
+        assertThat(failure(store.delete(keys))).hasMessageContaining("prefix/a/0");
+        store.delete(keys).join();
+        assertThat(failure(store.delete(keys))).hasMessageContaining("Cannot delete");
+    }
+
     @Test
     void aDeletionIsBatchedAndFailsForOneKeptObject() throws IOException {
-        ObjectStore store = storeOn(ok("<DeleteResult/>"),
+        ObjectStore store = storeOn(deleted(IntStream.range(0, 1000)),
                 ok("<DeleteResult><Error><Key>prefix/a/1000</Key><Code>AccessDenied</Code><Message>No</Message></Error></DeleteResult>"));
         assertThat(failure(store.delete(IntStream.rangeClosed(0, 1000).mapToObj(i -> "a/" + i).toList())))
                 .hasMessageContainingAll("prefix/a/1000", "AccessDenied");
@@ -134,7 +183,8 @@ class S3FaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"403, AccessDenied, s3:ListBucket", "301, PermanentRedirect, is in eu-west-3", "400, AuthorizationHeaderMalformed, s3.region",
+    @CsvSource({"403, AccessDenied, s3:ListBucket", "403, AccessDenied, kms:GenerateDataKey", "400, KMS.DisabledException, sse.kms.key.id",
+        "301, PermanentRedirect, is in eu-west-3", "400, AuthorizationHeaderMalformed, s3.region",
         "403, RequestTimeTooSkewed, clocks", "400, ExpiredToken, session token", "400, Unheard, HTTP 400 Unheard"})
     void aRefusalNamesItsCauseWithoutCredentials(int status, String code, String expected) throws IOException {
         storeOn(error(status, code, ScriptedS3.KEY_ID + " " + ScriptedS3.SECRET + " t0ken", "x-amz-bucket-region", "eu-west-3"));

@@ -7,6 +7,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
@@ -25,28 +27,27 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The store of a {@code file:} URL: each object is a file below a root directory, which several processes may share. An object is written and
  * synced as a temporary file, and then gets its name by a hard link, which is atomic and fails if the name is taken. A directory is removed with its
- * last object; a creator that loses its directory in that way creates it again. The root is never created, so that a volume that is not mounted is
- * an error and not an empty bucket.
+ * last object, or after a crash by the next listing; a creator that loses its directory in that way creates it again. The root is never created, so
+ * that a volume that is not mounted is an error and not an empty bucket.
  */
 public final class DirectoryStore implements BlockingStore {
+
+    private static final Logger LOG = System.getLogger(DirectoryStore.class.getName());
 
     /** No key can name this directory. */
     private static final String TEMPORARY = ".tmp";
     /** An upload that has not written for so long has timed out, or its process has died. */
     private static final Duration STALE_AFTER = Duration.ofHours(1);
-    private static final int CREATES_PER_SWEEP = 256;
     /** The JDK copies through a direct buffer of this size for each thread. */
     private static final int SLICE_BYTES = 256 << 10;
     /** Bounds the duration of one fsync, during which an upload shows no progress. */
     private static final long SYNC_BYTES = 128 << 20;
 
     private final Path root;
-    private final AtomicLong creates = new AtomicLong();
 
     public DirectoryStore(Path root) {
         this.root = root.toAbsolutePath().normalize();
@@ -78,9 +79,7 @@ public final class DirectoryStore implements BlockingStore {
 
     private void write(Path temporary, ObjectContent content) throws IOException {
         try (FileChannel out = FileChannel.open(temporary, CREATE_NEW, WRITE); InputStream in = content.open()) {
-            if (creates.getAndIncrement() % CREATES_PER_SWEEP == 0) {
-                deleteStaleSiblings(temporary);
-            }
+            deleteStaleSiblings(temporary);
             byte[] slice = new byte[(int) Math.min(SLICE_BYTES, content.length() + 1)];
             long unsynced = 0;
             for (int count; (count = in.readNBytes(slice, 0, slice.length)) > 0; ) {
@@ -106,6 +105,8 @@ public final class DirectoryStore implements BlockingStore {
                     Files.deleteIfExists(file);
                 }
             }
+        } catch (IOException | DirectoryIteratorException e) {
+            LOG.log(Level.DEBUG, "Cannot delete the stale files in {0} until the next upload: {1}", fresh.getParent(), e);
         }
     }
 
@@ -202,7 +203,9 @@ public final class DirectoryStore implements BlockingStore {
     }
 
     private void collect(String prefix, int limit, List<String> keys, StoreCall call) throws IOException {
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(prefix))) {
+        Path directory = root.resolve(prefix);
+        int keysBefore = keys.size();
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {
                 String key = prefix + entry.getFileName();
                 BasicFileAttributes attributes = ObjectKeys.isValid(key) ? attributes(entry) : null;
@@ -220,6 +223,18 @@ public final class DirectoryStore implements BlockingStore {
             return; // No key has this prefix.
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
+        }
+        if (keys.size() == keysBefore) {
+            deleteLeftover(directory);
+        }
+    }
+
+    /** No deletion of a key would ever reach a directory that has none. A listing succeeds on a read-only mount too. */
+    private static void deleteLeftover(Path directory) {
+        try {
+            deleteIfEmpty(directory);
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Cannot delete the empty directory {0}: {1}", directory, e);
         }
     }
 

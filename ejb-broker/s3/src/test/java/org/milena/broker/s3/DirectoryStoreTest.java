@@ -46,6 +46,21 @@ class DirectoryStoreTest extends ObjectStoreContract {
         assertThat(temporary.toFile().list()).containsExactly("in-progress");
     }
 
+    /** The broker lists a deleted topic until it has no keys, and goes on writing the object that shows who owns the store. */
+    @Test
+    void aCrashLeavesNothingOfADeletedTopic() throws IOException {
+        store.create("c/owner/1", SMALL).join();
+        store.create("c/0/topic/0/segment", SMALL).join();
+        Files.createDirectories(root.resolve("c/0/topic/1/manifest")); // A process has died before it could link or remove a file.
+        Files.setLastModifiedTime(Files.createFile(root.resolve(".tmp/upload")), FileTime.fromMillis(0));
+
+        store.delete(store.list("c/0/topic/", 10).join()).join();
+        assertThat(store.list("c/0/topic/", 10).join()).isEmpty();
+        assertThat(root.resolve("c/0/topic")).doesNotExist();
+        store.create("c/owner/2", SMALL).join();
+        assertThat(root.resolve(".tmp")).isEmptyDirectory();
+    }
+
     @Test
     void emptiedDirectoriesAreRemovedWithoutFailingACreator() {
         IntStream.range(0, 4).mapToObj(thread -> CompletableFuture.runAsync(() -> {

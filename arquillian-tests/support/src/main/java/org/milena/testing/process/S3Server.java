@@ -34,6 +34,7 @@ public final class S3Server implements AutoCloseable {
     public static final String BUCKET = "milena-test";
     public static final String ACCESS_KEY_ID = "MILENATESTACCESSKEY1";
     public static final String SECRET_ACCESS_KEY = "secret-of-the-test-bucket";
+    public static final String KMS_KEY_ID = "milena-test-key";
 
     private static final Path S3PROXY = Path.of("arquillian-tests", "support", "target", "s3proxy.jar");
     private static final List<String> SEAWEED_PORTS = List.of("s3.port", "s3.port.grpc", "master.port", "master.port.grpc", "volume.port",
@@ -42,8 +43,8 @@ public final class S3Server implements AutoCloseable {
     private final ExternalProcess process;
     private final int port;
 
-    private S3Server(List<String> command, int port) {
-        this.process = ExternalProcess.start(command, Map.of("LOG_LEVEL", "warn", "JETTY_LOG_LEVEL", "warn"));
+    private S3Server(List<String> command, Map<String, String> environment, int port) {
+        this.process = ExternalProcess.start(command, environment);
         this.port = port;
         try {
             Wait.until("the bucket of the S3 server", ExternalProcess.PATIENCE, this::isWritable, () -> process.describe("is not writable"));
@@ -70,7 +71,8 @@ public final class S3Server implements AutoCloseable {
             config.add("s3proxy.latency-blobstore.*.latency=" + latency.toMillis());
         }
         Path file = Files.write(Files.createDirectories(directory).resolve("s3proxy.properties"), config);
-        return new S3Server(CheapJvm.command("-XX:MaxRAMPercentage=50", "-jar", s3ProxyJar().toString(), "--properties", file.toString()), port);
+        return new S3Server(CheapJvm.command("-XX:MaxRAMPercentage=50", "-jar", s3ProxyJar().toString(), "--properties", file.toString()),
+                Map.of("LOG_LEVEL", "warn", "JETTY_LOG_LEVEL", "warn"), port);
     }
 
     private static Path s3ProxyJar() {
@@ -84,8 +86,7 @@ public final class S3Server implements AutoCloseable {
 
     /** SeaweedFS, which keeps its objects in the directory. Skips the test if {@code weed} is not on the path. */
     public static S3Server seaweedFs(Path directory) throws IOException {
-        Path weed = Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(entry -> Path.of(entry, "weed")).filter(Files::isExecutable)
-                .findFirst().orElseGet(() -> Assumptions.abort("SeaweedFS is not installed; .ci/long shows how to get it"));
+        Path weed = program("weed");
         Path config = Files.writeString(Files.createDirectories(directory).resolve("s3.json"), """
                 {"identities": [{"name": "milena", "credentials": [{"accessKey": "%s", "secretKey": "%s"}], "actions": ["Admin"]}]}
                 """.formatted(ACCESS_KEY_ID, SECRET_ACCESS_KEY));
@@ -94,7 +95,22 @@ public final class S3Server implements AutoCloseable {
                 "-s3.port.iceberg=0"));
         int first = Ports.reserveBlock(SEAWEED_PORTS.size());
         SEAWEED_PORTS.forEach(option -> command.add("-" + option + "=" + (first + SEAWEED_PORTS.indexOf(option))));
-        return new S3Server(command, first);
+        return new S3Server(command, Map.of(), first);
+    }
+
+    /** MinIO with one drive, and with the key {@link #KMS_KEY_ID}. Skips the test if {@code minio} is not on the path. */
+    public static S3Server minio(Path directory) {
+        int port = Ports.reserve();
+        return new S3Server(List.of(program("minio").toString(), "server", "--address", "127.0.0.1:" + port, "--certs-dir",
+                directory.resolve("certs").toString(), directory.resolve("drive").toString()),
+                Map.of("MINIO_ROOT_USER", ACCESS_KEY_ID, "MINIO_ROOT_PASSWORD", SECRET_ACCESS_KEY, "MINIO_UPDATE", "off", "MINIO_BROWSER", "off",
+                        "MINIO_KMS_SECRET_KEY", KMS_KEY_ID + ":" + Base64.getEncoder().encodeToString(new byte[32])), port);
+    }
+
+    /** Finds a server or its tool on the path, or skips the test. */
+    public static Path program(String name) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(entry -> Path.of(entry, name)).filter(Files::isExecutable)
+                .findFirst().orElseGet(() -> Assumptions.abort(name + " is not installed; .ci/long shows how to get it"));
     }
 
     /** SeaweedFS creates buckets some seconds before it accepts objects. */

@@ -31,6 +31,11 @@ abstract class S3ServerContract extends ObjectStoreContract {
     @BeforeAll
     void startServer(@TempDir Path directory) throws IOException {
         server = start(directory);
+        prepare(server);
+    }
+
+    void prepare(S3Server started) throws IOException {
+        // One bucket and its owner are enough for the contract.
     }
 
     @AfterAll
@@ -55,7 +60,7 @@ abstract class S3ServerContract extends ObjectStoreContract {
 
     @Test
     void aMissingBucketIsNotAnEmptyOne() {
-        ObjectStore other = Stores.open(resources, configs, ObjectStoreKeys.URL, "s3://no-such-bucket");
+        ObjectStore other = Stores.open(resources, server.brokerConfigs("p"), ObjectStoreKeys.URL, "s3://no-such-bucket");
         assertThat(List.of(other.read("a/b"), other.read("a/b", 0, 1), other.list("a/", 1))).allSatisfy(call -> assertThat(failure(call))
                 .isNotInstanceOf(ObjectMissingException.class).hasMessageContaining("The bucket no-such-bucket does not exist"));
     }

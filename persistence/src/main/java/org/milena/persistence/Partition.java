@@ -37,7 +37,7 @@ public class Partition {
     @Column(nullable = false, length = 4000)
     private String replicas;
 
-    /** Behind a bar, where there are some: those that are eligible. Only a cluster has them, and no earlier release reads its partitions. */
+    /** Behind a bar, where there are some: those that are eligible. Behind another, the rest of {@link Isr}, which release 0.4 ignores. */
     @Column(nullable = false, length = 4000)
     private String isr;
 
@@ -75,15 +75,21 @@ public class Partition {
     /**
      * The column {@code isr}.
      *
-     * @param eligible replicas that have left the ISR and still have all committed records
+     * @param eligible         replicas that have left the ISR and still have all committed records
+     * @param mustReconcile    the leader has to compare its log with remote storage before it serves
+     * @param unconfirmedEpoch the first leader epoch whose records were accepted without the ownership of the bucket, or -1
      */
-    public record Isr(List<Integer> members, List<Integer> eligible) {
+    public record Isr(List<Integer> members, List<Integer> eligible, boolean mustReconcile, int unconfirmedEpoch) {
 
         static Isr parse(String text) {
-            return new Isr(part(text, 0), part(text, 1));
+            List<Integer> remote = part(text, 2);
+            return new Isr(part(text, 0), part(text, 1), !remote.isEmpty() && remote.get(0) == 1, remote.isEmpty() ? -1 : remote.get(1));
         }
 
         String text() {
+            if (mustReconcile || unconfirmedEpoch >= 0) {
+                return join(members) + BAR + join(eligible) + BAR + join(List.of(mustReconcile ? 1 : 0, unconfirmedEpoch));
+            }
             return eligible.isEmpty() ? join(members) : join(members) + BAR + join(eligible);
         }
     }

@@ -137,7 +137,7 @@ final class Clustered implements Topology {
         long maxLagMs = config.longValue("replica.lag.time.max.ms");
         LeaderContext leader = new LeaderContext(nodeId, context.clock(), change -> controllership.propose(change),
                 () -> maxLagMs, new FlushRequests(peers), lease,
-                ReplicationQuota.ofLeaders(context.config(), image, context.clock()));
+                ReplicationQuota.ofLeaders(context.config(), image, context.clock()), () -> topics.features().isSupported(Feature.RECONCILIATION));
         ReplicaFetchers fetchers = new ReplicaFetchers(() -> new Follower(nodeId, topics.incarnation()),
                 ReplicaFetchers.Limits.of(config, followerQuota), peers, timer, context.clock());
         return new ReplicaManager(logs.manager(), logs.diskSpace(), context.metadata()::newest, leader, fetchers);

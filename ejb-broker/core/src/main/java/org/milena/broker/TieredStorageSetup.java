@@ -8,6 +8,7 @@ import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.remote.ControllerMetadata;
 import org.milena.broker.remote.DisabledStore;
+import org.milena.broker.remote.ReconciliationRequests;
 import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.time.Scheduler;
 
@@ -30,7 +31,8 @@ final class TieredStorageSetup {
         TopicAdministration topics = partitions.topics();
         RemoteLogManager manager = context.resources().add(new RemoteLogManager(
                 new RemoteLogManager.Parts(context.config(), context.metadata(), logs.manager(), partitions.replicas(), store,
-                        logs.caching().cache()::remoteChunks, scheduler, disk, context.clock()),
+                        logs.caching().cache()::remoteChunks, scheduler, disk, context.clock(), new ReconciliationRequests(context.nodeId(),
+                                topics::reconcile, () -> topics.features().isSupported(Feature.RECONCILIATION), scheduler)),
                 new ControllerMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),
                         () -> topics.controller().isLocalController() && topics.features().isSupported(Feature.TIERED_STORAGE))));
         context.observe(manager);

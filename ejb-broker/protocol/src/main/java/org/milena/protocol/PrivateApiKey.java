@@ -72,6 +72,8 @@ public enum PrivateApiKey {
     GROUP_STATISTICS(30_010, "GroupStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.GROUPS_RESPONSE)),
     /** Reports the total size of a broker's logs, for the placement of new partitions. */
     REPORT_LOG_SIZE(30_011, "ReportLogSize", BROKER, new Version(ControllerSchemas.SIZE_REQUEST, ControllerSchemas.RESPONSE)),
+    /** A leader's request to change what its tiered partitions have to settle with the bucket. */
+    RECONCILE_PARTITIONS(30_029, "ReconcilePartitions", BROKER, new Version(ControllerSchemas.RECONCILE_REQUEST, ControllerSchemas.RESPONSE)),
     /** Has a leader close a transaction to further records and flush those it has. */
     SECURE_TRANSACTION(30_016, "SecureTransaction", BROKER, new Version(PartitionSchemas.SECURE_REQUEST, PartitionSchemas.RESPONSE)),
     /** Lists or ends transactions at another broker's transaction coordinator. */
@@ -142,7 +144,7 @@ public enum PrivateApiKey {
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
-            RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE,
+            RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION);
     private static final PrivateApiKey[] BY_ID = indexById();

@@ -17,6 +17,13 @@ record BucketCheck(SimBucket bucket, String prefix) {
 
     /** The objects of the latest manifest exist, and cover its offsets without a gap or an overlap. */
     void assertIntact() {
+        assertContiguous();
+        StoredManifest manifest = manifest();
+        manifest.liveKeys().forEach(key -> BUCKET.check(bucket.objects.containsKey(key) && !manifest.garbage().contains(key),
+                () -> key + " is deleted or garbage, and needed by " + manifest));
+    }
+
+    void assertContiguous() {
         StoredManifest manifest = manifest();
         long next = manifest.logStartOffset();
         for (Segment segment : manifest.segments()) {
@@ -26,8 +33,6 @@ record BucketCheck(SimBucket bucket, String prefix) {
             next = segment.endOffset();
         }
         BUCKET.check(next == manifest.endOffset(), () -> "the segments do not reach the end of " + manifest);
-        manifest.liveKeys().forEach(key -> BUCKET.check(bucket.objects.containsKey(key) && !manifest.garbage().contains(key),
-                () -> key + " is deleted or garbage, and needed by " + manifest));
     }
 
     MemoryRecords records(Segment segment) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,9 +25,7 @@ class BucketOwnershipTest {
 
     /** Follows the alert's advice, and waits for its end. */
     static void claim(SimTieredTopic topic) {
-        String message = topic.awaitProblem(1, Kind.OWNERSHIP).message();
-        assertThat(message).contains(RemoteStorageKeys.CLAIM + "=");
-        topic.setOnBrokers(RemoteStorageKeys.CLAIM, message.substring(message.lastIndexOf('=') + 1));
+        topic.claimBucket();
         topic.await("the end of the alert", () -> topic.problem(1).isEmpty());
         topic.advance(2_000);
     }
@@ -75,29 +74,20 @@ class BucketOwnershipTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     @Proves(RemoteStorageKeys.CLAIM)
-    void aRestoredClusterThatClaimsTheBucketContinuesAtTheTieredEnd(int brokers) {
+    void aRestoredClusterContinuesAtTheTieredEndAndUploadsAfterItsClaim(int brokers) {
         SimTieredTopic topic = restored(brokers);
+        topic.write("c");
         topic.advance(10_000);
         assertNoChangeBy(topic.cluster());
-        assertThat(topic.consume()).containsExactly("a", "b");
+        assertThat(topic.consume()).containsExactly("a", "b", "later", "c");
         claim(topic);
-        topic.archive("c");
+        topic.awaitEmptyDisks();
         assertThat(topic.consume()).containsExactly("a", "b", "later", "c");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void whatWasWrittenSinceTheRestorePrevails(int brokers) {
-        SimTieredTopic topic = restored(brokers);
-        topic.write("c");
-        claim(topic);
-        topic.awaitEmptyDisks();
-        assertThat(topic.consume()).containsExactly("a", "b", "c");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void aClaimLeavesTheLeaderEpochsBehindThatTheOriginalHasUsedSinceTheBackup(int brokers) {
+    void aRestoredClusterLeavesTheLeaderEpochsBehindThatTheOriginalHasUsedSinceTheBackup(int brokers) {
         SimTieredTopic original = SimTieredTopic.on(brokers, Map.of());
         original.archive("a");
         SimCluster backup = original.cluster().backUp();
@@ -121,17 +111,17 @@ class BucketOwnershipTest {
     /** The object with the transaction's record was written by the original, and records the outcome that the transaction had there. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aTransactionThatWasOpenInTheBackupHasTheOutcomeOfTheRestoredCluster(boolean commits) {
+    void aTransactionThatWasOpenInTheBackupHasTheOutcomeThatWasUploaded(boolean commits) {
         SimTieredTopic original = SimTieredTopic.on(1, Map.of());
         original.archive("a");
         SimTransaction transaction = SimTransaction.begin(original, "open");
         SimCluster backup = original.cluster().backUp();
-        transaction.end(original, !commits);
+        transaction.end(original, commits);
         original.awaitEmptyDisks();
         original.cluster().node(1).kill();
 
         SimTieredTopic topic = original.restoredIn(backup);
-        transaction.end(topic, commits);
+        transaction.end(topic, !commits);
         claim(topic);
         topic.archive("b");
         assertThat(topic.consume()).isEqualTo(commits ? List.of("a", "open", "b") : List.of("a", "b"));
@@ -211,10 +201,13 @@ class BucketOwnershipTest {
         assertThat(topic.consume()).containsExactly("a", "b");
     }
 
-    @Test
-    void aStoreThatIgnoresTheConditionOfACreationIsNotUsed() {
+    /** A store with several pools may check the condition in only one of them. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    void oneOverwriteOfAConditionalWriteDisqualifiesAStore(int overwritten) {
         SimCluster cluster = SimTieredTopic.start(1, Map.of(RemoteStorageKeys.SYSTEM_ENABLE, "false"));
-        cluster.bucket.ignoresConditions = true;
+        AtomicInteger conflicts = new AtomicInteger();
+        cluster.bucket.ignoresCondition = key -> conflicts.incrementAndGet() == overwritten;
         cluster.node(1).kill();
         cluster.node(1).configOverrides = Map.of(RemoteStorageKeys.SYSTEM_ENABLE, "true");
         cluster.node(1).start();
@@ -223,6 +216,7 @@ class BucketOwnershipTest {
         topic.advance(10_000);
         assertThat(topic.problem(1)).map(RemoteProblem::message).get().asString().contains("conditional writes");
         assertThat(cluster.bucket.keys(topic.objects().prefix())).isEmpty();
+        assertThat(cluster.bucket.objects.keySet()).noneMatch(key -> key.contains("/probe/"));
         assertThat(topic.log().localStartOffset()).isZero();
     }
 

@@ -47,12 +47,17 @@ record SimAdmin(SimCluster cluster) {
 
     /** A null value deletes its key. */
     void set(ConfigResource.Type type, String resource, Map<String, String> configs) {
+        assertThat(askController(setting(type, resource, configs), IncrementalAlterConfigsResponseData.class).responses().get(0).errorMessage())
+                .isNull();
+    }
+
+    static IncrementalAlterConfigsRequestData setting(ConfigResource.Type type, String resource, Map<String, String> configs) {
         AlterConfigsResource altered = new AlterConfigsResource().setResourceType(type.id()).setResourceName(resource);
         configs.forEach((key, value) ->
                 altered.configs().add(new AlterableConfig().setName(key).setValue(value).setConfigOperation((value == null ? DELETE : SET).id())));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(altered);
-        assertThat(askController(request, IncrementalAlterConfigsResponseData.class).responses().get(0).errorMessage()).isNull();
+        return request;
     }
 
     Errors reassign(String topic, Integer... replicas) {
@@ -76,9 +81,13 @@ record SimAdmin(SimCluster cluster) {
     }
 
     Errors electUncleanly(String topic) {
+        return Errors.forCode(askController(uncleanElection(topic), ElectLeadersResponseData.class).replicaElectionResults().get(0)
+                .partitionResult().get(0).errorCode());
+    }
+
+    static ElectLeadersRequestData uncleanElection(String topic) {
         ElectLeadersRequestData request = new ElectLeadersRequestData().setElectionType(ElectionType.UNCLEAN.value);
         request.topicPartitions().add(new ElectLeadersRequestData.TopicPartitions().setTopic(topic).setPartitions(List.of(0)));
-        return Errors.forCode(askController(request, ElectLeadersResponseData.class).replicaElectionResults().get(0).partitionResult().get(0)
-                .errorCode());
+        return request;
     }
 }

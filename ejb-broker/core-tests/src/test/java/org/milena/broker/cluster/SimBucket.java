@@ -44,14 +44,26 @@ final class SimBucket {
         /** It has neither an effect nor a response until {@link SimBucket#release}. */
         HELD,
         /** A read returns other bytes than were stored. */
-        DAMAGED
+        DAMAGED,
+        /** A creation has no effect, and reports that its key is taken. */
+        SAID_TO_BE_TAKEN
     }
 
     /**
      * @param key     the prefix of a listing, or the first key of a deletion
      * @param content null except for a creation
+     * @param length  of a ranged read
      */
-    record Call(SimNode caller, Operation operation, String key, byte[] content) {
+    record Call(SimNode caller, Operation operation, String key, byte[] content, int length) {
+
+        Call(SimNode caller, Operation operation, String key, byte[] content) {
+            this(caller, operation, key, content, -1);
+        }
+
+        /** A read of a single byte only checks that the object exists. */
+        boolean isDownload() {
+            return operation == Operation.READ_RANGE && length > 1;
+        }
 
         boolean isManifest() {
             return key.contains(StoredManifest.DIRECTORY);
@@ -87,7 +99,7 @@ final class SimBucket {
     /** Checks the bucket after each creation or deletion. */
     Consumer<Call> onChange = call -> { };
     /** Makes a creation replace an existing object, as some stores do. */
-    boolean ignoresConditions;
+    Predicate<String> ignoresCondition = key -> false;
 
     private final SimWorld world;
     private final Random random;
@@ -150,7 +162,7 @@ final class SimBucket {
     CompletableFuture<Boolean> create(SimNode caller, String key, byte[] content) {
         Call call = new Call(caller, Operation.CREATE, key, content);
         return run(call, outcome -> {
-            if (objects.containsKey(key) && !ignoresConditions) {
+            if (outcome == Outcome.SAID_TO_BE_TAKEN || objects.containsKey(key) && !ignoresCondition.test(key)) {
                 return false;
             }
             // Only the numbers of manifests and owners are contended. Any other key belongs to one content, even after its deletion.
@@ -165,7 +177,7 @@ final class SimBucket {
 
     /** @param length -1 for the whole object */
     CompletableFuture<byte[]> read(SimNode caller, String key, int position, int length) {
-        return run(new Call(caller, length < 0 ? Operation.READ : Operation.READ_RANGE, key, null), outcome -> {
+        return run(new Call(caller, length < 0 ? Operation.READ : Operation.READ_RANGE, key, null, length), outcome -> {
             byte[] stored = objects.get(key);
             if (stored == null) {
                 throw new ObjectMissingException(key);
@@ -215,7 +227,7 @@ final class SimBucket {
         call.caller().trace(() -> call.operation() + " " + call.key() + " " + outcome
                 + (call.createsManifest() ? "\n" + new String(call.content(), StandardCharsets.UTF_8) : ""));
         switch (outcome) {
-            case SUCCEEDS, DAMAGED -> after(0, succeed);
+            case SUCCEEDS, DAMAGED, SAID_TO_BE_TAKEN -> after(0, succeed);
             case SLOW -> after(MAX_SLOW_MS, succeed);
             case FAILS -> after(0, fail);
             case HELD -> held.add(succeed);

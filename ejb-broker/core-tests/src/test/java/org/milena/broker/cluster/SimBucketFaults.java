@@ -22,7 +22,8 @@ final class SimBucketFaults {
     SimBucketFaults(SimCluster cluster) {
         this.cluster = cluster;
         this.random = cluster.random;
-        Stream.of(Outcome.values()).filter(outcome -> outcome != Outcome.HELD).forEach(outcome -> counts.put(outcome.name(), 0L));
+        Stream.of(Outcome.values()).filter(outcome -> outcome != Outcome.HELD && outcome != Outcome.SAID_TO_BE_TAKEN)
+                .forEach(outcome -> counts.put(outcome.name(), 0L));
         cluster.bucket.faults = call -> {
             Outcome outcome = draw(call);
             counts.merge(outcome.name(), 1L, Long::sum);
@@ -44,6 +45,10 @@ final class SimBucketFaults {
             case 10 -> beginOutage();
             default -> { }
         }
+    }
+
+    boolean isFaulty() {
+        return faultyPercent > 0 || !cutOff.isEmpty();
     }
 
     void beginOutage() {

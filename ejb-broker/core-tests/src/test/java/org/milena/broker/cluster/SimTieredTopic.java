@@ -32,9 +32,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
+import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.RemoteRead;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.remote.DisplacedRecords;
 import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.remote.RemoteLogStatus;
 import org.milena.broker.remote.RemoteProblem;
@@ -141,6 +144,32 @@ record SimTieredTopic(SimCluster cluster, String name) {
         return manager.problem().or(() -> manager.status(partition()).map(RemoteLogStatus::problem));
     }
 
+    List<DisplacedRecords> displaced() {
+        return leaderNode().broker().remoteLogs().status(partition()).orElseThrow().displaced();
+    }
+
+    /** The values of all displaced records. */
+    List<String> exportDisplaced() {
+        List<String> values = new ArrayList<>();
+        for (DisplacedRecords records : displaced()) {
+            for (long offset = records.firstOffset(); offset < records.endOffset();) {
+                CompletableFuture<RemoteRead> read = leaderNode().broker().remoteLogs().readDisplaced(partition(), records.id(), offset, 1);
+                await("displaced records", read::isDone);
+                LogEntry.of(MemoryRecords.readableRecords(read.join().bytes())).forEach(entry -> values.add(entry.value()));
+                offset = read.join().nextOffset();
+            }
+        }
+        return values;
+    }
+
+    /** Follows the advice of the controller's alert. */
+    void claimBucket() {
+        await("a controller", () -> cluster.node(cluster.controllerId()) != null);
+        String message = awaitProblem(cluster.controllerId(), RemoteProblem.Kind.OWNERSHIP).message();
+        assertThat(message).contains(RemoteStorageKeys.CLAIM + "=");
+        setOnBrokers(RemoteStorageKeys.CLAIM, message.substring(message.lastIndexOf('=') + 1));
+    }
+
     // ---- time
 
     void advance(long ms) {
@@ -156,6 +185,10 @@ record SimTieredTopic(SimCluster cluster, String name) {
             }
             advance(STEP_MS);
         }
+    }
+
+    void awaitServing() {
+        await("a leader", () -> leaderNode() != null && !leaderNode().replicas.led(name, 0).awaitsRemoteLog());
     }
 
     void awaitLeader(int broker) {
@@ -195,7 +228,7 @@ record SimTieredTopic(SimCluster cluster, String name) {
     }
 
     private void write(MemoryRecords batch) {
-        await("a leader", () -> leaderNode() != null && !leaderNode().replicas.led(name, 0).awaitsRemoteLog());
+        awaitServing();
         Partition leader = leaderNode().replicas.partition(name, 0);
         leader.append(batch.buffer(), AppendOrigin.CLIENT, -1, error -> { });
         await("the commit", () -> leader.highWatermark() == leader.log().logEndOffset());
@@ -245,7 +278,7 @@ record SimTieredTopic(SimCluster cluster, String name) {
 
     /** What a {@code read_committed} consumer gets from the leader's log start offset on. It retries after a retriable error. */
     List<String> consume() {
-        await("a leader", () -> leaderNode() != null);
+        awaitServing();
         List<String> values = new ArrayList<>();
         long[] position = {log().logStartOffset()};
         await("the consumer", () -> {

@@ -4,6 +4,7 @@ import static org.milena.broker.cluster.Invariant.BUCKET;
 import static org.milena.broker.cluster.ReplicationSimulation.PARTITIONS;
 import static org.milena.broker.cluster.ReplicationSimulation.TOPIC;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,8 @@ final class SimTiering {
             RemoteStorageKeys.TASK_INTERVAL_MS, String.valueOf(INTERVAL_MS), RemoteStorageKeys.DELETE_DELAY_MS, String.valueOf(DELETE_DELAY_MS),
             "log.retention.check.interval.ms", "1000");
 
+    private static final int MAX_BATCH_BYTES = 80;
+
     private final SimCluster cluster;
     private final SimBucket bucket;
     private final Random random;
@@ -47,6 +50,9 @@ final class SimTiering {
     private final Set<String> comparedObjects = new HashSet<>();
     /** Of the uploaded records, by offset. */
     private final Map<TopicPartition, Map<Long, Long>> appendTimes = new HashMap<>();
+    /** Of all records, by offset: the time of the check before the first that has seen them. */
+    private final Map<TopicPartition, List<Long>> earliestAppendTimes = new HashMap<>();
+    private long lastCheckMs;
 
     SimTiering(SimCluster cluster, ClusterHistory history) {
         this.cluster = cluster;
@@ -71,7 +77,7 @@ final class SimTiering {
         Map<String, Long> all = new TreeMap<>(counts);
         all.putAll(faults.counts());
         all.put("uploads", (long) comparedObjects.size());
-        all.put("downloads", bucket.calls.stream().filter(call -> call.operation() == SimBucket.Operation.READ_RANGE).count());
+        all.put("downloads", bucket.calls.stream().filter(Call::isDownload).count());
         return all;
     }
 
@@ -120,6 +126,7 @@ final class SimTiering {
     private void checkExpiry(SimNode leader, TopicPartition partition, StoredManifest next) {
         PartitionHistory records = history.of(partition);
         long start = next.logStartOffset();
+        logs(partition).forEach(log -> checkExpiryWithoutBucket(partition, log));
         if (start <= records.deletableBelow()) {
             return;
         }
@@ -163,6 +170,7 @@ final class SimTiering {
             repair();
         }
         for (TopicPartition partition : PARTITIONS) {
+            logs(partition).forEach(log -> checkExpiryWithoutBucket(partition, log));
             long deletable = history.of(partition).deletableBelow();
             long uploadedEnd = objects(partition).map(objects -> objects.manifest().endOffset()).orElse(0L);
             logs(partition).forEach(log -> {
@@ -171,6 +179,20 @@ final class SimTiering {
                 BUCKET.check(log.localStartOffset() <= Math.max(deletable, uploadedEnd),
                         () -> partition + " has local records from " + log.localStartOffset() + " on, and remote ones below " + uploadedEnd);
             });
+        }
+        lastCheckMs = cluster.world.millis();
+    }
+
+    /** A leader whose uploads fail raises its log start offset before the manifest's. Its log may be gone by now, so the bounds are estimates. */
+    private void checkExpiryWithoutBucket(TopicPartition partition, PartitionLog log) {
+        List<Long> earliest = earliestAppendTimes.computeIfAbsent(partition, none -> new ArrayList<>());
+        while (earliest.size() < log.logEndOffset()) {
+            earliest.add(lastCheckMs);
+        }
+        long start = log.logStartOffset();
+        if (start > history.of(partition).deletableBelow() && (retentionBytes >= 0 && (earliest.size() - start) * MAX_BATCH_BYTES >= retentionBytes
+                || retentionMs >= 0 && cluster.world.millis() - earliest.get((int) start - 1) > retentionMs)) {
+            history.of(partition).allowDeletionBelow(start);
         }
     }
 
@@ -182,7 +204,7 @@ final class SimTiering {
         repair();
     }
 
-    /** It ends by itself if a leader cannot rule out that its election was unclean, which is the one reason to wait for the bucket. */
+    /** It ends by itself if a leader waits for the bucket, as it does after a restart or a power cut of all replicas. */
     void beginOutage() {
         faults.beginOutage();
         isInFinalOutage = true;

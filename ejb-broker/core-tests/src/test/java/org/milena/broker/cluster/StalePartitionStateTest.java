@@ -11,6 +11,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.Reassignment;
+import org.milena.broker.metadata.Reconciliation;
 
 /** Tests a partition whose stored ISR is outdated, which the controller knows because a log has a higher leader epoch than the metadata. */
 class StalePartitionStateTest {
@@ -34,7 +35,7 @@ class StalePartitionStateTest {
         long version = topics.state(TOPIC).version();
         cluster.nodes.stream().filter(SimNode::running).forEach(SimNode::kill);
         assertThat(cluster.store.updatePartitions(List.of(new PartitionUpdate(id,
-                new PartitionRow(0, -1, stale.leaderEpoch(), REPLICAS, isr, List.of(), version + 1, reassignment), version)))).isTrue();
+                new PartitionRow(0, -1, stale.leaderEpoch(), REPLICAS, isr, List.of(), version + 1, reassignment, Reconciliation.NONE), version)))).isTrue();
         List.of(3, 4, 1).forEach(this::start);
         assertThat(topics.state(TOPIC).leader()).isNegative();
         assertThat(topics.state(TOPIC).isr()).contains(1);

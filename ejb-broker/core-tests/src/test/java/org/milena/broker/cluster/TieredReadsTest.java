@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.cluster.SimBucket.Call;
-import org.milena.broker.cluster.SimBucket.Operation;
 import org.milena.broker.cluster.SimBucket.Outcome;
 import org.milena.broker.config.Proves;
 import org.milena.broker.config.RemoteStorageKeys;
@@ -26,10 +25,6 @@ import org.milena.broker.remote.RemoteProblem.Kind;
 
 /** Fetches of records that are only in the bucket. */
 class TieredReadsTest {
-
-    private static boolean isDownload(Call call) {
-        return call.operation() == Operation.READ_RANGE;
-    }
 
     /** KAFKA-16780: a fetch downloaded the indexes of all later segments to find the abort markers. */
     @Test
@@ -45,7 +40,7 @@ class TieredReadsTest {
         assertThat(topic.remoteRanges()).containsExactly("0-0", "1-1", "2-2");
 
         assertThat(topic.fetch(0).abortedTransactions()).singleElement().satisfies(aborted -> assertThat(aborted.firstOffset()).isZero());
-        assertThat(topic.bucket().calls).filteredOn(TieredReadsTest::isDownload).extracting(Call::key)
+        assertThat(topic.bucket().calls).filteredOn(Call::isDownload).extracting(Call::key)
                 .containsOnly(topic.manifest().segments().get(0).key());
         assertThat(topic.consume()).containsExactly("between");
     }
@@ -73,7 +68,7 @@ class TieredReadsTest {
         SimTieredTopic topic = SimTieredTopic.on(1, Map.of());
         topic.setOnBrokers(RemoteStorageKeys.FETCH_MAX_WAIT_MS, String.valueOf(waitMs));
         topic.archive("a");
-        topic.bucket().when(TieredReadsTest::isDownload, Outcome.HELD);
+        topic.bucket().when(Call::isDownload, Outcome.HELD);
         for (String download : List.of("index", "chunk")) {
             long startMs = topic.cluster().world.millis();
             PartitionData timedOut = topic.fetch(0);
@@ -84,7 +79,7 @@ class TieredReadsTest {
             topic.advance(100);
         }
         assertThat(entries(topic.fetch(0))).extracting(LogEntry::value).containsExactly("a");
-        assertThat(topic.bucket().calls).filteredOn(TieredReadsTest::isDownload).hasSize(2);
+        assertThat(topic.bucket().calls).filteredOn(Call::isDownload).hasSize(2);
     }
 
     /**
@@ -118,7 +113,7 @@ class TieredReadsTest {
         SimTieredTopic local = new SimTieredTopic(remote.cluster(), "local").create(SimTieredTopic.KEEP_LOCAL, List.of(1));
         remote.archive("remote");
         local.write("local");
-        remote.bucket().when(TieredReadsTest::isDownload, downloads);
+        remote.bucket().when(Call::isDownload, downloads);
         for (int attempt = 0; attempt < 2; attempt++) {
             long startMs = remote.cluster().world.millis();
             assertThat(values(fetch(remote, new FetchRequestData().setTopics(List.of(remote.from(0), local.from(0))).setSessionEpoch(0)

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Operation;
@@ -159,6 +160,43 @@ class TieredRetentionTest {
         topic.advance(10_000);
         topic.objects().assertIntact();
         assertThat(topic.consume()).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms, 1000, 3", "retention.bytes, 1, 2"})
+    void aLowerRetentionFreesAFullDiskWhileTheBucketIsAway(String config, String value, long start) {
+        SimTieredTopic topic = SimTieredTopic.on(3, Map.of());
+        topic.archive("a");
+        topic.bucket().when(call -> true, Outcome.FAILS);
+        topic.write("b");
+        topic.cluster().nodes.forEach(node -> topic.roll(node.id));
+        topic.write("c");
+        topic.cluster().nodes.forEach(node -> node.setSpace(SimNode.Space.CRITICAL));
+        topic.advance(20_000);
+        assertThat(topic.logs()).allMatch(log -> log.logStartOffset() == 0 && log.localStartOffset() == 1);
+
+        long size = topic.log().size();
+        topic.set(config, value);
+        topic.await("the expiry", () -> topic.logs().stream().allMatch(log -> log.logStartOffset() == start && log.size() < size));
+        topic.cluster().nodes.forEach(node -> node.setSpace(SimNode.Space.SUFFICIENT));
+        topic.bucket().recover();
+        topic.await("the manifest", () -> topic.manifest().logStartOffset() >= start && topic.objects().unneeded().isEmpty());
+    }
+
+    @Test
+    void aLeaderThatMissesTheDeletionOfItsTopicLeavesNoObjects() {
+        SimTieredTopic topic = new SimTieredTopic(SimTieredTopic.start(3, Map.of()), "t").create(Map.of("local.retention.ms", "20000"), List.of(3));
+        String prefix = topic.objects().prefix();
+        topic.write("a");
+        topic.cluster().node(3).setStoreUnreachable(true);
+        topic.advance(5_000);
+        new SimTopics(topic.cluster()).delete("t");
+        topic.advance(30_000);
+        assertThat(topic.bucket().keys(prefix)).as("the late upload").isNotEmpty();
+
+        topic.cluster().node(3).setStoreUnreachable(false);
+        topic.advance(10_000);
+        assertThat(topic.bucket().objects.keySet()).allMatch(key -> key.contains("/owner/"));
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
-import org.milena.broker.testing.Logged;
+import org.milena.broker.remote.RemoteProblem;
 
 /**
  * Leaders whose logs lack records that are in the bucket, or have others. In KAFKA-15241 such a leader took the tiered end for its own, and never
@@ -94,6 +94,108 @@ class TieredUncleanElectionTest {
         assertThat(topic.consume()).containsExactly("a", "b", "c", "d");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theLastInSyncReplicaWaitsForTheBucketWhenItReturnsWithANewDisk(int replicas) {
+        SimTieredTopic topic = new SimTieredTopic(SimTieredTopic.start(3, Map.of()), "t").create(Map.of(), List.of(2, 1).subList(0, replicas));
+        topic.cluster().node(1).kill();
+        topic.archive("a", "b");
+        topic.cluster().node(2).loseDisk();
+        topic.cluster().node(2).start();
+        topic.advance(10_000);
+        topic.bucket().when(Call::isManifest, Outcome.FAILS);
+        assertThat(new SimAdmin(topic.cluster()).electUncleanly("t")).isEqualTo(Errors.NONE);
+        topic.advance(30_000);
+        assertUnavailable(topic);
+        topic.bucket().recover();
+        topic.write("c");
+        assertThat(topic.consume()).containsExactly("a", "b", "c");
+    }
+
+    /** Its own image has no leader for the partition from the start, but the store must not keep the old one. */
+    @Test
+    void aControllerThatReturnsWithANewDiskStoresThatItNoLongerLeads() {
+        SimTieredTopic topic = SimTieredTopic.on(2, Map.of("remote.storage.enable", "false"));
+        new SimAdmin(topic.cluster()).reassign("t", 1);
+        topic.cluster().node(2).kill();
+        topic.cluster().node(1).loseDisk();
+        topic.cluster().node(1).start();
+        topic.advance(10_000);
+        assertThat(topic.cluster().store.load().topics().get(0).partitions().get(0).leader()).isEqualTo(-1);
+    }
+
+    @Test
+    void aBrokerThatDiesAtItsElectionWaitsAfterItsRestart() {
+        SimTieredTopic topic = afterTheLossOfTheOnlyInSyncReplica();
+        topic.advance(10_000);
+        topic.set("unclean.leader.election.enable", "false");
+        topic.cluster().node(2).start();
+        topic.advance(10_000);
+        topic.cluster().node(2).kill();
+        assertThat(new SimAdmin(topic.cluster()).electUncleanly("t")).isEqualTo(Errors.NONE);
+        topic.bucket().when(Call::isManifest, Outcome.FAILS);
+        topic.cluster().node(2).start();
+        topic.advance(30_000);
+        assertUnavailable(topic);
+        topic.bucket().recover();
+        assertThat(topic.consume()).containsExactly("a", "b", "c");
+    }
+
+    /** The follower's log ends where the new leader's begins, inside a transaction whose marker only the bucket remembers. */
+    @Test
+    void aFollowerDoesNotKeepATransactionOpenThatItsLeaderHasSkipped() {
+        SimTieredTopic topic = onTwoOfThreeBrokers();
+        topic.set("local.retention.ms", "-2");
+        SimTransaction transaction = SimTransaction.begin(topic, "a");
+        topic.cluster().node(2).kill();
+        topic.roll(1);
+        topic.advance(5_000);
+        transaction.end(topic, true);
+        topic.awaitUploaded(1);
+        topic.cluster().node(1).loseDisk();
+        topic.cluster().node(1).start();
+        topic.awaitLeader(1);
+        topic.awaitServing();
+
+        topic.cluster().node(2).start();
+        topic.await("the follower", topic.cluster()::isInSync);
+        assertThat(topic.log(2).firstUnstableOffset()).isEqualTo(Long.MAX_VALUE);
+        assertThat(topic.consume()).containsExactly("a");
+    }
+
+    @Test
+    void aWaitEndsWhenTieredStorageIsDisabled() {
+        SimTieredTopic topic = afterTheLossOfTheOnlyInSyncReplica();
+        topic.bucket().when(call -> true, Outcome.FAILS);
+        topic.cluster().node(2).start();
+        assertUnavailable(topic);
+        topic.set("remote.log.delete.on.disable", "true");
+        topic.set("remote.storage.enable", "false");
+        topic.write("d");
+        assertThat(topic.consume()).containsExactly("a", "d");
+    }
+
+    @Test
+    void afterElectionsBackAndForthTheUploadedHistoryRemains() {
+        SimTieredTopic topic = onTwoOfThreeBrokers();
+        topic.archive("common");
+        topic.set("local.retention.ms", "-2");
+        topic.cluster().node(2).kill();
+        topic.write("x1", "x2", "x3");
+        topic.cluster().node(1).kill();
+        topic.cluster().node(2).start();
+        topic.awaitLeader(2);
+        topic.set("local.retention.ms", "1000");
+        topic.archive("y1", "y2");
+        topic.cluster().node(2).kill();
+        topic.cluster().node(1).start();
+        topic.archive("x4");
+        topic.cluster().node(1).kill();
+        topic.cluster().node(2).start();
+        assertThat(topic.consume()).containsExactly("common", "y1", "y2", "x4");
+        assertThat(topic.displaced()).isEmpty();
+    }
+
     /** The new leader joins the ISR in the same change that elects it. */
     @Test
     void theEndOfAReassignmentIsNoUncleanElection() {
@@ -153,17 +255,15 @@ class TieredUncleanElectionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SUCCEEDS", "RESPONSE_LOST"})
-    void aDivergedLogCutsTheManifestAndLogsThat(Outcome manifestWrites) {
-        try (Logged log = new Logged("org.milena.broker.remote.HistoryCheck")) {
-            SimTieredTopic topic = withDivergedLeader();
-            topic.bucket().when(Call::createsManifest, manifestWrites);
-            String cutObject = topic.manifest().segments().get(0).key();
-            topic.await("the new leader's upload", () -> topic.log(2).localStartOffset() == 3);
-            assertThat(topic.remoteRanges()).containsExactly("0-0", "1-2");
-            assertThat(topic.bucket().objects).containsKey(cutObject);
-            assertThat(topic.consume()).containsExactly("a", "b", "c");
-            assertThat(log.messages()).singleElement().asString().contains("t-0 from offset 1 to 2 are removed");
-        }
+    void aLateUploadIsDisplacedByTheAcknowledgedRecords(Outcome manifestWrites) {
+        SimTieredTopic topic = withDivergedLeader();
+        topic.bucket().when(Call::createsManifest, manifestWrites);
+        topic.await("the new leader's upload", () -> topic.log(2).localStartOffset() == 3);
+        topic.bucket().recover();
+        assertThat(topic.remoteRanges()).containsExactly("0-0", "1-2");
+        assertThat(topic.consume()).containsExactly("a", "b", "c");
+        assertThat(topic.awaitProblem(2, RemoteProblem.Kind.DISPLACED).message()).contains("t-0 from offset 1 to 2 have left the log");
+        assertThat(topic.exportDisplaced()).containsExactly("lost", "lost too");
     }
 
     @Test

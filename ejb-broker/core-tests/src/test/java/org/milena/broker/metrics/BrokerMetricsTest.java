@@ -31,6 +31,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Reassignment;
+import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.metrics.prometheus.GroupSource.GroupSnapshot;
 import org.milena.broker.replication.AppendGate;
@@ -152,7 +153,7 @@ class BrokerMetricsTest {
         assertThat(scrape()).contains("kafka_server_replicamanager_isrshrinks_total 1.0", "kafka_server_replicamanager_isrexpands_total 1.0",
                 "kafka_controller_kafkacontroller_preferredreplicaimbalancecount 1.0", "kafka_server_replicamanager_reassigningpartitions 0.0");
 
-        publish(orders, new PartitionImage(0, ME, 4, all, List.of(1, 2), List.of(), 0, new Reassignment(List.of(3), List.of())));
+        publish(orders, new PartitionImage(0, ME, 4, all, List.of(1, 2), List.of(), 0, new Reassignment(List.of(3), List.of()), Reconciliation.NONE));
         assertThat(scrape()).contains("kafka_server_replicamanager_reassigningpartitions 1.0",
                 "kafka_cluster_partition_underreplicated{partition=\"0\",topic=\"orders\"} 0.0");
     }

@@ -50,6 +50,7 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Reassignment;
+import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.operation.statistics.StatisticsMessages;
 import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.statistics.TopicRates;
@@ -136,7 +137,7 @@ class RemoteBrokersTest extends OperationsFixture {
     @Test
     void reassignmentsAreListedAndCancelledWhileABrokerHangs() throws Exception {
         simulateTopic("orders", createOrders(1),
-                new PartitionImage(0, 1, 0, List.of(3, 1), List.of(1), List.of(), 0, new Reassignment(List.of(3), List.of(1))));
+                new PartitionImage(0, 1, 0, List.of(3, 1), List.of(1), List.of(), 0, new Reassignment(List.of(3), List.of(1)), Reconciliation.NONE));
         CompletionStage<List<Move>> listed = clustered.brokers().moves(ANNA);
         CompletionStage<List<Move>> cancelled = clustered.brokers().cancelMoves(ANNA);
         time.advance(2_000);

@@ -71,7 +71,7 @@ class ManifestStoreTest {
     };
     private final BrokerConfig config = BrokerConfig.of(Map.of());
     private final RemoteEnvironment environment = new RemoteEnvironment(new RemoteLogManager.Parts(() -> config,
-            new MetadataCache(MetadataImages.empty("cluster")), null, null, store, null, null, Runnable::run, new ManualTime()));
+            new MetadataCache(MetadataImages.empty("cluster")), null, null, store, null, null, Runnable::run, new ManualTime(), null));
     private final ManifestStore manifests = new ManifestStore(environment, PARTITION);
 
     /** Segments of ten offsets each. */
@@ -156,10 +156,31 @@ class ManifestStoreTest {
     }
 
     @Test
-    void aManifestThatHasDisappearedIsNotReplacedByAnOlderOne() {
-        append(Manifest.NONE, 2);
-        bucket.remove(PARTITION + "manifest/2");
+    void theBucketDecidesAfterItHasLostManifests() {
+        Manifest lost = append(Manifest.NONE, 2);
+        bucket.clear();
+        assertThatThrownBy(() -> write(lost)).hasMessageContaining("no longer the one that this leader has read");
 
-        assertThatThrownBy(() -> manifests.load().join()).hasMessageContaining("manifest/2 has disappeared");
+        ManifestStore elsewhere = new ManifestStore(environment, PARTITION);
+        Manifest other = elsewhere.write(elsewhere.write(Manifest.NONE, WRITER).join(), WRITER).join();
+        assertThat(other.number()).isEqualTo(lost.number());
+        assertThatThrownBy(() -> write(lost)).hasMessageContaining("no longer the one that this leader has read");
+        assertThat(manifests.load().join()).isEqualTo(other);
+    }
+
+    @Test
+    void anObjectInAPageIsReplacedAndDisplacedObjectsStayUntilTheyAreDiscarded() {
+        Manifest manifest = append(Manifest.NONE, ManifestStore.MAX_RECENT + 1);
+        RemoteSegment lost = manifest.segments().get(1);
+        RemoteSegment copy = new RemoteSegment(15, 20, 4, 7, 500, lost.index(), lost.snapshot(), -1, 0);
+        manifest = write(manifest.replacing(List.of(copy), 0));
+        assertThat(loadElsewhere().segments().subList(0, 4)).extracting(RemoteSegment::endOffset).containsExactly(10L, 15L, 20L, 30L);
+
+        List<RemoteSegment> displaced = manifest.overlapping(25, manifest.endOffset());
+        manifest = write(manifest.with(new Manifest.Displaced(manifests.writePage(displaced).join(), 25, 1)).endingAt(25, EPOCHS, 0));
+        assertThat(loadElsewhere()).isEqualTo(manifest);
+        assertThat(manifest.garbage()).extracting(Manifest.Garbage::name).allMatch(name -> name.startsWith("page-"));
+        assertThat(manifest.discarding(all -> true, 0).garbage()).extracting(Manifest.Garbage::name)
+                .contains(displaced.get(1).name()).doesNotContain(displaced.get(0).name());
     }
 }

@@ -34,7 +34,9 @@ public enum Feature {
     /** Dynamic configs that belong to no other feature, such as {@code cordoned.log.dirs}. */
     CONFIGS_OF_0_4(5),
     /** The controller marks a topic before it deletes it, and transaction coordinators prepare no XA branch in a marked topic. */
-    DELETION_MARKS(6);
+    DELETION_MARKS(6),
+    /** A tiered partition's metadata says what its leader has to settle with the bucket, and a manifest keeps displaced objects. */
+    RECONCILIATION(6);
 
     private final int level;
 

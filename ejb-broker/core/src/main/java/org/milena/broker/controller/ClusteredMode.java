@@ -1,6 +1,7 @@
 package org.milena.broker.controller;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -8,8 +9,10 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.controller.config.SettingsBesideLogs;
 import org.milena.broker.controller.role.Controllership;
+import org.milena.broker.metadata.ReconciliationRequest;
 
 /** A member of a cluster. It reports the state of its disks to the controller, and changes partitions only while it is the active controller. */
 final class ClusteredMode implements ControllerMode {
@@ -41,6 +44,11 @@ final class ClusteredMode implements ControllerMode {
     @Override
     public CompletableFuture<Set<TopicPartition>> electLeaders(ElectionType type, Predicate<TopicPartition> requested) {
         return CompletableFuture.completedFuture(controllership.electLeaders(type, requested));
+    }
+
+    @Override
+    public CompletableFuture<List<Errors>> reconcile(List<ReconciliationRequest> requests) {
+        return controllership.reconcile(requests);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.milena.broker.controller;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -8,6 +9,8 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.metadata.ReconciliationRequest;
 
 /** The operations of {@link TopicAdministration} that differ between a standalone broker and a member of a cluster. */
 sealed interface ControllerMode permits StandaloneMode, ClusteredMode {
@@ -27,6 +30,9 @@ sealed interface ControllerMode permits StandaloneMode, ClusteredMode {
      * @return the partitions that have a new leader
      */
     CompletableFuture<Set<TopicPartition>> electLeaders(ElectionType type, Predicate<TopicPartition> requested);
+
+    /** Called on the serial executor. Completes with one result for each request. */
+    CompletableFuture<List<Errors>> reconcile(List<ReconciliationRequest> requests);
 
     /** The error message for a partition that needs an election and has no candidate. */
     String noCandidateMessage(TopicPartition partition);

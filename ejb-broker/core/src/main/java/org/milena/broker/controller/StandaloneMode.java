@@ -10,13 +10,16 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.partition.Reassignments;
+import org.milena.broker.controller.partition.Reconciliations;
 import org.milena.broker.controller.recovery.LostPartitions;
 import org.milena.broker.controller.topic.TopicChanges;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
+import org.milena.broker.metadata.ReconciliationRequest;
 
 /**
  * A broker that is its own controller and has the only replica of every partition. That replica is always the preferred leader, and an unclean
@@ -67,6 +70,11 @@ final class StandaloneMode implements ControllerMode {
     public CompletableFuture<Set<TopicPartition>> electLeaders(ElectionType type, Predicate<TopicPartition> requested) {
         return type == ElectionType.PREFERRED ? CompletableFuture.completedFuture(Set.of())
                 : lost.beginAnew(context.image().topicsByName().values(), requested);
+    }
+
+    @Override
+    public CompletableFuture<List<Errors>> reconcile(List<ReconciliationRequest> requests) {
+        return CompletableFuture.completedFuture(new Reconciliations(context, true).apply(requests));
     }
 
     @Override

@@ -89,6 +89,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
+import org.milena.broker.metadata.ReconciliationRequest;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -135,8 +136,8 @@ public final class TopicAdministration {
         this.context = context;
         this.clock = clock;
         TopicChanges changes = new TopicChanges(context.serial());
-        elections = new InitialElections(context.store(), context.config().get().nodeId());
         registered = new RegisteredBrokers(context.config().get().nodeId());
+        elections = new InitialElections(context.store(), context.config().get().nodeId(), registered);
         partitions = new PendingPartitions(context, elections, registered);
         context.broker().reportTo(partitions);
         context.cache().addFollower(context.broker());
@@ -454,6 +455,11 @@ public final class TopicAdministration {
 
     public CompletableFuture<ElectLeadersResponseData> electLeaders(ElectLeadersRequestData request) {
         return begin(request.timeoutMs(), inTime -> new Leadership(context, mode).elect(request));
+    }
+
+    /** Has the controller decide on the requests of this broker's leaders. Completes with one result for each. */
+    public CompletableFuture<List<Errors>> reconcile(List<ReconciliationRequest> requests) {
+        return context.submit(() -> mode.reconcile(requests)).thenCompose(results -> results);
     }
 
     public CompletableFuture<AlterPartitionReassignmentsResponseData> alterPartitionReassignments(AlterPartitionReassignmentsRequestData request) {

@@ -3,6 +3,7 @@ package org.milena.broker.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -35,6 +36,8 @@ public final class RemoteTier {
     /** The local start offset at the end of a time in which tiered storage was disabled, until {@link #dropIfDisabled} has applied it. */
     private final AtomicLong disabledBelow = new AtomicLong();
 
+    private volatile int trustedFromEpoch = Integer.MAX_VALUE;
+
     RemoteTier(SegmentedLog log, long localFrom) {
         this.log = log;
         this.localFrom = localFrom;
@@ -57,6 +60,22 @@ public final class RemoteTier {
             throw new RemoteReadException("The remote log of " + log.topicPartition() + " is not open yet");
         }
         return attached;
+    }
+
+    /**
+     * Whether a leader in this epoch may serve without a look at the bucket. No log is trusted when it is opened, because nothing on a broker tells a
+     * restart from the restore of a whole cluster.
+     */
+    public boolean isTrustedIn(int leaderEpoch) {
+        return leaderEpoch >= trustedFromEpoch;
+    }
+
+    public void trustFrom(int leaderEpoch) {
+        trustedFromEpoch = leaderEpoch;
+    }
+
+    public void distrust() {
+        trustedFromEpoch = Integer.MAX_VALUE;
     }
 
     long localFrom() {
@@ -128,7 +147,7 @@ public final class RemoteTier {
         if (segment == null || offset < log.localStartOffset() || end > log.stableOffset() || !hasLagged(segment, end)) {
             return Optional.empty();
         }
-        if (log.recoveryPoint() < end) {
+        if (log.recoveryPoint() < log.highWatermark()) { // also the markers in later segments, whose outcomes the object records
             log.flush();
         }
         return Optional.of(new ClosedSegment(log, segment, end));
@@ -149,6 +168,47 @@ public final class RemoteTier {
         return log.config().remote().mode() == Mode.COPY && !Retention.dueLocally(log, log.nowMs(), log.stableOffset()).isEmpty();
     }
 
+    /** The end of the segments that {@link #deleteUploaded} would delete now; the local start offset if there are none. */
+    public long deletableEnd(long uploadedEnd) throws IOException {
+        return log.config().remote().mode() != Mode.COPY ? log.localStartOffset()
+                : endOf(Retention.dueLocally(log, log.nowMs(), Math.min(uploadedEnd, log.stableOffset())));
+    }
+
+    private long endOf(List<LogSegment> front) {
+        if (front.isEmpty()) {
+            return log.localStartOffset();
+        }
+        long last = front.get(front.size() - 1).baseOffset();
+        return log.segmentsAround(last).stream().mapToLong(LogSegment::baseOffset).filter(base -> base > last).findFirst()
+                .orElse(log.localStartOffset());
+    }
+
+    /**
+     * The end of the local segments that {@code retention.ms} or {@code retention.bytes} no longer keep, as far as the disk alone shows that; or the
+     * log start offset. For the time, a segment must also have been written that long ago, and so must all remote records before it.
+     *
+     * @param byTime false if remote records are known to be newer
+     */
+    public long expiredEnd(LogConfig config, long nowMs, long bound, boolean byTime) throws IOException {
+        long expired = log.logStartOffset();
+        long surplus = config.retentionBytes() >= 0 ? log.size() - config.retentionBytes() : 0;
+        long logEnd = log.logEndOffset();
+        List<LogSegment> all = List.copyOf(log.segments());
+        for (int i = 0; i < all.size() && config.cleanupDelete(); i++) {
+            LogSegment segment = all.get(i);
+            long end = i + 1 < all.size() ? all.get(i + 1).baseOffset() : logEnd;
+            boolean tooOld = byTime && config.retentionMs() >= 0
+                    && nowMs - Math.max(segment.retentionTimestamp(), segment.modifiedMs()) > config.retentionMs();
+            boolean tooMuch = surplus > 0 && surplus >= segment.size();
+            if (segment.size() == 0 || end > bound || end > expired && !tooOld && !tooMuch) {
+                break;
+            }
+            surplus -= segment.size();
+            expired = Math.max(expired, end);
+        }
+        return expired;
+    }
+
     /**
      * Deletes the segments that the local retention no longer keeps and that are uploaded, and rolls the active segment if it is the next one.
      *
@@ -157,6 +217,13 @@ public final class RemoteTier {
      */
     public void deleteUploaded(LongSupplier uploadedEnd, boolean mayRoll) {
         log.removals().removeUploaded(uploadedEnd, mayRoll);
+    }
+
+    /** Frees the space at once, instead of at the next check of the retention. */
+    public void deleteBelowLogStart() {
+        if (log.logStartOffset() > log.segments().iterator().next().baseOffset()) {
+            log.enforceRetention(log.nowMs(), log.logStartOffset());
+        }
     }
 
     /** Makes it durable that the segments below this offset are gone, with the epoch history that recovery could no longer find in them. */

@@ -416,7 +416,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public long lastHighWatermark() {
-        return bounded ? highWatermark() : directory().checkpoints().highWatermark(partition);
+        return Math.max(tier.localFrom(), bounded ? highWatermark() : directory().checkpoints().highWatermark(partition));
     }
 
     @Override

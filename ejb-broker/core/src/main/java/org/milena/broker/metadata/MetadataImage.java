@@ -85,10 +85,10 @@ public record MetadataImage(long version, String clusterId, int controllerId, Li
      * @param reassignment on its way to other replicas
      */
     public record PartitionImage(int index, int leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr, List<Integer> eligible,
-            long version, Reassignment reassignment) {
+            long version, Reassignment reassignment, Reconciliation reconciliation) {
 
         public PartitionImage(int index, int leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr, long version) {
-            this(index, leader, leaderEpoch, replicas, isr, List.of(), version, Reassignment.NONE);
+            this(index, leader, leaderEpoch, replicas, isr, List.of(), version, Reassignment.NONE, Reconciliation.NONE);
         }
 
         /** One that nobody has changed yet. */
@@ -97,7 +97,7 @@ public record MetadataImage(long version, String clusterId, int controllerId, Li
         }
 
         public PartitionImage withoutLeader() {
-            return new PartitionImage(index, -1, leaderEpoch, replicas, isr, eligible, version, reassignment);
+            return new PartitionImage(index, -1, leaderEpoch, replicas, isr, eligible, version, reassignment, reconciliation);
         }
     }
 

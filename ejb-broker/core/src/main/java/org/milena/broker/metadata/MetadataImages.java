@@ -48,7 +48,7 @@ public final class MetadataImages {
 
     public static PartitionImage partition(PartitionRow row) {
         return new PartitionImage(row.index(), row.leader(), row.leaderEpoch(), List.copyOf(row.replicas()), List.copyOf(row.isr()),
-                List.copyOf(row.eligible()), row.version(), row.reassignment());
+                List.copyOf(row.eligible()), row.version(), row.reassignment(), row.reconciliation());
     }
 
     /** Replaces topics by id, or adds them. */

@@ -120,10 +120,10 @@ public interface MetadataStore {
 
     /** {@code leader} and {@code leaderEpoch} are -1 before the first leader; {@code eligible} and {@code reassignment} are as in the image. */
     record PartitionRow(int index, int leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr, List<Integer> eligible, long version,
-            Reassignment reassignment) {
+            Reassignment reassignment, Reconciliation reconciliation) {
 
         public PartitionRow(int index, int leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr, long version) {
-            this(index, leader, leaderEpoch, replicas, isr, List.of(), version, Reassignment.NONE);
+            this(index, leader, leaderEpoch, replicas, isr, List.of(), version, Reassignment.NONE, Reconciliation.NONE);
         }
     }
 

@@ -138,13 +138,15 @@ final class TopicWriteBack {
             isr = List.of(partition.leader());
             eligible = Stream.concat(partition.isr().stream(), eligible.stream()).filter(member -> member != partition.leader()).toList();
         }
-        return new PartitionRow(partition.index(), -1, epoch, partition.replicas(), isr, eligible, version, partition.reassignment());
+        return new PartitionRow(partition.index(), -1, epoch, partition.replicas(), isr, eligible, version, partition.reassignment(),
+                partition.reconciliation());
     }
 
     private static boolean isSame(PartitionImage expected, PartitionRow stored) {
         PartitionImage actual = MetadataImages.partition(stored);
         return expected.leaderEpoch() == actual.leaderEpoch() && expected.version() == actual.version()
                 && expected.replicas().equals(actual.replicas()) && expected.isr().equals(actual.isr())
-                && expected.eligible().equals(actual.eligible()) && expected.reassignment().equals(actual.reassignment());
+                && expected.eligible().equals(actual.eligible()) && expected.reassignment().equals(actual.reassignment())
+                && expected.reconciliation().equals(actual.reconciliation());
     }
 }

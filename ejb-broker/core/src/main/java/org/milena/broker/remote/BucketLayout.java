@@ -15,6 +15,10 @@ record BucketLayout(String clusterId) {
         return clusterId + "/owner/";
     }
 
+    String probes() {
+        return clusterId + "/probe/";
+    }
+
     String deletedTopics() {
         return clusterId + DATA + "deleted/";
     }

@@ -1,8 +1,6 @@
 package org.milena.broker.remote;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -10,17 +8,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.MetadataCache;
-import org.milena.broker.metadata.MetadataImage.PartitionImage;
-import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore;
-import org.milena.broker.metadata.MetadataStore.PartitionRow;
-import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.RemoteDeletions;
 
 /**
@@ -44,34 +36,9 @@ public record ControllerMetadata(MetadataStore store, MetadataCache cache, Execu
         });
     }
 
-    /** Gives each of these partitions a leader epoch above the given one, with the same leader, unless it has one or is gone. */
-    CompletableFuture<Void> raiseLeaderEpochs(Map<TopicIdPartition, Integer> usedEpochs) {
-        return asController(() -> {
-            List<PartitionUpdate> updates = new ArrayList<>();
-            List<TopicImage> topics = new ArrayList<>();
-            for (TopicImage topic : cache.image().topicsById().values()) {
-                List<PartitionImage> partitions = new ArrayList<>(topic.partitions());
-                for (PartitionImage old : topic.partitions()) {
-                    Integer used = usedEpochs.get(new TopicIdPartition(topic.id(), old.index(), topic.name()));
-                    if (used != null && old.leaderEpoch() >= 0 && old.leaderEpoch() <= used) {
-                        PartitionRow row = new PartitionRow(old.index(), old.leader(), used + 1, old.replicas(), old.isr(), old.eligible(),
-                                old.version() + 1, old.reassignment());
-                        updates.add(new PartitionUpdate(topic.id(), row, old.version()));
-                        partitions.set(old.index(), MetadataImages.partition(row));
-                    }
-                }
-                if (!partitions.equals(topic.partitions())) {
-                    topics.add(MetadataImages.withPartitions(topic, partitions));
-                }
-            }
-            if (!updates.isEmpty()) {
-                if (!store.updatePartitions(updates)) {
-                    throw new NotControllerException("Another controller has changed the partitions");
-                }
-                cache.publish(MetadataImages.with(cache.image(), topics));
-            }
-            return null;
-        });
+    /** The deleted topics of which a registered broker may still have a log. */
+    CompletableFuture<Set<Uuid>> topicsWithLogs() {
+        return asController(() -> store.load().deleted());
     }
 
     /** The {@link RemoteDeletions} whose topics are gone. The database decides, because the image also hides a topic whose deletion is in doubt. */

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -33,8 +34,9 @@ final class DeletedTopicCleanup {
     private final RemoteCounters counters;
     private final ObjectStore store;
     private final String markers;
-    /** When this broker first knew of each marker. */
+    /** The time from which the delay of each marker counts. */
     private final Map<Uuid, Long> markedMs = Collections.synchronizedMap(new LinkedHashMap<>());
+    private volatile Set<Uuid> withLogs = Set.of();
     private volatile boolean hasListed;
 
     DeletedTopicCleanup(RemoteEnvironment environment, ControllerMetadata metadata, BucketOwnership ownership, RemoteCounters counters) {
@@ -55,7 +57,16 @@ final class DeletedTopicCleanup {
         if (!ownership.mayDelete()) {
             return CompletableFuture.completedFuture(null);
         }
-        return listMarkers().thenCompose(listed -> createMarkers()).thenCompose(created -> inTurn(due(), this::deleteObjects));
+        return listMarkers().thenCompose(listed -> createMarkers()).thenCompose(created -> watchBrokers())
+                .thenCompose(watched -> inTurn(due(), this::deleteObjects));
+    }
+
+    /** A broker that has not learned of a deletion may still upload. So the objects are deleted once more after the last one has. */
+    private CompletableFuture<Void> watchBrokers() {
+        return markedMs.isEmpty() ? CompletableFuture.completedFuture(null) : metadata.topicsWithLogs().thenAccept(ids -> {
+            withLogs.stream().filter(id -> !ids.contains(id)).forEach(id -> markedMs.replace(id, environment.clock().monotonicMillis()));
+            withLogs = ids;
+        });
     }
 
     private CompletableFuture<Void> listMarkers() {
@@ -98,6 +109,10 @@ final class DeletedTopicCleanup {
     private CompletableFuture<Void> deleteObjects(Uuid topicId) {
         return store.list(environment.layout().topic(topicId), BATCH).thenComposeAsync(keys -> {
             if (!ownership.mayDelete()) {
+                return CompletableFuture.completedFuture(null);
+            }
+            if (keys.isEmpty() && withLogs.contains(topicId)) {
+                markedMs.put(topicId, Long.MAX_VALUE);
                 return CompletableFuture.completedFuture(null);
             }
             if (keys.isEmpty()) {

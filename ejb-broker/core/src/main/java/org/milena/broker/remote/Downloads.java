@@ -73,13 +73,24 @@ final class Downloads {
             if (loaded.endOffset() < end) {
                 throw missingRecords(loaded, log);
             }
+            if (!hasEpochsOfLog(loaded, end)) {
+                throw new DamagedObjectException("The bucket has other records at offset " + (end - 1) + " of " + log.topicPartition() + " than this "
+                        + "replica's log. Another leader, or another cluster with this cluster's id, has displaced them");
+            }
         }));
     }
 
     /** Returns null if the manifest has to be loaded. */
     private Manifest knownUpTo(long end) {
         Manifest known = skipsOfManifest == tier.skips() ? manifests.known() : null;
-        return known != null && known.endOffset() >= end ? known : null;
+        return known != null && known.endOffset() >= end && hasEpochsOfLog(known, end) ? known : null;
+    }
+
+    /** Keeps a reader from getting another history's records. A replica that has copied a compacted log knows later starts of the same epochs. */
+    private boolean hasEpochsOfLog(Manifest manifest, long end) {
+        int own = log.epochForOffset(end - 1).orElse(-1);
+        return own < 0 || manifest.epochs().entryAt(end - 1).filter(entry -> entry.epoch() != own).isEmpty()
+                || tier.epochs().divergence(manifest.epochs(), Math.min(manifest.endOffset(), log.logEndOffset())).orElse(end) >= end;
     }
 
     static DamagedObjectException missingRecords(Manifest manifest, PartitionLog log) {

@@ -1,32 +1,21 @@
 package org.milena.broker.remote;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
-import org.milena.broker.log.EpochHistory;
-import org.milena.broker.log.LogRead;
-import org.milena.broker.log.PartitionLog;
-import org.milena.broker.log.RemotePendingException;
-import org.milena.broker.log.RemoteRead;
-import org.milena.broker.log.ReplicaCopy;
-import org.milena.broker.log.ReplicaStart;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.log.RemoteLogConfig;
+import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.objects.ObjectStoreException;
+import org.milena.broker.remote.HistoryComparison.Behind;
+import org.milena.broker.remote.HistoryComparison.Continues;
+import org.milena.broker.remote.HistoryComparison.Prevails;
+import org.milena.broker.remote.HistoryComparison.Verdict;
 import org.milena.broker.replication.Partition;
 
 /**
- * Compares a new leader's log with the manifest, before the leader changes anything in the bucket. After a clean election the log continues the
- * remote records. After an unclean one, or a restore from a backup, it may end before them or have other records at their offsets. A shorter log
- * skips to their end. Otherwise the log prevails, because clients have been told of its records, and the manifest is cut.
+ * Acts on the {@link HistoryComparison} of a leader's log and the manifest: before the leader serves, if it has to wait, and before it changes the
+ * bucket. Every decision is stored in the partition's {@link Reconciliation} before it has an effect, so a crash only repeats a step.
  */
 final class HistoryCheck {
 
@@ -41,164 +30,198 @@ final class HistoryCheck {
         }
     }
 
+    /** How long a restarted leader waits for a bucket that fails or does not respond, unless a reconciliation is due. */
+    static final long PATIENCE_MS = 10_000;
+
     private static final Logger LOG = System.getLogger(HistoryCheck.class.getName());
 
-    /** An operator has this long to save the objects that a cut removes from the log. */
-    private static final long CUT_KEPT_MS = TimeUnit.DAYS.toMillis(7);
+    private static final long WATCH_MS = 500;
+    /** A leader that has not seen the manifest skips this many epochs, which the original of a restored cluster may have used. */
+    private static final int UNSEEN_EPOCHS = 1_000;
+
+    private record Finding(Manifest manifest, Verdict verdict) {
+
+        /** Followers would reject records of a lower epoch than those before them, and consumers would ignore its metadata as outdated. */
+        int usedEpoch() {
+            return Math.max(manifest.writer().leaderEpoch(), manifest.epochs().latestEpoch());
+        }
+    }
 
     private final RemoteEnvironment environment;
     private final BucketOwnership ownership;
     private final Partition partition;
     private final RemoteLog remote;
-    private final PartitionLog log;
     private final LeaderManifest leader;
-    /** The number of the manifest whose cut was last logged. */
-    private volatile long loggedCut;
 
     HistoryCheck(RemoteEnvironment environment, BucketOwnership ownership, Partition partition, RemoteLog remote, LeaderManifest leader) {
         this.environment = environment;
         this.ownership = ownership;
         this.partition = partition;
         this.remote = remote;
-        this.log = partition.log();
         this.leader = leader;
     }
 
-    /** Afterwards the leader's manifest {@linkplain LeaderManifest#isChecked is checked}, unless that has to wait for the ownership. */
-    CompletableFuture<Void> run() {
-        if (partition.awaitsRemoteLog() && ownership.hasOtherOwner()) { // The remote records are not this cluster's to continue.
-            partition.remoteLogChecked();
-        } else if (partition.awaitsRemoteLog()) {
-            log.copy().incomplete(ReplicaCopy.UNKNOWN_SOURCE); // so that a restart does not end the wait
+    /** An empty bucket would look like a partition without remote records. */
+    private CompletableFuture<Manifest> load() {
+        return remote.loadManifest().thenCompose(manifest -> manifest.number() > 0 ? CompletableFuture.completedFuture(manifest)
+                : ownership.verifyBucket().thenApply(verified -> manifest));
+    }
+
+    private CompletableFuture<Finding> compare(Manifest manifest, long generation) {
+        return environment.onDisk(() -> new HistoryComparison(environment, partition, remote, manifest, generation).run())
+                .thenApply(verdict -> new Finding(manifest, verdict));
+    }
+
+    // ---- a leader that waits
+
+    /** One step towards serving. It only reads the bucket, so it needs no ownership. Completes with whether the next should follow at once. */
+    CompletableFuture<Boolean> reconcile() {
+        long sinceMs = remote.waitingSinceMs();
+        CompletableFuture<Finding> look = load().thenCompose(manifest -> compare(manifest, ownership.generation()));
+        if (partition.reconciliation().isDue()) {
+            return look.thenCompose(this::resolve);
         }
-        if (!partition.awaitsRemoteLog() && !ownership.mayUpload()) {
-            return remote.isManifestCurrent() ? CompletableFuture.completedFuture(null) : remote.loadManifest().thenRun(() -> { });
+        watch(look, sinceMs);
+        return look.handle((finding, error) -> error == null ? resolve(finding) : serveUnseen(error, sinceMs)).thenCompose(step -> step);
+    }
+
+    /** Other partitions' responses show that the request is only waiting for its turn. */
+    private void watch(CompletableFuture<Finding> look, long sinceMs) {
+        if (look.isDone() || environment.isClosed()) {
+            return;
         }
-        long generation = ownership.generation();
-        // An empty bucket would look like a partition without remote records.
-        CompletableFuture<Void> bucket = partition.awaitsRemoteLog() ? ownership.verifyBucket() : CompletableFuture.completedFuture(null);
-        return bucket.thenCompose(verified -> remote.loadManifest()).thenComposeAsync(manifest -> {
-            if (manifest.writer().isLaterThan(new Manifest.Writer(generation, partition.leaderEpoch()))) {
-                throw new FencedException(partition, manifest);
+        if (environment.clock().monotonicMillis() - Math.max(sinceMs, environment.lastManifestLoadMs()) >= PATIENCE_MS) {
+            look.completeExceptionally(new ObjectStoreException("The bucket does not respond"));
+        } else {
+            environment.scheduler().schedule(WATCH_MS, () -> watch(look, sinceMs));
+        }
+    }
+
+    private CompletableFuture<Boolean> serveUnseen(Throwable error, long sinceMs) {
+        if (environment.isEnabled() && environment.clock().monotonicMillis() - sinceMs < PATIENCE_MS) {
+            return CompletableFuture.failedFuture(error);
+        }
+        return serve(environment.reconciliations().isSupported() ? partition.leaderEpoch() + UNSEEN_EPOCHS : -1).whenComplete((done, failure) -> {
+            if (failure == null) {
+                LOG.log(Level.WARNING, "Partition {0} is served although its log could not be compared with remote storage: {1}",
+                        partition.topicPartition(), Errors.maybeUnwrapException(error).getMessage());
             }
-            long logEnd = log.logEndOffset();
-            return divergence(manifest, generation, logEnd)
-                    .thenComposeAsync(divergence -> resolve(manifest, generation, logEnd, divergence), environment.disk());
-        }, environment.disk());
+        });
     }
 
-    /** The first offset at which the log and the remote records differ. */
-    private CompletableFuture<OptionalLong> divergence(Manifest manifest, long generation, long logEnd) {
-        long commonEnd = Math.min(logEnd, manifest.endOffset());
-        EpochHistory epochs = remote.tier().epochs();
-        OptionalLong byEpochs = manifest.writer().generation() == generation ? epochs.divergence(manifest.epochs(), commonEnd)
-                : epochs.firstDifference(manifest.epochs(), commonEnd);
-        boolean isUsual = manifest.writer().generation() == generation && logEnd >= manifest.endOffset();
-        if (byEpochs.isPresent() || isUsual || commonEnd <= Math.max(log.localStartOffset(), manifest.logStartOffset())) {
-            return CompletableFuture.completedFuture(byEpochs);
+    private CompletableFuture<Boolean> resolve(Finding finding) {
+        if (!(finding.verdict() instanceof Behind behind)) {
+            return serve(finding.usedEpoch());
         }
-        // A restored cluster uses the same epochs again as the original has since the backup.
-        long last = commonEnd - 1;
-        return RemotePendingException.retry(() -> differs(last, manifest), environment.disk(), partition::online).thenApply(differs ->
-                differs ? OptionalLong.of(epochs.entryAt(last).map(EpochHistory.Entry::startOffset).orElse(0L)) : OptionalLong.empty());
+        if (!partition.reconciliation().isDue() || finding.usedEpoch() >= partition.leaderEpoch()) {
+            return makeDue(finding);
+        }
+        boolean mayBeRestored = partition.reconciliation().isUnconfirmed() || ownership.hasOtherOwner()
+                || finding.manifest().writer().generation() != ownership.generation();
+        return new HistoryAdoption(partition, remote, finding.manifest()).run(behind, mayBeRestored).thenApply(done -> true);
     }
 
-    private boolean differs(long offset, Manifest manifest) {
-        RemoteRead uploaded = remote.read(offset, manifest.endOffset(), 1, true);
-        LogRead read = log.read(offset, 1, log.logEndOffset(), true);
-        try {
-            ByteBuffer local = ByteBuffer.allocate(read.sizeInBytes());
-            read.read(local, 0);
-            return uploaded != null && isUncompacted(local.flip(), offset) && isUncompacted(uploaded.bytes(), offset)
-                    && !local.equals(uploaded.bytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            read.release();
-        }
+    private CompletableFuture<Boolean> makeDue(Finding finding) {
+        int next = Math.max(partition.leaderEpoch(), finding.usedEpoch()) + 1;
+        Reconciliation state = partition.reconciliation();
+        return environment.reconciliations().request(partition, next, state.isDue() && finding.usedEpoch() < partition.leaderEpoch() ? state
+                : state.withDue(true).unconfirmedFrom(next)).thenApply(done -> false);
     }
 
-    /** Replicas compact independently, so a batch from a time when the topic was compacted proves nothing. */
-    private static boolean isUncompacted(ByteBuffer bytes, long offset) {
-        RecordBatch batch = MemoryRecords.readableRecords(bytes.duplicate()).firstBatch();
-        return batch != null && batch.countOrNull() != null && batch.baseOffset() <= offset && batch.deleteHorizonMs().isEmpty()
-                && batch.countOrNull() == batch.nextOffset() - batch.baseOffset();
+    /** Records that are accepted from now on are unconfirmed, until {@link #confirm} has compared them as the owner of the bucket. */
+    private CompletableFuture<Boolean> serve(int usedEpoch) {
+        Reconciliation state = partition.reconciliation();
+        boolean isSupported = environment.reconciliations().isSupported();
+        if (!state.isDue() && (state.isUnconfirmed() || !isSupported) && usedEpoch < partition.leaderEpoch()) {
+            remote.tier().trustFrom(partition.leaderEpoch());
+            return CompletableFuture.completedFuture(true);
+        }
+        int next = Math.max(partition.leaderEpoch(), usedEpoch) + 1;
+        return environment.reconciliations().request(partition, next, (isSupported ? state.unconfirmedFrom(next) : state).withDue(false))
+                .thenApply(done -> {
+                    remote.tier().trustFrom(next);
+                    return false;
+                });
     }
 
-    private CompletableFuture<Void> resolve(Manifest manifest, long generation, long logEnd, OptionalLong divergence) {
-        boolean isShorter = logEnd < manifest.endOffset();
-        if (isShorter && partition.awaitsRemoteLog()
-                && (divergence.isEmpty() || manifest.epochs().latestEpoch() > log.latestEpoch().orElse(-1))) {
-            return skipToEnd(manifest, generation, logEnd, divergence);
-        }
-        partition.remoteLogChecked();
-        // Without a common record, nothing shows that what clients have written since a restore is older than the remote records.
-        boolean isUnrelated = logEnd <= manifest.logStartOffset() ? isShorter && log.logStartOffset() < logEnd
-                : manifest.segments().isEmpty() && manifest.writer().generation() != generation && manifest.number() > 0;
-        if (divergence.isPresent() || isUnrelated) {
-            return ownership.mayDelete() ? cut(manifest, generation, divergence.orElse(0)) : CompletableFuture.completedFuture(null);
-        }
-        if (isShorter) {
-            return skipToEnd(manifest, generation, logEnd, divergence);
-        }
-        leader.checked(manifest, generation);
-        return CompletableFuture.completedFuture(null);
+    // ---- a leader that serves
+
+    /** Whether the topic has become tiered again, or the controller's image of a confirmation is still to come. */
+    boolean isUnconfirmed() {
+        return partition.reconciliation().isUnconfirmed() && partition.log().config().remote().isEnabled();
     }
 
-    private CompletableFuture<Void> cut(Manifest manifest, long generation, long divergence) {
-        return RemotePendingException.retry(() -> agreedEnd(manifest, divergence), environment.disk(), partition::online).thenComposeAsync(end ->
-                cutAt(manifest, generation, Math.min(manifest.endOffset(), Math.max(end, log.localStartOffset()))), environment.disk());
+    /** Another cluster may upload other records at the offsets that this leader assigns. */
+    boolean mustBecomeUnconfirmed() {
+        return ownership.hasOtherOwner() && !partition.reconciliation().isUnconfirmed() && environment.reconciliations().isSupported()
+                && partition.log().config().remote().isEnabled();
     }
 
-    /** A transaction that was open at the divergence may have ended differently in the two histories, so its records are uploaded again. */
-    private long agreedEnd(Manifest manifest, long divergence) {
-        if (divergence <= Math.max(log.localStartOffset(), manifest.logStartOffset())) {
-            return divergence;
-        }
-        long unstable = log.firstUnstableOffset(); // first, because such a transaction may be aborted at any moment
-        return Stream.of(log.abortedTransactions(divergence - 1, divergence), remote.abortedTransactions(divergence - 1, divergence))
-                .flatMap(List::stream).mapToLong(AbortedTransaction::firstOffset).reduce(Math.min(divergence, unstable), Math::min);
-    }
-
-    private CompletableFuture<Void> cutAt(Manifest manifest, long generation, long offset) {
-        long dueMs = environment.clock().millis() + Math.max(CUT_KEPT_MS, environment.deleteDelayMs());
-        Manifest next = offset <= Math.max(manifest.logStartOffset(), log.logStartOffset())
-                ? manifest.emptyAt(Math.max(log.logStartOffset(), Math.min(log.localStartOffset(), manifest.logStartOffset())), dueMs)
-                : manifest.endingAt(offset, remote.tier().epochs(), dueMs);
-        // Logged first, because a write that fails may take effect all the same.
-        if (!manifest.segments().isEmpty() && loggedCut != manifest.number()) {
-            loggedCut = manifest.number();
-            LOG.log(Level.ERROR, "The remote records of {0} from offset {1,number,#} to {2,number,#} are removed from the log, because the "
-                    + "leader has other records. This follows an unclean leader election or a restore from a backup. Their objects stay "
-                    + "below {3} for 7 days", partition.topicPartition(), Math.max(offset, manifest.logStartOffset()), manifest.endOffset() - 1,
-                    remote.manifests().key(""));
-        }
-        return leader.write(next, generation);
+    CompletableFuture<Void> becomeUnconfirmed() {
+        return environment.reconciliations().request(partition, partition.leaderEpoch() + 1,
+                partition.reconciliation().unconfirmedFrom(partition.leaderEpoch()));
     }
 
     /**
-     * The log forgets its transactional producers. The markers of their transactions may be lost, but the objects have recorded the outcomes, and a
-     * restored coordinator does not know their epochs. A restored cluster forgets all producers, because it issues their ids again.
-     *
-     * @param divergence from where the log has records that were never committed, as those of a later epoch in the bucket show
+     * Afterwards the leader's manifest {@linkplain LeaderManifest#isChecked is checked}, unless that has to wait for the ownership or for another
+     * step. Completes with whether that step should follow at once.
      */
-    private CompletableFuture<Void> skipToEnd(Manifest manifest, long generation, long logEnd, OptionalLong divergence) {
-        RemoteSegment last = manifest.segments().isEmpty() ? null : manifest.segments().get(manifest.segments().size() - 1);
-        CompletableFuture<byte[]> snapshot = last == null || last.snapshot().length() == 0 || manifest.writer().generation() != generation
-                ? CompletableFuture.completedFuture(new byte[0])
-                : remote.downloads().download(last, last.snapshotPosition(), last.snapshot().length(), last.snapshot().checksum());
-        return snapshot.thenAcceptAsync(producers -> {
-            long start = divergence.isPresent() ? manifest.logStartOffset() : Math.max(manifest.logStartOffset(), log.logStartOffset());
-            if (divergence.isPresent() && partition.online()) {
-                log.truncateTo(divergence.getAsLong());
+    CompletableFuture<Boolean> confirm() {
+        leader.doubt();
+        if (!ownership.mayUpload()) {
+            return remote.isManifestCurrent() ? CompletableFuture.completedFuture(false) : remote.loadManifest().thenApply(loaded -> false);
+        }
+        long generation = ownership.generation();
+        return load().thenCompose(manifest -> {
+            if (manifest.writer().isLaterThan(new Manifest.Writer(generation, partition.leaderEpoch()))) {
+                return leaveEpochOf(manifest, generation);
             }
-            ReplicaStart end = new ReplicaStart(start, manifest.endOffset(), manifest.epochs().slice(start, manifest.endOffset()),
-                    ByteBuffer.wrap(producers)).withoutTransactionalProducers();
-            if (partition.skipTo(end, divergence.isPresent() ? log.logEndOffset() : logEnd)) {
-                LOG.log(Level.WARNING, "The log of {0} ended at offset {1,number,#}, before its remote records. It continues at their end, offset "
-                        + "{2,number,#}", partition.topicPartition(), logEnd, manifest.endOffset());
-                partition.remoteLogChecked();
-            }
-        }, partition::execute);
+            return partition.log().config().remote().mode() == RemoteLogConfig.Mode.DELETE ? checked(manifest, generation)
+                    : compare(manifest, generation).thenCompose(finding -> confirm(finding, generation));
+        });
+    }
+
+    /** Either this leader has been replaced, and the controller refuses; or the metadata was restored. */
+    private CompletableFuture<Boolean> leaveEpochOf(Manifest manifest, long generation) {
+        CompletableFuture<Boolean> fenced = CompletableFuture.failedFuture(new FencedException(partition, manifest));
+        return manifest.writer().generation() != generation ? fenced : environment.reconciliations()
+                .request(partition, manifest.writer().leaderEpoch() + 1, partition.reconciliation()).thenApply(done -> false)
+                .exceptionallyCompose(error -> fenced);
+    }
+
+    private CompletableFuture<Boolean> confirm(Finding finding, long generation) {
+        if (finding.verdict() instanceof Continues) {
+            return checked(finding.manifest(), generation);
+        }
+        if (!partition.log().config().remote().isEnabled()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        if (finding.verdict() instanceof Prevails prevails) {
+            return !ownership.mayDelete() || !partition.isLeading() ? CompletableFuture.completedFuture(false)
+                    : new Displacement(environment, partition, remote, finding.manifest()).from(prevails.divergence())
+                            .thenCompose(next -> leader.write(next, generation)).thenApply(written -> {
+                                leader.doubt();
+                                return true;
+                            });
+        }
+        return CompletableFuture.supplyAsync(() -> stopServingAt(((Behind) finding.verdict()).logEnd()), partition::execute)
+                .thenCompose(hasStopped -> hasStopped ? makeDue(finding) : CompletableFuture.completedFuture(true));
+    }
+
+    /** On the log's executor, so that no append is in progress. */
+    private boolean stopServingAt(long logEnd) {
+        boolean isUnchanged = partition.online() && partition.log().logEndOffset() == logEnd;
+        if (isUnchanged) {
+            remote.tier().distrust();
+        }
+        return isUnchanged;
+    }
+
+    private CompletableFuture<Boolean> checked(Manifest manifest, long generation) {
+        return (!isUnconfirmed() ? CompletableFuture.<Void>completedFuture(null)
+                : environment.reconciliations().request(partition, partition.leaderEpoch(), Reconciliation.NONE)).thenApply(done -> {
+                    leader.checked(manifest, generation);
+                    return false;
+                });
     }
 }

@@ -14,6 +14,7 @@ final class LeaderManifest {
     private final BucketOwnership ownership;
     private volatile Manifest current;
     private volatile long checkedGeneration;
+    private volatile boolean isOutdated;
 
     LeaderManifest(Partition partition, RemoteLog remote, BucketOwnership ownership) {
         this.partition = partition;
@@ -23,17 +24,23 @@ final class LeaderManifest {
 
     /** Whether {@link #get} is the latest manifest, and continues the leader's log. */
     boolean isChecked() {
-        return current != null && checkedGeneration == ownership.generation();
+        return current != null && !isOutdated && checkedGeneration == ownership.generation();
     }
 
     void checked(Manifest manifest, long generation) {
         checkedGeneration = generation;
+        isOutdated = false;
         set(manifest);
     }
 
     /** Makes the next step read the manifest again. */
     void doubt() {
         current = null;
+    }
+
+    /** Like {@link #doubt}, but a step may be running. Any thread. */
+    void outdate() {
+        isOutdated = true;
     }
 
     private void set(Manifest manifest) {

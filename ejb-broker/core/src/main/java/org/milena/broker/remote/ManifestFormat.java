@@ -23,14 +23,23 @@ final class ManifestFormat {
     private static final int CHECKSUM_LINE_BYTES = CHECKSUM.length() + 9;
     private static final HexFormat HEX = HexFormat.of();
 
-    /** A manifest whose pages are still to be read. Its segments are only the recent ones. */
-    record Head(Manifest manifest, List<Long> pageIds) {
+    /** A manifest whose pages are still to be read. It has only their ids, and only the recent segments. */
+    record Head(Manifest manifest) {
 
-        Manifest with(List<Manifest.Page> pages) {
+        List<Long> pageIds() {
+            return Stream.concat(manifest.pages().stream(), manifest.displaced().stream().map(Manifest.Displaced::page))
+                    .map(Manifest.Page::objectId).toList();
+        }
+
+        /** @param loaded the pages of {@link #pageIds} */
+        Manifest with(List<Manifest.Page> loaded) {
+            Map<Long, Manifest.Page> byId = loaded.stream().collect(Collectors.toMap(Manifest.Page::objectId, page -> page));
+            List<Manifest.Page> pages = manifest.pages().stream().map(page -> byId.get(page.objectId())).toList();
             List<RemoteSegment> all = Stream.concat(pages.stream().flatMap(page -> page.segments().stream()), manifest.segments().stream())
                     .filter(segment -> segment.endOffset() > manifest.logStartOffset()).toList();
-            return new Manifest(manifest.number(), manifest.writer(), manifest.logStartOffset(), manifest.endOffset(), manifest.epochs(), pages, all,
-                    manifest.garbage());
+            return new Manifest(manifest.id(), manifest.writer(), manifest.logStartOffset(), manifest.endOffset(), manifest.epochs(), pages, all,
+                    manifest.garbage(), manifest.displaced().stream()
+                            .map(each -> new Manifest.Displaced(byId.get(each.page().objectId()), each.firstOffset(), each.sinceMs())).toList());
         }
     }
 
@@ -47,6 +56,7 @@ final class ManifestFormat {
         manifest.pages().forEach(page -> line(text, "page", HEX.toHexDigits(page.objectId())));
         manifest.recent().forEach(segment -> line(text, segment));
         manifest.garbage().forEach(garbage -> line(text, "garbage", garbage.name(), garbage.dueMs()));
+        manifest.displaced().forEach(each -> line(text, "displaced", HEX.toHexDigits(each.page().objectId()), each.firstOffset(), each.sinceMs()));
         return seal(text);
     }
 
@@ -79,10 +89,18 @@ final class ManifestFormat {
         String[] writer = lines.get("writer").get(0);
         String[] offsets = lines.get("offsets").get(0);
         EpochHistory epochs = new EpochHistory(all(lines, "epoch", line -> new EpochHistory.Entry(parseInt(line[1]), parseLong(line[2]))));
-        Manifest manifest = new Manifest(number, new Manifest.Writer(parseLong(writer[1]), parseInt(writer[2])), parseLong(offsets[1]),
-                parseLong(offsets[2]), epochs, List.of(), all(lines, "segment", ManifestFormat::segment),
-                all(lines, "garbage", line -> new Manifest.Garbage(line[1], parseLong(line[2]))));
-        return new Head(manifest, all(lines, "page", line -> HexFormat.fromHexDigitsToLong(line[1])));
+        return new Head(new Manifest(idOf(number, bytes), new Manifest.Writer(parseLong(writer[1]), parseInt(writer[2])), parseLong(offsets[1]),
+                parseLong(offsets[2]), epochs, all(lines, "page", ManifestFormat::unreadPage), all(lines, "segment", ManifestFormat::segment),
+                all(lines, "garbage", line -> new Manifest.Garbage(line[1], parseLong(line[2]))),
+                all(lines, "displaced", line -> new Manifest.Displaced(unreadPage(line), parseLong(line[2]), parseLong(line[3])))));
+    }
+
+    static Manifest.Id idOf(long number, byte[] bytes) {
+        return new Manifest.Id(number, Checksums.of(bytes));
+    }
+
+    private static Manifest.Page unreadPage(String[] line) {
+        return new Manifest.Page(HexFormat.fromHexDigitsToLong(line[1]), List.of());
     }
 
     static Manifest.Page decodePage(String key, long objectId, byte[] bytes) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.objects.ObjectContent;
 import org.milena.broker.objects.ObjectMissingException;
@@ -40,7 +40,7 @@ final class ManifestStore {
     private final ObjectStore store;
     private final String partition;
     private final String manifests;
-    private final AtomicReference<Manifest> known = new AtomicReference<>();
+    private volatile Manifest known;
 
     /** @param partition the prefix of the partition's keys */
     ManifestStore(RemoteEnvironment environment, String partition) {
@@ -56,11 +56,19 @@ final class ManifestStore {
 
     /** The latest manifest that this broker has read or written; null before the first. */
     Manifest known() {
-        return known.get();
+        return known;
     }
 
-    private Manifest remember(Manifest manifest) {
-        return known.accumulateAndGet(manifest, (before, next) -> before == null || next.number() > before.number() ? next : before);
+    /**
+     * The bucket decides, even if it has lost manifests. Only a call that has overlapped with another one may be outdated.
+     *
+     * @param before what was known when the call began
+     */
+    private synchronized Manifest remember(Manifest manifest, Manifest before) {
+        if (known == before || manifest.number() > known.number()) {
+            known = manifest;
+        }
+        return known;
     }
 
     /** Finds the latest manifest. */
@@ -69,18 +77,17 @@ final class ManifestStore {
     }
 
     private CompletableFuture<Manifest> load(int attempts) {
-        Manifest before = Objects.requireNonNullElse(known(), Manifest.NONE);
-        return numbers().thenApply(BucketLayout::highest).thenCompose(number -> {
-            if (number < before.number()) {
-                throw DamagedObjectException.of(manifests + before.number(), "has disappeared");
-            }
-            return number == before.number() ? CompletableFuture.completedFuture(before) : read(number, before);
-        }).thenApply(this::remember).exceptionallyCompose(error -> {
-            if (!(Errors.maybeUnwrapException(error) instanceof ObjectMissingException missing)) {
-                return CompletableFuture.failedFuture(error);
-            }
-            return attempts > 1 ? load(attempts - 1) : CompletableFuture.failedFuture(new DamagedObjectException(missing.getMessage()));
-        });
+        Manifest before = known;
+        return numbers().thenApply(BucketLayout::highest).thenCompose(number -> number == 0 ? CompletableFuture.completedFuture(Manifest.NONE)
+                : read(number, Objects.requireNonNullElse(before, Manifest.NONE))).thenApply(manifest -> {
+                    environment.manifestLoaded();
+                    return remember(manifest, before);
+                }).exceptionallyCompose(error -> {
+                    if (!(Errors.maybeUnwrapException(error) instanceof ObjectMissingException missing)) {
+                        return CompletableFuture.failedFuture(error);
+                    }
+                    return attempts > 1 ? load(attempts - 1) : CompletableFuture.failedFuture(new DamagedObjectException(missing.getMessage()));
+                });
     }
 
     private CompletableFuture<List<Long>> numbers() {
@@ -88,8 +95,12 @@ final class ManifestStore {
     }
 
     private CompletableFuture<Manifest> read(long number, Manifest before) {
-        Map<Long, Manifest.Page> knownPages = before.pages().stream().collect(Collectors.toMap(Manifest.Page::objectId, page -> page));
         return store.read(manifests + number).thenCompose(bytes -> {
+            if (ManifestFormat.idOf(number, bytes).equals(before.id())) {
+                return CompletableFuture.completedFuture(before);
+            }
+            Map<Long, Manifest.Page> knownPages = Stream.concat(before.pages().stream(), before.displaced().stream().map(Manifest.Displaced::page))
+                    .collect(Collectors.toMap(Manifest.Page::objectId, page -> page));
             ManifestFormat.Head head = ManifestFormat.decode(manifests + number, partition, number, bytes);
             List<CompletableFuture<Manifest.Page>> pages = head.pageIds().stream()
                     .map(id -> knownPages.containsKey(id) ? CompletableFuture.completedFuture(knownPages.get(id)) : readPage(id)).toList();
@@ -106,24 +117,42 @@ final class ManifestStore {
     /**
      * Writes a changed manifest under the next number. After a failure other than {@link ConflictException}, it may have been written or not.
      *
-     * @param changed still has the number of the manifest that it is based on
+     * @param changed still has the id of the manifest that it is based on
      */
     CompletableFuture<Manifest> write(Manifest changed, Manifest.Writer writer) {
-        return environment.manifestSlots().run(() -> paged(changed).thenApply(paged -> paged.successor(writer)).thenCompose(this::create));
+        return environment.manifestSlots().run(() -> verifyBase(changed.id()).thenCompose(verified -> paged(changed))
+                .thenCompose(paged -> create(paged.as(new Manifest.Id(paged.number() + 1, 0), writer))));
+    }
+
+    /** The next number is also free if the bucket has lost the manifests, or has others by now. */
+    private CompletableFuture<Void> verifyBase(Manifest.Id base) {
+        return base.number() == 0 ? CompletableFuture.completedFuture(null)
+                : ObjectReads.unlessMissing(store.read(manifests + base.number())).thenAccept(bytes -> {
+                    if (bytes.filter(stored -> ManifestFormat.idOf(base.number(), stored).equals(base)).isEmpty()) {
+                        throw new ConflictException("Manifest " + manifests + base.number() + " is no longer the one that this leader has read");
+                    }
+                });
     }
 
     private CompletableFuture<Manifest> paged(Manifest manifest) {
         if (manifest.recent().size() <= MAX_RECENT) {
             return CompletableFuture.completedFuture(manifest);
         }
-        Manifest.Page page = new Manifest.Page(environment.randomId(), List.copyOf(manifest.recent().subList(0, MAX_RECENT / 2)));
-        return store.create(key(page.name()), ObjectContent.of(ManifestFormat.encode(page))).thenApply(created -> manifest.with(page));
+        return writePage(manifest.recent().subList(0, MAX_RECENT / 2)).thenApply(manifest::with);
+    }
+
+    /** If the key is taken, an earlier attempt of the same call should have created the object. */
+    CompletableFuture<Manifest.Page> writePage(List<RemoteSegment> segments) {
+        Manifest.Page page = new Manifest.Page(environment.randomId(), List.copyOf(segments));
+        return store.create(key(page.name()), ObjectContent.of(ManifestFormat.encode(page)))
+                .thenCompose(created -> created ? CompletableFuture.completedFuture(page) : readPage(page.objectId()));
     }
 
     /** A number may be free because its manifest has been deleted long ago. So a manifest counts only if there is no higher one. */
     private CompletableFuture<Manifest> create(Manifest next) {
         String key = manifests + next.number();
         byte[] bytes = ManifestFormat.encode(partition, next);
+        Manifest before = known;
         return store.create(key, ObjectContent.of(bytes))
                 .thenCompose(created -> created ? CompletableFuture.completedFuture(true)
                         : store.read(key).thenApply(stored -> Arrays.equals(stored, bytes)))
@@ -134,9 +163,10 @@ final class ManifestStore {
                                 : new ObjectStoreException("The bucket does not list " + key + " after creating it. Tiered storage needs a store "
                                         + "whose listings are consistent");
                     }
-                    remember(next);
+                    Manifest written = next.as(ManifestFormat.idOf(next.number(), bytes), next.writer());
+                    remember(written, before);
                     deleteOld(numbers, next.number());
-                    return next;
+                    return written;
                 });
     }
 

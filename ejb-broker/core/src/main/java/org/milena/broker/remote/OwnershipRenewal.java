@@ -3,19 +3,12 @@ package org.milena.broker.remote;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.BucketOwner;
-import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.objects.ObjectContent;
 import org.milena.broker.objects.ObjectStore;
-import org.milena.broker.objects.ObjectStoreException;
 
 /**
  * The controller's proof that no other cluster uses the bucket. A cluster that was cloned from a backup has the same id and the same bucket. So in
@@ -36,18 +29,19 @@ final class OwnershipRenewal {
     private final RemoteEnvironment environment;
     private final ControllerMetadata metadata;
     private final ObjectStore store;
+    private final StoreProbe probe;
     private final String owners;
     /** The highest number in the bucket, and since when it has been that. */
     private volatile long watched = -1;
     private volatile long watchedSinceMs;
     /** The token of the last object that this process has tried to create. */
     private volatile String ownToken = "";
-    private volatile boolean isStoreVerified;
 
     OwnershipRenewal(RemoteEnvironment environment, ControllerMetadata metadata) {
         this.environment = environment;
         this.metadata = metadata;
         this.store = environment.store();
+        this.probe = new StoreProbe(environment);
         this.owners = environment.layout().owners();
     }
 
@@ -92,27 +86,7 @@ final class OwnershipRenewal {
         LOG.log(Level.WARNING, "Claiming the bucket of tiered storage, as {0}={1,number,#} requests", RemoteStorageKeys.CLAIM, claim);
         // The claim takes over the other cluster's object, so that a failure of the following steps is no different from that of any renewal.
         long next = Math.max(highest, state.generation()) + 1;
-        return leaveUsedEpochs().thenCompose(done -> renew(state, new BucketOwner(highest, token, next, "", -1, claim), highest + 1));
-    }
-
-    /**
-     * The other cluster may have uploaded records of later leader epochs than this one has reached. A log that continues at their end must not write
-     * in a lower epoch: followers would reject its records, and consumers would ignore its metadata as outdated.
-     */
-    private CompletableFuture<Void> leaveUsedEpochs() {
-        Map<TopicIdPartition, Integer> used = new ConcurrentHashMap<>();
-        List<CompletableFuture<Void>> loads = new ArrayList<>();
-        for (TopicImage topic : environment.image().topicsById().values()) {
-            for (int index = 0; RemoteLogManager.enablesTiering(topic) && index < topic.partitions().size(); index++) {
-                TopicIdPartition partition = new TopicIdPartition(topic.id(), index, topic.name());
-                loads.add(new ManifestStore(environment, environment.layout().partition(topic.id(), index)).load()
-                        .thenAccept(manifest -> used.put(partition, manifest.epochs().latestEpoch()))
-                        // A damaged manifest has an alert of its own, and must not keep the other partitions from being claimed.
-                        .exceptionallyCompose(error -> Errors.maybeUnwrapException(error) instanceof DamagedObjectException
-                                ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(error)));
-            }
-        }
-        return CompletableFuture.allOf(loads.toArray(CompletableFuture<?>[]::new)).thenCompose(loaded -> metadata.raiseLeaderEpochs(used));
+        return renew(state, new BucketOwner(highest, token, next, "", -1, claim), highest + 1);
     }
 
     /** @param base the state to store with the token. A token that is pending is used again, because its object may yet appear */
@@ -122,11 +96,10 @@ final class OwnershipRenewal {
         long generation = Math.max(1, base.generation());
         BucketOwner pending = new BucketOwner(base.number(), base.token(), generation, token, -1, base.claimed());
         // Storing a new number lets the brokers upload, so the store has to be verified before that.
-        CompletableFuture<Void> fit = base.number() > state.number() ? verifyStore(base.number(), base.token())
-                : CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> fit = base.number() > state.number() ? probe.verify() : CompletableFuture.completedFuture(null);
         return fit.thenCompose(done -> metadata.replace(state, pending)).thenCompose(stored -> create(number, token)).thenCompose(isOwn -> !isOwn
                 ? CompletableFuture.completedFuture(null) // The next round finds out whose it is.
-                : verifyStore(number, token).thenCompose(verified -> numbers()).thenCompose(numbers -> record(pending, number, numbers)));
+                : probe.verify().thenCompose(verified -> numbers()).thenCompose(numbers -> record(pending, number, numbers)));
     }
 
     private CompletableFuture<Boolean> create(long number, String token) {
@@ -137,17 +110,6 @@ final class OwnershipRenewal {
 
     private static ObjectContent content(String token) {
         return ObjectContent.of(token.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** All fencing depends on this one operation, and some stores ignore its condition. */
-    private CompletableFuture<Void> verifyStore(long number, String token) {
-        return isStoreVerified ? CompletableFuture.completedFuture(null) : store.create(owners + number, content(token)).thenAccept(created -> {
-            if (created) {
-                throw new ObjectStoreException("The object store has replaced an existing object although it was told not to (If-None-Match). "
-                        + "Tiered storage needs a store with conditional writes");
-            }
-            isStoreVerified = true;
-        });
     }
 
     /** The number may have been free because another cluster's object was deleted again, so it counts only if there is no higher one. */

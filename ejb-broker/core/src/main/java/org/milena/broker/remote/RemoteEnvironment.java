@@ -1,15 +1,24 @@
 package org.milena.broker.remote;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.time.BrokerClock;
+import org.milena.broker.time.Scheduler;
 
 /** What all remote logs of a broker share. */
 final class RemoteEnvironment {
+
+    /** May block on a log's disk before it returns. */
+    interface DiskWork<T> {
+        CompletableFuture<T> run() throws IOException;
+    }
 
     /** Leaves some of the store's threads for small calls to the renewal of the ownership, however many partitions have just got a leader. */
     private static final int MANIFEST_CALLS = 6;
@@ -21,6 +30,7 @@ final class RemoteEnvironment {
     private final TransferPace uploadPace;
     private final TransferPace downloadPace;
     private final SecureRandom random = new SecureRandom();
+    private volatile long lastManifestLoadMs = Long.MIN_VALUE;
     private volatile boolean closed;
 
     RemoteEnvironment(RemoteLogManager.Parts parts) {
@@ -53,9 +63,36 @@ final class RemoteEnvironment {
         return parts.disk();
     }
 
+    <T> CompletableFuture<T> onDisk(DiskWork<T> work) {
+        return CompletableFuture.completedFuture(work).thenComposeAsync(each -> {
+            try {
+                return each.run();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }, disk());
+    }
+
     /** For work that does not block. */
-    Executor scheduler() {
+    Scheduler scheduler() {
         return parts.scheduler();
+    }
+
+    ReconciliationRequests reconciliations() {
+        return parts.reconciliations();
+    }
+
+    /** Whether {@code remote.log.storage.system.enable} is set. */
+    boolean isEnabled() {
+        return !(parts.store() instanceof DisabledStore);
+    }
+
+    void manifestLoaded() {
+        lastManifestLoadMs = clock().monotonicMillis();
+    }
+
+    long lastManifestLoadMs() {
+        return lastManifestLoadMs;
     }
 
     BucketLayout layout() {

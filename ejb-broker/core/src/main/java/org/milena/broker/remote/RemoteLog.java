@@ -29,6 +29,7 @@ final class RemoteLog implements RemoteHistory {
     private final RemoteCounters counters;
     private final ManifestStore manifests;
     private final Downloads downloads;
+    private final ObjectReads objects;
     private final ReadAhead readAhead;
     private final RemoteReader reader;
     private final AtomicReference<RetentionPermit> permit = new AtomicReference<>();
@@ -36,6 +37,8 @@ final class RemoteLog implements RemoteHistory {
     /** The number of times that this broker's role has changed, and that number when the manifest was last read. */
     private final AtomicLong role = new AtomicLong();
     private volatile long roleOfManifest = -1;
+    /** Since when a leader of this log has waited for the bucket, across its epochs; null if none does. */
+    private volatile Long waitingSinceMs;
 
     RemoteLog(RemoteEnvironment environment, RemoteChunks cache, IndexCache indexes, LongSupplier readAheadBudget, RemoteCounters counters,
               PartitionLog log, RemoteTier tier) {
@@ -45,6 +48,7 @@ final class RemoteLog implements RemoteHistory {
         this.counters = counters;
         manifests = new ManifestStore(environment, environment.layout().partition(log.topicId(), log.topicPartition().partition()));
         downloads = new Downloads(environment, cache, indexes, manifests, counters, log, tier);
+        objects = new ObjectReads(environment, manifests, downloads);
         readAhead = new ReadAhead(readAheadBudget, environment.clock());
         reader = new RemoteReader(downloads, readAhead, counters, this::adoptExpiry);
     }
@@ -80,6 +84,32 @@ final class RemoteLog implements RemoteHistory {
         return downloads;
     }
 
+    ObjectReads objects() {
+        return objects;
+    }
+
+    /** The first call begins the wait. */
+    long waitingSinceMs() {
+        Long since = waitingSinceMs;
+        if (since == null) {
+            since = environment.clock().monotonicMillis();
+            waitingSinceMs = since;
+        }
+        return since;
+    }
+
+    void notWaiting() {
+        waitingSinceMs = null;
+    }
+
+    /** The batches of displaced records from this offset on, at least one; null after the last. */
+    CompletableFuture<RemoteRead> readDisplaced(Manifest.Displaced displaced, long offset, int maxBytes) {
+        long from = Math.max(offset, displaced.firstOffset());
+        RemoteSegment segment = displaced.page().segments().stream().filter(each -> each.endOffset() > from).findFirst().orElse(null);
+        return segment == null ? CompletableFuture.completedFuture(null) : objects.read(segment, from, maxBytes)
+                .thenCompose(read -> read != null ? CompletableFuture.completedFuture(read) : readDisplaced(displaced, segment.endOffset(), maxBytes));
+    }
+
     int activeReaders() {
         return readAhead.activeReaders();
     }
@@ -109,6 +139,11 @@ final class RemoteLog implements RemoteHistory {
 
     boolean hasRetentionPermit() {
         return permit.get() != null;
+    }
+
+    /** Returns null if there is none. */
+    RetentionPermit retentionPermit() {
+        return permit.get();
     }
 
     /** Returns null if there is none. A permit is good for one deletion. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,16 +13,18 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.errors.ResourceNotFoundException;
 import org.milena.broker.cache.RemoteChunks;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemoteLogConfig;
+import org.milena.broker.log.RemoteRead;
 import org.milena.broker.log.RemoteTier;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.objects.ObjectStore;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
@@ -43,7 +46,8 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
      * @param disk      may block on any log directory
      */
     public record Parts(Supplier<BrokerConfig> config, MetadataCache metadata, LogManager logs, ReplicaManager replicas, ObjectStore store,
-                        Supplier<RemoteChunks> cache, Scheduler scheduler, Executor disk, BrokerClock clock) {
+                        Supplier<RemoteChunks> cache, Scheduler scheduler, Executor disk, BrokerClock clock,
+                        ReconciliationRequests reconciliations) {
     }
 
     private static final long MAX_TICK_MS = 1_000;
@@ -56,6 +60,8 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
     private final DeletedTopicCleanup cleanup;
     private final PeriodicRound renewals;
     private final PeriodicRound cleanups;
+    private final UntieredHistories untiered;
+    private final PeriodicRound searches;
     private final IndexCache indexes = new IndexCache();
     private final ProblemLog problemLog = new ProblemLog();
     private final Map<TopicPartition, RemoteReplica> replicas = new ConcurrentHashMap<>();
@@ -68,12 +74,14 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
     public RemoteLogManager(Parts parts, ControllerMetadata controller) {
         this.parts = parts;
         this.controller = controller;
-        isEnabled = !(parts.store() instanceof DisabledStore);
         environment = new RemoteEnvironment(parts);
+        isEnabled = environment.isEnabled();
         ownership = new BucketOwnership(environment);
         cleanup = new DeletedTopicCleanup(environment, controller, ownership, total);
         renewals = new PeriodicRound(environment, new OwnershipRenewal(environment, controller)::run);
         cleanups = new PeriodicRound(environment, cleanup::run);
+        untiered = new UntieredHistories(environment);
+        searches = new PeriodicRound(environment, untiered::run);
     }
 
     /** The first call starts the manager if it is needed. Later ones let it notice new leaders and renewals without delay. */
@@ -92,13 +100,8 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
     }
 
     private boolean isNeeded(MetadataImage before, MetadataImage after) {
-        return after.topicsById().values().stream().anyMatch(RemoteLogManager::enablesTiering)
+        return after.topicsById().values().stream().anyMatch(topic -> Reconciliation.appliesTo(topic.configs()))
                 || before.topicsById().isEmpty() && parts.logs().logs().stream().anyMatch(this::isTiered);
-    }
-
-    static boolean enablesTiering(TopicImage topic) {
-        String value = topic.configs().get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG);
-        return value != null && Boolean.parseBoolean(value.trim());
     }
 
     private boolean isTiered(PartitionLog log) {
@@ -124,13 +127,15 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
             boolean isController = controller.isController().getAsBoolean();
             if (!isController) {
                 cleanup.resigned();
+                untiered.resigned();
             }
             ownership.tick();
             renewals.tick(isController);
             cleanups.tick(isController);
+            searches.tick(isController);
         }
         findReplicas();
-        Map<TopicPartition, RemoteProblem> problems = new LinkedHashMap<>();
+        Map<TopicPartition, RemoteProblem> problems = new LinkedHashMap<>(untiered.problems());
         int readers = 0;
         for (Map.Entry<TopicPartition, RemoteReplica> replica : replicas.entrySet()) {
             replica.getValue().tick();
@@ -165,6 +170,32 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
         });
     }
 
+    // ---- displaced records
+
+    /**
+     * Reads displaced records of a partition that this broker leads: whole batches from this offset on, at least one and at most a chunk.
+     *
+     * @return completes with null after the last. Fails with {@link NotLeaderOrFollowerException}, with {@link ResourceNotFoundException} for an
+     *         unknown id, or with the failure of the bucket
+     */
+    public CompletableFuture<RemoteRead> readDisplaced(TopicPartition partition, long id, long offset, int maxBytes) {
+        return CompletableFuture.completedFuture(partition).thenCompose(name -> replica(name).readDisplaced(id, offset, maxBytes));
+    }
+
+    /**
+     * Gives up displaced records of a partition that this broker leads. Their objects are deleted after {@code milena.remote.delete.delay.ms}.
+     *
+     * @return completes when the manifest no longer has them. Fails as {@link #readDisplaced} does, also while this broker may not change the bucket
+     */
+    public CompletableFuture<Void> discardDisplaced(TopicPartition partition, long id) {
+        return CompletableFuture.completedFuture(partition).thenComposeAsync(name -> replica(name).discardDisplaced(id), parts.scheduler());
+    }
+
+    private RemoteReplica replica(TopicPartition partition) {
+        return Optional.ofNullable(replicas.get(partition))
+                .orElseThrow(() -> new NotLeaderOrFollowerException("This broker has no tiered replica of " + partition));
+    }
+
     // ---- monitoring
 
     /** Whether {@code remote.log.storage.system.enable} is set. */
@@ -181,9 +212,9 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
         return Stream.of(renewals.problem(), ownership.problem(), cleanups.problem()).filter(Objects::nonNull).findFirst();
     }
 
-    /** The problem of each replica that has one. Cheaper than {@link #statuses}. */
+    /** The problem of each replica that has one, and on the controller those of untiered partitions. Cheaper than {@link #statuses}. */
     public Map<TopicPartition, RemoteProblem> partitionProblems() {
-        Map<TopicPartition, RemoteProblem> problems = new LinkedHashMap<>();
+        Map<TopicPartition, RemoteProblem> problems = new LinkedHashMap<>(untiered.problems());
         replicas.forEach((name, replica) -> Optional.ofNullable(replica.problem()).ifPresent(problem -> problems.put(name, problem)));
         return problems;
     }

@@ -1,5 +1,6 @@
 package org.milena.broker.remote;
 
+import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -10,8 +11,9 @@ import org.apache.kafka.common.TopicPartition;
  * @param lagSegments     closed segments that are not uploaded yet; 0 unless the topic uploads
  * @param garbageObjects  expired objects that are still to be deleted
  * @param remoteOnlyBytes of the remote segments that end below the local start offset
+ * @param displaced       empty unless this broker leads
  * @param problem         null if there is none
  */
 public record RemoteLogStatus(TopicPartition partition, boolean isLeader, boolean isKnown, long remoteBytes, int remoteSegments, long lagBytes,
-                              int lagSegments, int garbageObjects, long remoteOnlyBytes, RemoteProblem problem) {
+                              int lagSegments, int garbageObjects, long remoteOnlyBytes, List<DisplacedRecords> displaced, RemoteProblem problem) {
 }

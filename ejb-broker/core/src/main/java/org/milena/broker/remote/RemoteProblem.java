@@ -26,7 +26,11 @@ public record RemoteProblem(Kind kind, String message, long sinceMs) {
         /** An open transaction keeps a segment from being uploaded. */
         TRANSACTION,
         /** A local segment cannot be read or deleted. */
-        LOG
+        LOG,
+        /** A leader's records have taken the offsets of remote ones, which wait for an operator. */
+        DISPLACED,
+        /** The bucket has records of a topic that is not tiered. */
+        UNTIERED
     }
 
     /** @param before the problem of the previous attempt, or null. If it is of the same kind, the new one continues it */
@@ -39,7 +43,8 @@ public record RemoteProblem(Kind kind, String message, long sinceMs) {
         cause = cause instanceof UncheckedIOException ? cause.getCause() : cause;
         Kind kind = cause instanceof DamagedObjectException ? Kind.DAMAGE
                 : cause instanceof ManifestStore.ConflictException || cause instanceof HistoryCheck.FencedException ? Kind.OWNERSHIP
-                : cause instanceof ObjectStoreException || cause instanceof RemoteReadException ? Kind.BUCKET : Kind.LOG;
+                : cause instanceof ObjectStoreException || cause instanceof RemoteReadException
+                        || cause instanceof ReconciliationRequests.RefusedException ? Kind.BUCKET : Kind.LOG;
         boolean isExpected = kind != Kind.LOG || cause instanceof IOException || cause instanceof ApiException;
         return of(kind, isExpected && cause.getMessage() != null ? cause.getMessage() : cause.toString(), before, nowMs);
     }

@@ -89,7 +89,7 @@ final class RemoteReader {
     }
 
     /** Returns null if no batch lies in the range. */
-    private static RemoteRead select(MemoryRecords blocks, SegmentIndex index, long from, long end, int maxBytes, boolean minOneBatch) {
+    static RemoteRead select(MemoryRecords blocks, SegmentIndex index, long from, long end, int maxBytes, boolean minOneBatch) {
         int start = 0;
         int length = 0;
         long startOffset = -1;

@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,10 @@ import org.milena.broker.replication.Partition;
  * {@code milena.remote.delete.delay.ms}. It also finds the objects that failed uploads have left. Used by one step at a time.
  */
 final class RemoteRetention {
+
+    private interface Expiry {
+        long firstRetained(long nowMs, long bound) throws IOException;
+    }
 
     private static final Logger LOG = System.getLogger(RemoteRetention.class.getName());
 
@@ -66,25 +71,57 @@ final class RemoteRetention {
         }
         remote.tier().advanceLogStart(manifest.logStartOffset()); // which an earlier leader has recorded
         LogConfig config = log.config();
+        if (config.remote().mode() == RemoteLogConfig.Mode.DELETE && manifest.liveNames().findAny().isPresent()) {
+            return leader.write(manifest.emptyAt(log.localStartOffset(), dueMs()).discarding(all -> true, dueMs())).thenRun(() -> LOG.log(Level.INFO,
+                    "The remote records of {0} are deleted, because tiered storage was disabled for its topic", partition.topicPartition()));
+        }
         if (manifest.segments().isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        if (config.remote().mode() == RemoteLogConfig.Mode.DELETE) {
-            return leader.write(manifest.emptyAt(log.localStartOffset(), dueMs())).thenRun(() -> LOG.log(Level.INFO,
-                    "The remote records of {0} are deleted, because tiered storage was disabled for its topic", partition.topicPartition()));
-        }
-        long nowMs = environment.clock().millis();
         long oldStart = log.logStartOffset();
-        long start = firstRetained(manifest, config, nowMs, remote.tier().stableOffset());
-        if (start > oldStart && !config.retentionGroups().isEmpty()) {
-            boolean isValid = permit != null && permit.config().equals(config) && Math.abs(nowMs - permit.nowMs()) <= PERMIT_MS;
-            if (!isValid) {
-                remote.tier().requestRetentionPermit();
-            }
-            start = isValid ? firstRetained(manifest, config, permit.nowMs(), Math.min(start, permit.upperBound())) : oldStart;
-        }
+        long start = permittedStart(config, permit, (nowMs, bound) -> firstRetained(manifest, config, nowMs, bound));
         return start <= manifest.logStartOffset() || !config.equals(log.config()) ? CompletableFuture.completedFuture(null)
                 : raiseStart(manifest, oldStart, start, config);
+    }
+
+    /**
+     * Lets local segments expire that are not uploaded, and with them all remote records. The manifest follows later, as after DeleteRecords. Blocks
+     * on the disk, and returns whether the log start offset has moved.
+     */
+    boolean expireWithoutBucket() throws IOException {
+        LogConfig config = log.config();
+        if (!partition.isLeading() || config.held() || ownership.hasOtherOwner()) {
+            return false;
+        }
+        Manifest known = Objects.requireNonNullElse(remote.manifests().known(), Manifest.NONE);
+        long oldStart = log.logStartOffset();
+        long newestRemoteMs = known.overlapping(oldStart, log.localStartOffset()).stream().mapToLong(RemoteSegment::retentionTimestamp).max().orElse(0);
+        long start = permittedStart(config, remote.retentionPermit(),
+                (nowMs, bound) -> remote.tier().expiredEnd(config, nowMs, bound, nowMs - newestRemoteMs > config.retentionMs()));
+        if (start <= oldStart || !config.equals(log.config())) {
+            return false;
+        }
+        remote.tier().advanceLogStart(start);
+        partition.wakeWaiters();
+        LOG.log(Level.WARNING, "Segments of {0} have expired while they could not be uploaded (retention.ms={1,number,#}, retention.bytes="
+                + "{2,number,#}). The log start offset moved from {3,number,#} to {4,number,#}", partition.topicPartition(), config.retentionMs(),
+                config.retentionBytes(), oldStart, start);
+        return true;
+    }
+
+    /** Holds the retention back for the groups of {@code milena.retention.groups}. */
+    private long permittedStart(LogConfig config, RetentionPermit permit, Expiry expiry) throws IOException {
+        long nowMs = environment.clock().millis();
+        long oldStart = log.logStartOffset();
+        long start = expiry.firstRetained(nowMs, remote.tier().stableOffset());
+        if (start <= oldStart || config.retentionGroups().isEmpty()) {
+            return start;
+        }
+        if (permit != null && permit.config().equals(config) && Math.abs(nowMs - permit.nowMs()) <= PERMIT_MS) {
+            return expiry.firstRetained(permit.nowMs(), Math.min(start, permit.upperBound()));
+        }
+        remote.tier().requestRetentionPermit();
+        return oldStart;
     }
 
     /** The log start offset that retention allows. Each offset counts once, and only an uploaded segment expires. */
@@ -135,7 +172,7 @@ final class RemoteRetention {
             return environment.clock().monotonicMillis() >= nextSweepMs ? sweep(manifest) : CompletableFuture.completedFuture(false);
         }
         return remote.loadManifest().thenCompose(latest -> {
-            if (latest.number() != manifest.number() || !mayDelete()) {
+            if (!latest.id().equals(manifest.id()) || !mayDelete()) {
                 leader.doubt();
                 return CompletableFuture.completedFuture(false);
             }
@@ -157,8 +194,9 @@ final class RemoteRetention {
                     .collect(Collectors.toSet());
             List<String> orphans = keys.stream().map(key -> key.substring(prefix.length())).filter(OWN_OBJECT.asMatchPredicate())
                     .filter(name -> !known.contains(name)).sorted().toList();
-            // Objects beyond the manifest's end may be all that is left of records whose manifest was lost.
-            boolean isIntact = manifest.endOffset() >= log.localStartOffset() || !remote.tier().hasRemoteOnlyRecords();
+            // An orphan may be all that is left of records whose manifest or object was lost.
+            boolean isIntact = (manifest.endOffset() >= log.localStartOffset() || !remote.tier().hasRemoteOnlyRecords())
+                    && manifest.segments().stream().map(segment -> prefix + segment.name()).allMatch(Set.copyOf(keys)::contains);
             return orphans.isEmpty() || !isIntact ? CompletableFuture.completedFuture(null) : leader.write(manifest.withGarbage(orphans, dueMs()));
         }).thenApply(done -> {
             nextSweepMs = environment.clock().monotonicMillis() + SWEEP_INTERVAL_MS;

@@ -48,12 +48,16 @@ public final class FollowedPartition implements ReadableReplica {
 
     private final Uuid topicId;
     private final PartitionLog log;
+    /** Null for a log that is not on a disk. */
+    private final RemoteTier tier;
     private final int leader;
     private final int leaderEpoch;
     /** Decides whether this log can be continued with records that the leader has compacted. */
     private final CompactedCopy compactedCopy;
     /** Whether a reassignment is adding this replica, and it was not yet in the ISR when this instance was created. */
     private final boolean isBeingAdded;
+    /** Whether this replica was in the ISR or eligible when this instance was created. */
+    private final boolean isElectable;
     private final Waiters waiters = new Waiters();
     /** Null until a consumer has read from this replica. */
     private volatile TopicCounters counters;
@@ -68,10 +72,12 @@ public final class FollowedPartition implements ReadableReplica {
     FollowedPartition(Uuid topicId, PartitionLog log, PartitionImage state, int self) {
         this.topicId = topicId;
         this.log = log;
+        this.tier = RemoteTier.of(log).orElse(null);
         this.leader = state.leader();
         this.leaderEpoch = state.leaderEpoch();
         this.compactedCopy = new CompactedCopy(log, leader);
         this.isBeingAdded = state.reassignment().adding().contains(self) && !state.isr().contains(self);
+        this.isElectable = state.isr().contains(self) || state.eligible().contains(self);
         this.highWatermark = log.lastHighWatermark();
         log.boundBy(this::highWatermark); // Tells the log up to which offset its records are committed.
     }
@@ -224,6 +230,19 @@ public final class FollowedPartition implements ReadableReplica {
         if (isBeingAdded) {
             compactedCopy.added();
         }
+        stepBackIntoOpenTransaction();
+    }
+
+    /**
+     * A leader that has skipped to the end of the remote records has no markers for the transactions that are open there. So a replica with such a
+     * transaction must not continue at exactly that offset. It fetches its last batch again, and skips too if the leader no longer has it.
+     */
+    private void stepBackIntoOpenTransaction() {
+        if (!isElectable && log.config().remote().isEnabled() && log.latestEpoch().orElse(leaderEpoch) < leaderEpoch
+                && log.activeProducers().stream().anyMatch(producer -> producer.currentTxnStartOffset() >= 0)) {
+            log.truncateTo(log.logEndOffset() - 1);
+            highWatermark = Math.min(highWatermark, log.logEndOffset());
+        }
     }
 
     /** Called when a new leader epoch begins or the partition is removed. Later fetch responses are ignored. */
@@ -277,6 +296,9 @@ public final class FollowedPartition implements ReadableReplica {
         }
         if (log.logEndOffset() >= response.highWatermark()) {
             compactedCopy.caughtUp();
+            if (tier != null) { // A leader serves its followers only after it has looked at the bucket.
+                tier.trustFrom(leaderEpoch);
+            }
         }
         highWatermark = Math.max(highWatermark, response.highWatermark());
         if (highWatermark() > oldHighWatermark) {
@@ -343,12 +365,13 @@ public final class FollowedPartition implements ReadableReplica {
             log.restartAt(endOffset);
         } else {
             log.truncateTo(endOffset);
+            stepBackIntoOpenTransaction();
         }
     }
 
     /** Handles OFFSET_MOVED_TO_TIERED_STORAGE: the log continues where the leader's local records, or those that are not uploaded yet, begin. */
     void handleMovedToTieredStorage(Position requested, ReplicaStart start) {
-        if (!ended && RemoteTier.of(log).orElseThrow().skipTo(start, requested.offset())) {
+        if (!ended && tier.skipTo(start, requested.offset())) {
             highWatermark = Math.max(highWatermark, start.offset());
             LOG.log(Level.INFO, "Replica {0} continues at offset {1,number,#}, because the records from offset {2,number,#} up to there are in "
                     + "remote storage", topicPartition(), start.offset(), start.logStartOffset());

@@ -14,11 +14,11 @@ import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemoteTier;
-import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.log.validate.CheckedBatch;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.Reconciliation;
 
 /**
  * A partition that this broker leads, for the duration of one leader epoch. It admits appends to the log and holds the fetches that wait for new
@@ -53,6 +53,8 @@ public final class Partition implements ReadableReplica {
     private final TopicPartition topicPartition;
     private final Uuid topicId;
     private final PartitionLog log;
+    /** Null for a log that is not on a disk. */
+    private final RemoteTier tier;
     private final int leaderEpoch;
     private final AppendGate gate;
     private final TopicCounters counters;
@@ -63,7 +65,7 @@ public final class Partition implements ReadableReplica {
     private final Waiters followers = new Waiters();
     private final CommitProtocol protocol;
     private volatile ApiException endReason;
-    private volatile boolean awaitsRemoteLog;
+    private volatile Reconciliation reconciliation;
 
     /** A partition with one replica. */
     Partition(Uuid topicId, PartitionLog log, int leaderEpoch, AppendGate gate, TopicCounters counters) {
@@ -76,6 +78,8 @@ public final class Partition implements ReadableReplica {
         this.topicPartition = log.topicPartition();
         this.topicId = topicId;
         this.log = log;
+        this.tier = RemoteTier.of(log).orElse(null);
+        this.reconciliation = state.reconciliation();
         this.leaderEpoch = state.leaderEpoch();
         this.gate = gate;
         this.counters = counters;
@@ -193,6 +197,7 @@ public final class Partition implements ReadableReplica {
         gate.check(log.directory(), origin);
         ensureNotEnded();
         ensureLeading();
+        ensureReconciled();
     }
 
     /**
@@ -315,6 +320,9 @@ public final class Partition implements ReadableReplica {
     /** Applies a newer state of the same leader epoch. */
     void update(PartitionImage state) {
         protocol.update(state);
+        if (state.leaderEpoch() == leaderEpoch) {
+            reconciliation = state.reconciliation();
+        }
         followers.wake(); // an idle follower that has left the ISR must report its offset again
     }
 
@@ -330,40 +338,22 @@ public final class Partition implements ReadableReplica {
 
     // ---- tiered storage
 
+    public Reconciliation reconciliation() {
+        return reconciliation;
+    }
+
     /**
-     * Whether this leader serves no request until it has compared its log with the remote records. That follows an unclean election: the bucket may
-     * have committed records that the log lacks, and the first append would take their offsets.
+     * Whether this leader serves nothing until it has compared its log with the remote records, whose offsets the first append might take. It must
+     * do so if its {@link #reconciliation} is due, and tries to unless its log {@linkplain RemoteTier#isTrustedIn is trusted}.
      */
     public boolean awaitsRemoteLog() {
-        return awaitsRemoteLog && log.config().remote().isEnabled();
+        return tier != null && (reconciliation.isDue() || !tier.isTrustedIn(leaderEpoch)) && log.config().remote().isEnabled();
     }
 
-    void awaitRemoteLog() {
-        awaitsRemoteLog = true;
-    }
-
-    /** Ends {@link #awaitsRemoteLog}. Blocks on the disk. */
-    public void remoteLogChecked() {
-        if (awaitsRemoteLog) {
-            log.copy().complete();
-            awaitsRemoteLog = false;
+    void ensureReconciled() {
+        if (awaitsRemoteLog()) {
+            throw new NotLeaderOrFollowerException("Partition " + topicPartition + " waits until its log has been compared with remote storage");
         }
-    }
-
-    /**
-     * Continues the log at the end of its remote records, which are committed. The followers do the same with their next fetch. Like an append, it is
-     * called only by the log's executor.
-     *
-     * @return false, without any change, unless the log ends at {@code expectedEnd}
-     */
-    public boolean skipTo(ReplicaStart start, long expectedEnd) {
-        ensureNotEnded();
-        if (!RemoteTier.of(log).orElseThrow().skipTo(start, expectedEnd)) {
-            return false;
-        }
-        long last = start.offset() - 1;
-        protocol.commit(new LogAppendInfo(last, last, -1, start.logStartOffset(), false, false), false, 1, error -> { });
-        return true;
     }
 
     // ---- leadership

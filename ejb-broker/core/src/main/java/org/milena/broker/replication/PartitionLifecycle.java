@@ -32,10 +32,6 @@ public interface PartitionLifecycle {
      */
     List<PartitionImage> lead(TopicImage topic, List<PartitionImage> partitions);
 
-    /** The next {@link #lead} of this tiered partition follows an unclean election; see {@link Partition#awaitsRemoteLog}. No I/O. */
-    default void electedUncleanly(TopicPartition partition) {
-    }
-
     /** Follows the leaders that the images name, with logs that are open, and leads no longer. Passes over what has a newer epoch by now. */
     default void follow(TopicImage topic, List<PartitionImage> partitions) {
         throw new UnsupportedOperationException("A standalone broker has no followers or leaders on other brokers");

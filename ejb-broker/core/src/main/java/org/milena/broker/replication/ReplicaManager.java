@@ -3,14 +3,12 @@ package org.milena.broker.replication;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +27,6 @@ import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemoteTier;
-import org.milena.broker.log.ReplicaCopy;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -58,10 +55,6 @@ public final class ReplicaManager implements PartitionLifecycle {
     private final Set<FollowedPartition> read = ConcurrentHashMap.newKeySet();
     /** Why the logs of replicas could not be opened. */
     private final Map<TopicPartition, String> unopened = new ConcurrentHashMap<>();
-    /** Tiered partitions whose logs may end before their remote records. A file beside the log keeps this across a restart. */
-    private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
-    /** The logs for which {@link #open} has looked for that file. */
-    private final Set<RemoteTier> opened = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final StalledReplicas stalled = new StalledReplicas();
     private final AtomicLong elections = new AtomicLong();
     private final LeaderContext context;
@@ -116,12 +109,9 @@ public final class ReplicaManager implements PartitionLifecycle {
             PartitionLog log = logs.getOrCreate(tp, topic.id(), config, partition.leaderEpoch() < 0);
             unopened.remove(tp);
             log.updateConfig(config);
-            if (config.remote().isEnabled() && unchecked.contains(tp)) {
-                log.copy().incomplete(ReplicaCopy.UNKNOWN_SOURCE);
-            } else if (config.remote().isEnabled() && log.copy().source().isPresent()) {
-                unchecked.add(tp);
+            if (partition.leaderEpoch() < 0) { // a new partition does not wait for the bucket
+                RemoteTier.of(log).ifPresent(tier -> tier.trustFrom(0));
             }
-            RemoteTier.of(log).ifPresent(opened::add);
             if (config.flushMessages() != Long.MAX_VALUE && log.recoveryPoint() < log.logEndOffset()) {
                 log.flush(); // what a crash left unsynced becomes readable now: a power cut must not take it back
             }
@@ -131,11 +121,6 @@ public final class ReplicaManager implements PartitionLifecycle {
     @Override
     public void notOpened(TopicPartition partition, Throwable cause) {
         unopened.put(partition, "its log cannot be opened (" + cause.getMessage() + ")");
-    }
-
-    @Override
-    public void electedUncleanly(TopicPartition partition) {
-        unchecked.add(partition);
     }
 
     /** The log of another topic with the same name does not count. */
@@ -148,16 +133,10 @@ public final class ReplicaManager implements PartitionLifecycle {
         Topic topic = byId.computeIfAbsent(image.id(), id -> new Topic(image.name(), id, new TopicCounters(image.name()), new ConcurrentHashMap<>()));
         List<PartitionImage> missing = new ArrayList<>();
         for (PartitionImage partition : partitions) {
-            log(image, partition.index()).filter(this::isReadyToLead)
-                    .ifPresentOrElse(log -> lead(topic, log, partition), () -> missing.add(partition));
+            log(image, partition.index()).ifPresentOrElse(log -> lead(topic, log, partition), () -> missing.add(partition));
         }
         byName.put(image.name(), topic);
         return missing;
-    }
-
-    /** A tiered log that the broker found at its start goes through {@link #open} first, which may block. */
-    private boolean isReadyToLead(PartitionLog log) {
-        return RemoteTier.of(log).map(tier -> !log.config().remote().isEnabled() || opened.contains(tier)).orElse(true);
     }
 
     /** How often this broker has become the leader of a partition. It grows after {@link #partitions} has the new one. */
@@ -176,10 +155,12 @@ public final class ReplicaManager implements PartitionLifecycle {
             leave(following);
             log.doubtTransactions();
         }
-        Partition now = new Partition(topic.id, log, state, gate, topic.counters, context);
-        if (unchecked.remove(log.topicPartition()) || before != null && before.awaitsRemoteLog()) {
-            now.awaitRemoteLog();
+        if (!log.config().remote().isEnabled()) { // so that enabling tiered storage does not interrupt this leader
+            RemoteTier.of(log).ifPresent(tier -> tier.trustFrom(0));
+        } else if (before == null && state.leaderEpoch() > 0 && !context.marksUncleanElections().getAsBoolean()) {
+            RemoteTier.of(log).ifPresent(RemoteTier::distrust);
         }
+        Partition now = new Partition(topic.id, log, state, gate, topic.counters, context);
         topic.partitions.put(state.index(), now);
         elections.incrementAndGet();
         if (before != null) {
@@ -207,7 +188,6 @@ public final class ReplicaManager implements PartitionLifecycle {
         if (before != null) {
             leave(before);
         }
-        unchecked.remove(tp); // a follower is elected cleanly only when it has caught up
         FollowedPartition now = new FollowedPartition(image.id(), log, state, context.broker());
         now.begin();
         followed.put(tp, now);
@@ -250,7 +230,6 @@ public final class ReplicaManager implements PartitionLifecycle {
     @Override
     public void stop(TopicImage image, List<PartitionImage> partitions) {
         for (PartitionImage partition : partitions) {
-            unchecked.remove(new TopicPartition(image.name(), partition.index()));
             FollowedPartition following = followed.get(new TopicPartition(image.name(), partition.index()));
             if (following != null && following.topicId().equals(image.id()) && followed.remove(following.topicPartition(), following)) {
                 leave(following);
@@ -414,9 +393,7 @@ public final class ReplicaManager implements PartitionLifecycle {
             throw new KafkaStorageException("Partition " + name + "-" + index + " is in an offline log directory: "
                     + partition.log().directory().failure().orElse("deleted"));
         }
-        if (partition.awaitsRemoteLog()) {
-            throw new NotLeaderOrFollowerException("Partition " + name + "-" + index + " waits for remote storage after an unclean election");
-        }
+        partition.ensureReconciled();
         return partition;
     }
 

@@ -132,13 +132,13 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
     // ---- partitions that clients can see
 
     private void reconcileTopic(TopicImage before, TopicImage after, boolean defaultsChanged) {
-        if (before != after) {
-            reconcileRoles(before, after, after.partitions());
-        }
         boolean configsChanged = before != null && before != after
                 && (before.configsHeld() != after.configsHeld() || !before.configs().equals(after.configs()));
         if (before == null || defaultsChanged || configsChanged) {
             partitions.reconfigure(after, logConfig(after));
+        }
+        if (before != after) { // after the configs, which decide whether a leader waits for remote storage
+            reconcileRoles(before, after, after.partitions());
         }
         // configsHeld() means that the configs are unknown. They are not saved then, because the saved copy is trusted if the database is lost.
         if (configsChanged && !after.configsHeld()) {
@@ -165,9 +165,6 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
             boolean isLedElsewhere = partition.leader() >= 0 && partition.leader() != self;
             if (partition.leader() == self) {
                 led.add(partition);
-                if (previous != null && mayBeUnclean(previous, partition)) {
-                    electedUncleanly(after, partition);
-                }
             } else if (previous != null && previous.leader() == self && (isLedElsewhere || partition.leaderEpoch() > previous.leaderEpoch())) {
                 // A partition that has become leaderless within the same epoch is not resigned, so that clients get the actual error.
                 resigned.add(partition);
@@ -186,23 +183,6 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
         openThen(after, followed, openedStates -> partitions.follow(after, openedStates));
         if (deletesStaleLogs) {
             unassigned.forEach(partition -> deleteUnassigned(after, partition));
-        }
-    }
-
-    /**
-     * A replica may also join the ISR and be elected between two images, as at the end of a reassignment. An unclean election leaves no other replica
-     * in the ISR or the ELR, and does not replace a live leader.
-     */
-    private boolean mayBeUnclean(PartitionImage previous, PartitionImage elected) {
-        boolean endsReassignment = !previous.replicas().equals(elected.replicas())
-                && image.brokers().stream().anyMatch(broker -> broker.id() == previous.leader());
-        return previous.leaderEpoch() >= 0 && !previous.isr().contains(elected.leader()) && !previous.eligible().contains(elected.leader())
-                && elected.isr().size() == 1 && elected.eligible().isEmpty() && !endsReassignment;
-    }
-
-    private void electedUncleanly(TopicImage topic, PartitionImage partition) {
-        if (logConfig(topic).remote().isEnabled()) {
-            partitions.electedUncleanly(new TopicPartition(topic.name(), partition.index()));
         }
     }
 
@@ -316,7 +296,6 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
 
     /** Creates empty logs for partitions that have had a leader and whose records are lost. They are reported to the controller like new ones. */
     public void recreateLostLogs(TopicImage lost) {
-        lost.partitions().forEach(partition -> electedUncleanly(lost, partition));
         createLogs(List.of(new TopicImage(lost.id(), lost.name(), lost.internal(), lost.partitions().stream()
                 .map(p -> new PartitionImage(p.index(), -1, -1, p.replicas(), p.isr(), p.version())).toList(), lost.configs(), lost.configsHeld())),
                 List.of());

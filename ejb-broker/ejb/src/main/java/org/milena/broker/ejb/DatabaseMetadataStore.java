@@ -223,7 +223,8 @@ public final class DatabaseMetadataStore implements MetadataStore {
         PartitionRow next = update.next();
         return new State(toJavaUuid(update.topicId()), next.index(), next.leader(), next.leaderEpoch(),
             new Partition.Replicas(next.replicas(), next.reassignment().adding(), next.reassignment().removing()),
-            new Partition.Isr(next.isr(), next.eligible()), update.expectedVersion());
+            new Partition.Isr(next.isr(), next.eligible(), next.reconciliation().isDue(), next.reconciliation().unconfirmedEpoch()),
+            update.expectedVersion());
     }
 
     private static Partition.Key key(State state) {

@@ -16,6 +16,7 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 import org.milena.broker.metadata.Reassignment;
+import org.milena.broker.metadata.Reconciliation;
 import org.milena.persistence.Change;
 import org.milena.persistence.ClusterRepository;
 import org.milena.persistence.Config;
@@ -127,7 +128,8 @@ record MetadataRows(EntityManager entities) {
 
     private static PartitionRow row(State p) {
         return new PartitionRow(p.index(), p.leader(), p.leaderEpoch(), p.replicas().all(), p.isr().members(), p.isr().eligible(), p.version(),
-            new Reassignment(p.replicas().adding(), p.replicas().removing()));
+            new Reassignment(p.replicas().adding(), p.replicas().removing()),
+            new Reconciliation(p.isr().mustReconcile(), p.isr().unconfirmedEpoch()));
     }
 
     static UUID toJavaUuid(Uuid id) {

@@ -163,13 +163,13 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void eligibleReplicasAndReassignmentAreStoredWithTheIsr() {
+    void eligibleReplicasReassignmentAndReconciliationAreStoredWithTheIsr() {
         TopicRow topic = topic(Map.of());
         a.metadata.createTopic(topic);
         List<List<Integer>> brokerLists = List.of(List.of(), List.of(2), List.of(3, 1), List.of(2));
         for (int version = 0; version < brokerLists.size() - 1; version++) {
             PartitionRow next = new PartitionRow(0, -1, 1, List.of(1, 2, 3), brokerLists.get(version), brokerLists.get(version + 1), version + 1,
-                new Reassignment(brokerLists.get(version + 1), brokerLists.get(version)));
+                new Reassignment(brokerLists.get(version + 1), brokerLists.get(version)), new Reconciliation(version == 0, version - 1));
             assertThat(a.metadata.updatePartition(topic.id(), next, version)).isTrue();
             assertThat(b.metadata.changesSince(0).topics()).filteredOn(row -> row.id().equals(topic.id()))
                 .allSatisfy(row -> assertThat(row.partitions().get(0)).isEqualTo(next)).hasSize(1);

@@ -333,7 +333,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
                 TopicRow row = topic(update.topicId());
                 List<PartitionRow> all = new ArrayList<>(row.partitions());
                 all.set(next.index(), new PartitionRow(next.index(), next.leader(), next.leaderEpoch(), next.replicas(), next.isr(), next.eligible(),
-                        update.expectedVersion() + 1, next.reassignment()));
+                        update.expectedVersion() + 1, next.reassignment(), next.reconciliation()));
                 put(withPartitions(row, all));
             }
             return true;

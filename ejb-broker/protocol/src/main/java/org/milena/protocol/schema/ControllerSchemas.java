@@ -38,11 +38,18 @@ public final class ControllerSchemas {
     public static final Field REPLICAS = new Field("in_sync", new ArrayOf(new Schema(BROKER, INCARNATION)));
     public static final Field CHANGES = new Field("changes", new ArrayOf(new Schema(TOPIC, NAME, PARTITION, LEADER_EPOCH, VERSION, REPLICAS)));
 
+    public static final Field NEXT_EPOCH = new Field("next_epoch", Type.INT32, "The leader epoch after the change");
+    public static final Field DUE = new Field("due", Type.BOOLEAN, "The leader serves nothing until it has compared its log with the bucket");
+    public static final Field UNCONFIRMED_EPOCH = new Field("unconfirmed_epoch", Type.INT32, "Or -1");
+    public static final Field RECONCILIATIONS = new Field("partitions",
+            new ArrayOf(new Schema(TOPIC, PARTITION, BROKER, LEADER_EPOCH, NEXT_EPOCH, DUE, UNCONFIRMED_EPOCH)));
+
     public static final Field ERRORS = new Field("error_codes", new ArrayOf(Type.INT16), "One for each change, or one for all");
 
     public static final Schema REPLICAS_REQUEST = new Schema(BROKER, INCARNATION, CONTROLLER_EPOCH, NUMBER, SEEN, INTACT, ALL_ONLINE, LOGS);
     public static final Schema LOGS_REQUEST = new Schema(OPENED, REMOVED);
     public static final Schema ISR_REQUEST = new Schema(BROKER, INCARNATION, CONTROLLER_EPOCH, NUMBER, CHANGES);
+    public static final Schema RECONCILE_REQUEST = new Schema(RECONCILIATIONS);
     public static final Schema SENDER_REQUEST = new Schema(BROKER);
     public static final Schema SIZE_REQUEST = new Schema(BROKER, BYTES);
     public static final Schema RESPONSE = new Schema(ERRORS);

@@ -37,7 +37,11 @@ public record TieredStorageStatus(List<BrokerStorage> brokers, List<PartitionSto
         /** An open transaction keeps segments from being uploaded. */
         TRANSACTION,
         /** A local segment cannot be read or deleted. */
-        LOG
+        LOG,
+        /** A leader's records have taken the offsets of remote ones, which wait for an operator. */
+        DISPLACED,
+        /** The bucket has records of a topic that is not tiered. */
+        UNTIERED
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +36,8 @@ class PartitionBatchTest {
     private static PartitionBatch completingBatch(AdminFixture broker) {
         TopicImage topic = broker.image().topic("orders");
         PartitionImage current = topic.partitions().get(0);
-        PartitionBatch batch = new PartitionBatch(broker.context, new Failover(broker.context, new StateChangeLog()), ChangeReason.REASSIGNMENT);
+        PartitionBatch batch = new PartitionBatch(broker.context, new Failover(broker.context, new StateChangeLog(), Set::of),
+                ChangeReason.REASSIGNMENT);
         batch.change(topic, current, 1, current.leaderEpoch(), List.of(1, 2), new Reassignment(List.of(), List.of(2)), List.of(1), List.of(1));
         return batch;
     }

@@ -18,6 +18,7 @@ import org.milena.broker.group.ShareGroupService;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.Reconciliation;
 
 /** A simulated coordinator with the requests of share group {@code g}. Topic {@code t} has two partitions and {@code u} has one. */
 public final class ShareGroupFixture {
@@ -40,7 +41,7 @@ public final class ShareGroupFixture {
         Map<Uuid, TopicImage> byId = new HashMap<>();
         partitionCounts.forEach((name, count) -> {
             List<PartitionImage> partitions = IntStream.range(0, count)
-                    .mapToObj(index -> new PartitionImage(index, 1, LEADER_EPOCH, List.of(1), List.of(1), List.of(), 0, null)).toList();
+                    .mapToObj(index -> new PartitionImage(index, 1, LEADER_EPOCH, List.of(1), List.of(1), List.of(), 0, null, Reconciliation.NONE)).toList();
             TopicImage topic = new TopicImage(new Uuid(7, name.hashCode()), name, false, partitions, Map.of(), false);
             byName.put(name, topic);
             byId.put(topic.id(), topic);

@@ -7,6 +7,7 @@ import static org.milena.protocol.schema.ControllerSchemas.CHANGES;
 import static org.milena.protocol.schema.ControllerSchemas.COMPLETE;
 import static org.milena.protocol.schema.ControllerSchemas.CONTROLLER_EPOCH;
 import static org.milena.protocol.schema.ControllerSchemas.COPIES;
+import static org.milena.protocol.schema.ControllerSchemas.DUE;
 import static org.milena.protocol.schema.ControllerSchemas.ERROR;
 import static org.milena.protocol.schema.ControllerSchemas.ERRORS;
 import static org.milena.protocol.schema.ControllerSchemas.INCARNATION;
@@ -19,9 +20,12 @@ import static org.milena.protocol.schema.ControllerSchemas.LOGS;
 import static org.milena.protocol.schema.ControllerSchemas.LOGS_REQUEST;
 import static org.milena.protocol.schema.ControllerSchemas.LOG_END;
 import static org.milena.protocol.schema.ControllerSchemas.NAME;
+import static org.milena.protocol.schema.ControllerSchemas.NEXT_EPOCH;
 import static org.milena.protocol.schema.ControllerSchemas.NUMBER;
 import static org.milena.protocol.schema.ControllerSchemas.OPENED;
 import static org.milena.protocol.schema.ControllerSchemas.PARTITION;
+import static org.milena.protocol.schema.ControllerSchemas.RECONCILE_REQUEST;
+import static org.milena.protocol.schema.ControllerSchemas.RECONCILIATIONS;
 import static org.milena.protocol.schema.ControllerSchemas.REMOVED;
 import static org.milena.protocol.schema.ControllerSchemas.REPLICAS;
 import static org.milena.protocol.schema.ControllerSchemas.REPLICAS_REQUEST;
@@ -30,6 +34,7 @@ import static org.milena.protocol.schema.ControllerSchemas.SEEN;
 import static org.milena.protocol.schema.ControllerSchemas.SENDER_REQUEST;
 import static org.milena.protocol.schema.ControllerSchemas.SIZE_REQUEST;
 import static org.milena.protocol.schema.ControllerSchemas.TOPIC;
+import static org.milena.protocol.schema.ControllerSchemas.UNCONFIRMED_EPOCH;
 import static org.milena.protocol.schema.ControllerSchemas.VERSION;
 import static org.milena.protocol.schema.ControllerSchemas.WRITABLE;
 
@@ -46,6 +51,8 @@ import org.apache.kafka.common.protocol.types.Field;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
+import org.milena.broker.metadata.Reconciliation;
+import org.milena.broker.metadata.ReconciliationRequest;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.HeldReplica;
 import org.milena.broker.replication.IsrProposal;
@@ -175,6 +182,21 @@ public final class ControllerMessages {
                 (Uuid) entry.get(TOPIC.name), entry.getInt(LEADER_EPOCH.name), entry.getLong(VERSION.name),
                 array(entry, REPLICAS).map(replica -> new Follower(replica.getInt(BROKER.name), replica.getLong(INCARNATION.name))).toList()))
                 .toList();
+    }
+
+    /** Builds a ReconcilePartitions request. */
+    public static Struct writeReconciliations(List<ReconciliationRequest> partitions) {
+        Struct request = new Struct(RECONCILE_REQUEST);
+        return request.set(RECONCILIATIONS.name, partitions.stream().map(each -> request.instance(RECONCILIATIONS.name)
+                .set(TOPIC.name, each.topicId()).set(PARTITION.name, each.partition()).set(BROKER.name, each.leader())
+                .set(LEADER_EPOCH.name, each.leaderEpoch()).set(NEXT_EPOCH.name, each.nextEpoch()).set(DUE.name, each.next().isDue())
+                .set(UNCONFIRMED_EPOCH.name, each.next().unconfirmedEpoch())).toArray());
+    }
+
+    public static List<ReconciliationRequest> readReconciliations(Struct request) {
+        return array(request, RECONCILIATIONS).map(each -> new ReconciliationRequest((Uuid) each.get(TOPIC.name), each.getInt(PARTITION.name),
+                each.getInt(BROKER.name), each.getInt(LEADER_EPOCH.name), each.getInt(NEXT_EPOCH.name),
+                new Reconciliation((Boolean) each.get(DUE.name), each.getInt(UNCONFIRMED_EPOCH.name)))).toList();
     }
 
     /** A request that holds only the id of its sender: Ping or MetadataChanged. */

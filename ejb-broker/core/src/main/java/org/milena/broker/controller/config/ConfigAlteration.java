@@ -15,6 +15,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.ConfigChange;
@@ -29,9 +30,11 @@ import org.milena.broker.controller.acl.AclAdministration;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.BrokerLogDirs;
 import org.milena.broker.controller.context.RegisteredBrokers;
+import org.milena.broker.controller.partition.Reconciliations;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataKinds;
+import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.metadata.ResourceKind;
 import org.milena.common.config.ConfigKeys;
 
@@ -123,8 +126,15 @@ public final class ConfigAlteration {
             throw new UnknownTopicOrPartitionException("The topic '" + name + "' does not exist.");
         }
         if (!validateOnly) {
-            write(context, topic, changes(alteration, current, next), next);
+            boolean becomesTiered = Reconciliation.appliesTo(next) && !Reconciliation.appliesTo(current);
+            write(context, becomesTiered ? unconfirmed(topic) : topic, changes(alteration, current, next), next);
         }
+    }
+
+    /** No record of the topic has been compared with the bucket, which may have others from before a restore. */
+    private TopicImage unconfirmed(TopicImage topic) {
+        return !registered.isSupported(Feature.RECONCILIATION) ? topic
+                : new Reconciliations(context, registered.view().isEmpty()).change(topic, partition -> Reconciliation.NONE.unconfirmedFrom(0));
     }
 
     /** Stores and publishes settings of a topic that have been checked. */

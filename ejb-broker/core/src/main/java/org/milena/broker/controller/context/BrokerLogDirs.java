@@ -7,13 +7,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.CordonedLogDirs;
+import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 
 /**
- * The log directories of all brokers, as the controller needs them for {@code cordoned.log.dirs}. Each broker stores its static configs in the
- * metadata store before it registers. They are in no image, so they are read on demand, and again once a broker has restarted. That read is one
- * query for at most two rows per broker, whatever the number of topics. A standalone broker reads nothing.
+ * The log directories of all brokers, as the controller needs them for {@code cordoned.log.dirs}, and whether they have tiered storage. Each
+ * broker stores its static configs in the metadata store before it registers. They are in no image, so they are read on demand, and again once a
+ * broker has restarted. That read is one query for at most three rows per broker, whatever the number of topics. A standalone broker reads nothing.
  *
  * <p>Called on the serial executor; may block on the metadata store.
  */
@@ -46,6 +48,18 @@ public final class BrokerLogDirs {
     public Set<Integer> cordonedBrokers() {
         return Stream.concat(context.image().brokers().stream(), registered.all().stream()).map(BrokerImage::id).distinct()
                 .filter(this::isCordoned).collect(Collectors.toSet());
+    }
+
+    /** The brokers that cannot read remote records. Those of release 0.4 do not say so, and count as able. */
+    public Set<Integer> brokersWithoutTieredStorage() {
+        List<Integer> older = registered.olderBrokers(Feature.RECONCILIATION);
+        return registered.all().stream().map(BrokerImage::id).filter(broker -> !older.contains(broker) && !hasTieredStorage(broker))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean hasTieredStorage(int broker) {
+        return isSelf(broker) ? context.config().get().flag(RemoteStorageKeys.SYSTEM_ENABLE)
+                : stored(broker).containsKey(RemoteStorageKeys.SYSTEM_ENABLE);
     }
 
     private boolean isCordoned(int broker) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -20,6 +21,7 @@ import org.milena.broker.controller.channel.ControllerMessages.ReplicaReport;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.HeldReplica;
 import org.milena.broker.replication.IsrProposal;
@@ -83,6 +85,11 @@ public final class Failover {
 
     private final AdminContext context;
     private final StateChangeLog changeLog;
+    private final Supplier<Set<Integer>> withoutTieredStorage;
+    /** Its result for the current live brokers, or null. */
+    private Set<Integer> brokersWithoutTieredStorage;
+    /** The topics whose leaders were last checked for tiered storage. */
+    private Map<Uuid, TopicImage> checkedTopics;
     private final Map<Integer, BrokerReplicas> reports = new HashMap<>();
     /** The incarnation of each live broker, by broker id. */
     private Map<Integer, Long> liveBrokers = Map.of();
@@ -91,7 +98,9 @@ public final class Failover {
     /** The live brokers have changed since the last review. */
     private boolean isReviewDue;
 
-    public Failover(AdminContext context, StateChangeLog changeLog) {
+    /** @param withoutTieredStorage returns the brokers that cannot read remote records. It may block, and is called only if a topic is tiered */
+    public Failover(AdminContext context, StateChangeLog changeLog, Supplier<Set<Integer>> withoutTieredStorage) {
+        this.withoutTieredStorage = withoutTieredStorage;
         this.context = context;
         this.changeLog = changeLog;
     }
@@ -108,6 +117,7 @@ public final class Failover {
             return;
         }
         liveBrokers = Map.copyOf(brokers);
+        brokersWithoutTieredStorage = null;
         // A report stays valid while its broker is offline. Only a new incarnation invalidates it.
         reports.entrySet().removeIf(entry -> {
             boolean hasRestarted = brokers.getOrDefault(entry.getKey(), entry.getValue().incarnation) != entry.getValue().incarnation;
@@ -121,9 +131,17 @@ public final class Failover {
 
     /** Adapts leaders and ISRs to the live brokers, unless a report has done so since they changed. */
     public void reviewIfDue() {
-        if (isReviewDue) {
+        if (isReviewDue || mayLeadWithoutTieredStorage()) {
             reviewAllPartitions(-1);
         }
+    }
+
+    /** A topic may have become tiered, or another replica may have joined the ISR. */
+    private boolean mayLeadWithoutTieredStorage() {
+        Map<Uuid, TopicImage> before = checkedTopics;
+        checkedTopics = context.image().topicsById();
+        return checkedTopics != before && checkedTopics.values().stream().filter(topic -> Reconciliation.appliesTo(topic.configs()))
+                .anyMatch(topic -> topic.partitions().stream().anyMatch(partition -> lacksTieredStorage(partition.leader(), topic)));
     }
 
     /**
@@ -173,10 +191,29 @@ public final class Failover {
         }
         // An unclean shutdown counts only in the first report of an incarnation: the broker may have caught up since.
         boolean mayLackRecords = !report.lostNoRecords() && !hasReported(broker, incarnation);
+        if (broker == context.config().get().nodeId() && !hasReported(broker, incarnation)) {
+            storeHiddenLeaders(replicas.missing);
+        }
         reports.put(broker, replicas);
         restarted.remove(broker);
         reviewAllPartitions(mayLackRecords ? broker : -1);
         return true;
+    }
+
+    /**
+     * A restarted controller's own image hides its former leaderships, so a review would not store that a partition has lost its leader together with
+     * the log. The broker would then find itself the leader at its next reload, and create an empty log.
+     */
+    private void storeHiddenLeaders(Set<PartitionKey> missing) {
+        PartitionBatch changes = new PartitionBatch(context, this, Level.DEBUG, (topic, before, after) -> "the controller has lost its log");
+        for (PartitionKey key : missing) {
+            TopicImage topic = context.image().topic(key.topic);
+            PartitionImage partition = topic.partitions().get(key.partition);
+            if (partition.leader() < 0 && isrAndEligible(partition).equals(List.of(context.config().get().nodeId()))) {
+                changes.store(topic, partition, partition);
+            }
+        }
+        changes.commit();
     }
 
     /**
@@ -241,7 +278,7 @@ public final class Failover {
         for (TopicImage topic : context.image().topicsById().values()) {
             for (PartitionImage partition : topic.partitions()) {
                 PartitionKey key = new PartitionKey(topic.id(), partition.index());
-                if (isHealthy(partition, key, uncleanBroker)) {
+                if (isHealthy(partition, key, uncleanBroker) && !lacksTieredStorage(partition.leader(), topic)) {
                     continue;
                 }
                 PartitionImage reviewed = reviewPartition(topic, partition, uncleanBroker, changes);
@@ -281,26 +318,29 @@ public final class Failover {
         List<Integer> completeReplicas = members.stream().allMatch(isIncomplete) ? members : members.stream().filter(isIncomplete.negate()).toList();
         List<Integer> isr = partition.isr().stream().filter(completeReplicas::contains).toList();
         List<Integer> availableIsr = ableToReplicate(isr.stream().filter(member -> isAvailable(member, key)).toList(), key);
-        boolean movesOffFullDisk = isDiskFull(partition.leader(), key) && availableIsr.stream().anyMatch(member -> hasSpace(member, key));
-        if (availableIsr.contains(partition.leader()) && partition.leader() != uncleanBroker && isLeading(partition, key) && !movesOffFullDisk) {
+        Comparator<Integer> byFitness = Comparator.<Integer, Boolean>comparing(member -> lacksTieredStorage(member, topic))
+                .thenComparing(member -> isDiskFull(member, key));
+        boolean hasFitter = availableIsr.stream().anyMatch(member -> reports.containsKey(member) && byFitness.compare(member, partition.leader()) < 0);
+        if (availableIsr.contains(partition.leader()) && partition.leader() != uncleanBroker && isLeading(partition, key) && !hasFitter) {
             return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(),
                     availableIsr, completeReplicas);
         }
         List<Integer> candidates = availableIsr.isEmpty()
                 ? completeReplicas.stream().filter(member -> isAvailable(member, key)).toList() : availableIsr;
         int leader = partition.replicas().stream().filter(member -> candidates.contains(member) && reports.containsKey(member))
-                .min(Comparator.comparing(member -> isDiskFull(member, key))).orElse(-1); // The first in assignment order; full disks come last.
+                .min(byFitness).orElse(-1); // Among equals, the first in assignment order.
         if (leader < 0) { // No candidate is available, or none has reported its replicas yet.
             int retainedLeader = candidates.contains(partition.leader()) ? partition.leader() : -1;
             return changes.change(topic, partition, retainedLeader, partition.leaderEpoch(), partition.replicas(), isr, completeReplicas);
         }
+        int epoch = nextLeaderEpoch(topic.id(), partition);
+        List<Integer> nextIsr = availableIsr.isEmpty() ? List.of(leader) : availableIsr;
         if (leader == uncleanBroker) {
             LOG.log(Level.WARNING, "Partition {0}-{1,number,#} is led by broker {2,number,#} again after an unclean shutdown of its machine. "
                     + "No other replica was in the ISR, so the latest records may be lost", topic.name(), partition.index(), leader);
+            return changes.electIncomplete(topic, partition, leader, epoch, nextIsr, completeReplicas);
         }
-        int epoch = nextLeaderEpoch(topic.id(), partition);
-        return changes.change(topic, partition, leader, epoch, partition.replicas(), availableIsr.isEmpty() ? List.of(leader) : availableIsr,
-                completeReplicas);
+        return changes.change(topic, partition, leader, epoch, partition.replicas(), nextIsr, completeReplicas);
     }
 
     /** The leader epoch for an election: higher than the epoch in the metadata and in every reported log. */
@@ -350,7 +390,7 @@ public final class Failover {
         }
         int leader = Collections.max(logs.entrySet(), Map.Entry.comparingByValue(BY_EPOCH_AND_LENGTH)).getKey();
         int epoch = nextLeaderEpoch(topic.id(), partition);
-        return changes.change(topic, partition, leader, epoch, partition.replicas(), List.of(leader), List.of(leader));
+        return changes.electIncomplete(topic, partition, leader, epoch, List.of(leader), List.of(leader));
     }
 
     /** The replicas that have all committed records. */
@@ -376,6 +416,17 @@ public final class Failover {
 
     private boolean isDiskFull(int broker, PartitionKey key) {
         return reports.containsKey(broker) && reports.get(broker).diskFull.contains(key);
+    }
+
+    /** Whether the topic is tiered, and the broker cannot read its remote records. */
+    boolean lacksTieredStorage(int broker, TopicImage topic) {
+        if (!Reconciliation.appliesTo(topic.configs())) {
+            return false;
+        }
+        if (brokersWithoutTieredStorage == null) {
+            brokersWithoutTieredStorage = withoutTieredStorage.get();
+        }
+        return brokersWithoutTieredStorage.contains(broker);
     }
 
     private boolean hasSpace(int broker, PartitionKey key) {
@@ -434,7 +485,10 @@ public final class Failover {
         if (cannotReplicate(broker, key) || isDiskFull(broker, key)) {
             return isDiskFull(broker, key) ? "is out of disk space" : "has an offline log directory";
         }
-        return isLogMissing(broker, key) ? "has lost its log" : "has restarted and may lack records";
+        if (isLogMissing(broker, key)) {
+            return "has lost its log";
+        }
+        return lacksTieredStorage(broker, context.image().topic(topic)) ? "has tiered storage disabled" : "has restarted and may lack records";
     }
 
     StateChangeLog changeLog() {

@@ -6,12 +6,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
+import org.milena.broker.metadata.Reassignment;
+import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.replication.PartitionReports.Opened;
 
 /**
@@ -25,9 +29,11 @@ public final class InitialElections {
 
     private final MetadataStore store;
     private final int broker;
+    private final FeatureGate features;
 
     /** @param broker the id of this broker */
-    public InitialElections(MetadataStore store, int broker) {
+    public InitialElections(MetadataStore store, int broker, FeatureGate features) {
+        this.features = features;
         this.store = store;
         this.broker = broker;
     }
@@ -51,7 +57,7 @@ public final class InitialElections {
             Map<Integer, Opened> logs = logsByTopic.getOrDefault(topic.id(), Map.of());
             List<PartitionImage> next = new ArrayList<>();
             for (PartitionImage partition : topic.partitions()) {
-                PartitionRow row = elect(partition, logs.get(partition.index()), epochIncrement);
+                PartitionRow row = elect(topic, partition, logs.get(partition.index()), epochIncrement);
                 boolean changed = row.leader() != partition.leader() || row.leaderEpoch() != partition.leaderEpoch();
                 if (changed) {
                     updates.add(new PartitionUpdate(topic.id(), row, partition.version()));
@@ -67,10 +73,20 @@ public final class InitialElections {
         return elected;
     }
 
-    private static PartitionRow elect(PartitionImage partition, Opened log, int epochIncrement) {
+    private PartitionRow elect(TopicImage topic, PartitionImage partition, Opened log, int epochIncrement) {
         boolean bumpsEpoch = log != null || epochIncrement > 1 && partition.leaderEpoch() >= 0;
         int epoch = bumpsEpoch ? Math.max(partition.leaderEpoch(), log == null ? -1 : log.latestEpoch()) + epochIncrement : partition.leaderEpoch();
         int leader = log == null ? -1 : log.broker();
-        return new PartitionRow(partition.index(), leader, epoch, partition.replicas(), partition.isr(), partition.version() + 1);
+        return new PartitionRow(partition.index(), leader, epoch, partition.replicas(), partition.isr(), List.of(), partition.version() + 1,
+                Reassignment.NONE, log == null ? partition.reconciliation() : reconciliation(topic, partition, epoch, epochIncrement > 1));
+    }
+
+    /** A restarted broker may have been restored, and a restored cluster may add a partition that the original has added too. */
+    private Reconciliation reconciliation(TopicImage topic, PartitionImage partition, int epoch, boolean isStoreRestored) {
+        Reconciliation stored = partition.reconciliation();
+        if (!Reconciliation.appliesTo(topic.configs()) || !features.isSupported(Feature.RECONCILIATION) || stored.isDue()) {
+            return stored;
+        }
+        return stored.unconfirmedFrom(epoch).withDue(isStoreRestored && partition.leaderEpoch() >= 0);
     }
 }

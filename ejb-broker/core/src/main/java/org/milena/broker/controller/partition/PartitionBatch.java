@@ -2,6 +2,7 @@ package org.milena.broker.controller.partition;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.Reassignment;
+import org.milena.broker.metadata.Reconciliation;
 
 /**
  * Collects new states of partitions, writes them to the metadata store in one transaction, and publishes them in one image. It also maintains the
@@ -74,18 +76,29 @@ final class PartitionBatch {
     /** Like the other overload, but also replaces the partition's reassignment. */
     PartitionImage change(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> replicas, Reassignment reassignment,
             List<Integer> isr, List<Integer> completeReplicas) {
+        return change(topic, current, leader, epoch, replicas, reassignment, isr, completeReplicas, current.reconciliation());
+    }
+
+    /** Elects a replica that may lack committed records. If the topic is tiered, it has to look for them in the bucket before it serves. */
+    PartitionImage electIncomplete(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> isr, List<Integer> electable) {
+        return change(topic, current, leader, epoch, current.replicas(), current.reassignment(), isr, electable,
+                current.reconciliation().dueIn(topic.configs()));
+    }
+
+    private PartitionImage change(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> replicas, Reassignment reassignment,
+            List<Integer> isr, List<Integer> completeReplicas, Reconciliation reconciliation) {
         int minIsr = minIsr(topic);
         boolean canComplete = leader >= 0 && reassignment.isUnderway() && reassignment.canComplete(replicas, isr, minIsr);
         List<Integer> remaining = canComplete ? reassignment.targetReplicas(replicas) : replicas;
         int nextLeader = canComplete ? chooseLeader(topic, current, leader, remaining, isr) : -1;
         if (nextLeader < 0) {
             return add(topic, current, new PartitionImage(current.index(), leader, epoch, List.copyOf(replicas), List.copyOf(isr),
-                    eligible(replicas, isr, completeReplicas, minIsr), current.version(), reassignment));
+                    eligible(replicas, isr, completeReplicas, minIsr), current.version(), reassignment, reconciliation));
         }
         completedReassignments.put(new TopicPartition(topic.name(), current.index()), remaining);
         List<Integer> remainingIsr = isr.stream().filter(remaining::contains).toList();
         return add(topic, current, new PartitionImage(current.index(), nextLeader, Math.max(epoch, current.leaderEpoch() + 1), remaining,
-                remainingIsr, eligible(remaining, remainingIsr, completeReplicas, minIsr), current.version(), Reassignment.NONE));
+                remainingIsr, eligible(remaining, remainingIsr, completeReplicas, minIsr), current.version(), Reassignment.NONE, reconciliation));
     }
 
     int minIsr(TopicImage topic) {
@@ -99,21 +112,24 @@ final class PartitionBatch {
     }
 
     /**
-     * Returns the first of {@code replicas} that is in the ISR and can lead, or -1.
+     * Returns the first of {@code replicas} that is in the ISR and can lead, or -1. For a tiered topic, brokers without tiered storage come last.
      *
      * @param leader the current or newly elected leader, which is known to be able to lead; or -1
      */
     int chooseLeader(TopicImage topic, PartitionImage partition, int leader, List<Integer> replicas, List<Integer> isr) {
         return replicas.stream().filter(replica -> isr.contains(replica)
-                && (replica == leader || failover.canLead(replica, topic.id(), partition.index()))).findFirst().orElse(-1);
+                && (replica == leader || failover.canLead(replica, topic.id(), partition.index())))
+                .min(Comparator.comparing(replica -> failover.lacksTieredStorage(replica, topic))).orElse(-1);
     }
 
     private PartitionImage add(TopicImage topic, PartitionImage current, PartitionImage target) {
-        if (target.equals(current)) {
-            return current;
-        }
+        return target.equals(current) ? current : store(topic, current, target);
+    }
+
+    /** Writes a state even if the image has it already. */
+    PartitionImage store(TopicImage topic, PartitionImage current, PartitionImage target) {
         PartitionRow row = new PartitionRow(current.index(), target.leader(), target.leaderEpoch(), target.replicas(), target.isr(),
-                target.eligible(), current.version() + 1, target.reassignment());
+                target.eligible(), current.version() + 1, target.reassignment(), target.reconciliation());
         updates.add(new PartitionUpdate(topic.id(), row, current.version()));
         PartitionImage next = MetadataImages.partition(row);
         logEntries.add(new StateChangeLog.Change(new TopicPartition(topic.name(), current.index()), current, next, logLevel,

@@ -25,7 +25,7 @@ public final class PreferredElections {
     }
 
     /**
-     * Elects the first replica of each requested partition, if that replica is in the ISR, is live and has disk space. A partition is skipped if its
+     * Elects the first replica of each requested partition, if that replica is in the ISR, is live and can serve it. A partition is skipped if its
      * ISR may be outdated after a restore from a backup; see {@link Failover#isOlderThanLogs}.
      *
      * @return the partitions whose leader has changed
@@ -38,7 +38,8 @@ public final class PreferredElections {
                 int preferred = partition.replicas().get(0);
                 TopicPartition tp = new TopicPartition(topic.name(), partition.index());
                 if (partition.leader() != preferred && requested.test(tp) && partition.isr().contains(preferred)
-                        && failover.canAcceptWrites(preferred, topic.id(), partition.index()) && !failover.isOlderThanLogs(topic.id(), partition)) {
+                        && failover.canAcceptWrites(preferred, topic.id(), partition.index()) && !failover.isOlderThanLogs(topic.id(), partition)
+                        && !failover.lacksTieredStorage(preferred, topic)) {
                     changes.change(topic, partition, preferred, partition.leaderEpoch() + 1, partition.replicas(), partition.isr(),
                             isrAndEligible(partition));
                     changed.add(tp);

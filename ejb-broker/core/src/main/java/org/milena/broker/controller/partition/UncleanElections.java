@@ -1,6 +1,7 @@
 package org.milena.broker.controller.partition;
 
 import java.lang.System.Logger.Level;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -78,7 +79,7 @@ public final class UncleanElections {
                 int leader = partition.leader() < 0 && allowed.test(topic, partition) ? candidate(topic, partition) : -1;
                 if (leader >= 0) {
                     int epoch = failover.nextLeaderEpoch(topic.id(), partition);
-                    changes.change(topic, partition, leader, epoch, partition.replicas(), List.of(leader), List.of(leader));
+                    changes.electIncomplete(topic, partition, leader, epoch, List.of(leader), List.of(leader));
                     failover.onUncleanElection(leader, topic.id(), partition.index());
                     elected.add(new TopicPartition(topic.name(), partition.index()));
                 }
@@ -93,6 +94,7 @@ public final class UncleanElections {
         Stream<Integer> candidates = Stream.concat(
                 partition.replicas().stream().filter(replica -> failover.canLead(replica, topic.id(), partition.index())),
                 partition.replicas().stream().filter(replica -> failover.canCreateLog(replica, topic.id(), partition.index())));
-        return failover.longestLiveLog(topic.id(), partition).or(candidates::findFirst).orElse(-1);
+        return failover.longestLiveLog(topic.id(), partition)
+                .or(() -> candidates.min(Comparator.comparing(replica -> failover.lacksTieredStorage(replica, topic)))).orElse(-1);
     }
 }

@@ -52,7 +52,7 @@ public final class FormerRoles {
         hasHiddenLeaders = true;
         List<PartitionRow> partitions = topic.partitions().stream().map(partition -> mustHideLeader(topic, partition)
                 ? new PartitionRow(partition.index(), -1, partition.leaderEpoch(), partition.replicas(), partition.isr(),
-                        partition.eligible(), partition.version(), partition.reassignment()) : partition).toList();
+                        partition.eligible(), partition.version(), partition.reassignment(), partition.reconciliation()) : partition).toList();
         return new TopicRow(topic.id(), topic.name(), topic.internal(), topic.configsHeld(), partitions, topic.configs());
     }
 

@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.milena.broker.config.CordonedLogDirs;
+import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.BrokerLogDirs;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
@@ -26,6 +27,7 @@ public final class LogDirChangeCheck {
     private final List<Path> configuredDirs;
     private List<Path> previousDirs = List.of();
     private String previousCordon;
+    private boolean hadTieredStorage;
 
     public LogDirChangeCheck(AdminContext context) {
         this.context = context;
@@ -43,6 +45,7 @@ public final class LogDirChangeCheck {
         Map<String, String> last = snapshot.configs().getOrDefault(BrokerLogDirs.RESOURCE_TYPE, Map.of()).getOrDefault(brokerId, Map.of());
         String stored = last.get(BrokerLogDirs.LOG_DIRS);
         previousCordon = last.get(CordonedLogDirs.KEY);
+        hadTieredStorage = last.containsKey(RemoteStorageKeys.SYSTEM_ENABLE);
         previousDirs = stored == null ? List.of() : Arrays.stream(stored.split(",")).map(Path::of).toList();
         List<Path> removed = without(previousDirs, configuredDirs);
         List<Path> added = without(configuredDirs, previousDirs);
@@ -70,8 +73,8 @@ public final class LogDirChangeCheck {
     }
 
     /**
-     * Stores the configured directories and, for {@link BrokerLogDirs}, the static {@code cordoned.log.dirs}. Called after {@link #check}, when the
-     * start has reached the point where logs may be created in them.
+     * Stores the configured directories and, for {@link BrokerLogDirs}, the static {@code cordoned.log.dirs} and whether tiered storage is
+     * enabled. Called after {@link #check}, when the start has reached the point where logs may be created in them.
      */
     public void save() {
         if (!configuredDirs.equals(previousDirs)) {
@@ -81,6 +84,10 @@ public final class LogDirChangeCheck {
         String cordon = CordonedLogDirs.staticValue(context.config().get());
         if (!Objects.equals(cordon, previousCordon)) {
             context.store().alterConfigs(BrokerLogDirs.RESOURCE_TYPE, brokerId, Collections.singletonMap(CordonedLogDirs.KEY, cordon));
+        }
+        if (context.config().get().flag(RemoteStorageKeys.SYSTEM_ENABLE) != hadTieredStorage) {
+            context.store().alterConfigs(BrokerLogDirs.RESOURCE_TYPE, brokerId,
+                    Collections.singletonMap(RemoteStorageKeys.SYSTEM_ENABLE, hadTieredStorage ? null : "true"));
         }
     }
 

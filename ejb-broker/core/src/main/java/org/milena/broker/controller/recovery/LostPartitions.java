@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.partition.PendingPartitions;
+import org.milena.broker.controller.partition.Reconciliations;
 import org.milena.broker.controller.topic.TopicChanges;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataImage;
@@ -89,11 +91,15 @@ public final class LostPartitions {
         if (topic == null) {
             return CompletableFuture.completedFuture(null);
         }
-        TopicImage lost = MetadataImages.withPartitions(topic, in(topic, context.logs()).stream()
-                .filter(p -> asked.test(new TopicPartition(topic.name(), p.index()))).toList());
-        if (lost.partitions().isEmpty()) {
+        Set<Integer> wanted = in(topic, context.logs()).stream().map(PartitionImage::index)
+                .filter(index -> asked.test(new TopicPartition(topic.name(), index))).collect(Collectors.toSet());
+        if (wanted.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
+        // Before the empty logs exist: after a crash, the next start would take them for the partitions' own.
+        TopicImage marked = new Reconciliations(context, true).change(topic,
+                p -> wanted.contains(p.index()) ? p.reconciliation().dueIn(topic.configs()) : p.reconciliation());
+        TopicImage lost = MetadataImages.withPartitions(marked, marked.partitions().stream().filter(p -> wanted.contains(p.index())).toList());
         CompletableFuture<Void> led = partitions.awaitLeaders(lost);
         context.broker().recreateLostLogs(lost);
         return led.thenAccept(shown -> {

@@ -28,6 +28,7 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 import org.milena.broker.metadata.OutcomeUnknownException;
+import org.milena.broker.metadata.Reconciliation;
 
 /**
  * Keeps logs that were restored from a backup or a snapshot from being elected on the strength of what the broker had before.
@@ -139,11 +140,16 @@ public final class RestoredLogs {
         List<PartitionUpdate> updates = new ArrayList<>();
         for (TopicRow topic : context.store().load().topics()) {
             for (PartitionRow now : topic.partitions()) {
-                if (replicas.contains(new Replica(topic.id(), now.index())) && now.replicas().size() > 1
-                        && (now.isr().contains(self) || now.eligible().contains(self))) {
+                if (!replicas.contains(new Replica(topic.id(), now.index())) || !now.isr().contains(self) && !now.eligible().contains(self)) {
+                    continue;
+                }
+                if (now.replicas().size() > 1) {
                     updates.add(new PartitionUpdate(topic.id(), new PartitionRow(now.index(), now.leader() == self ? -1 : now.leader(),
-                            now.leaderEpoch(), now.replicas(), others(now.isr()), others(now.eligible()), now.version() + 1, now.reassignment()),
-                            now.version()));
+                            now.leaderEpoch(), now.replicas(), others(now.isr()), others(now.eligible()), now.version() + 1, now.reassignment(),
+                            now.reconciliation()), now.version()));
+                } else if (Reconciliation.appliesTo(topic.configs())) {
+                    updates.add(new PartitionUpdate(topic.id(), new PartitionRow(now.index(), -1, now.leaderEpoch(), now.replicas(), now.isr(),
+                            now.eligible(), now.version() + 1, now.reassignment(), now.reconciliation().withDue(true)), now.version()));
                 }
             }
         }

@@ -40,7 +40,7 @@ public final class RestoredMetadataRepair {
         for (TopicRow topic : stored.topics()) {
             topic.partitions().stream().filter(p -> p.leaderEpoch() >= 0).forEach(p -> updates.add(new PartitionUpdate(topic.id(),
                     new PartitionRow(p.index(), -1, p.leaderEpoch() + StartupReconciliation.EPOCHS_WITHOUT_RECORDS, p.replicas(), List.of(),
-                            List.of(), p.version() + 1, p.reassignment()), p.version())));
+                            List.of(), p.version() + 1, p.reassignment(), p.reconciliation()), p.version())));
         }
         if (!updates.isEmpty() && !context.store().updatePartitions(updates)) {
             throw new IllegalStateException("Another broker changed partitions while this broker was recovering from a restored metadata database");

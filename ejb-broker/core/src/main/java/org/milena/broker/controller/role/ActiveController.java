@@ -17,12 +17,15 @@ import org.milena.broker.controller.channel.ControllerMessages.ReplicaReport;
 import org.milena.broker.controller.channel.RequestOrder;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
 import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.controller.context.BrokerLogDirs;
 import org.milena.broker.controller.partition.Failover;
 import org.milena.broker.controller.partition.PendingPartitions;
 import org.milena.broker.controller.partition.PreferredElections;
 import org.milena.broker.controller.partition.Reassignments;
+import org.milena.broker.controller.partition.Reconciliations;
 import org.milena.broker.controller.partition.StateChangeLog;
 import org.milena.broker.controller.partition.UncleanElections;
+import org.milena.broker.metadata.ReconciliationRequest;
 import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.replication.PartitionReports.Opened;
 import org.milena.protocol.PrivateApiKey;
@@ -61,7 +64,8 @@ final class ActiveController {
         this.upkeep = shared.upkeep();
         this.metadata = metadata;
         this.order = new RequestOrder(epoch);
-        this.failover = new Failover(context, shared.changeLog());
+        this.failover = new Failover(context, shared.changeLog(),
+                new BrokerLogDirs(context, partitions.registeredBrokers())::brokersWithoutTieredStorage);
         this.preferred = new PreferredElections(context, failover);
         this.unclean = new UncleanElections(context, failover, shared.uncleanElections());
         this.reassignments = new Reassignments(context, failover, partitions.registeredBrokers());
@@ -115,6 +119,11 @@ final class ActiveController {
     /** @return one result for each proposal */
     List<Errors> alterIsr(List<IsrProposal> proposals) {
         return failover.alterIsr(proposals);
+    }
+
+    /** @return one result for each request */
+    List<Errors> reconcile(List<ReconciliationRequest> requests) {
+        return new Reconciliations(context, false).apply(requests);
     }
 
     /** @return the partitions that have a new leader */

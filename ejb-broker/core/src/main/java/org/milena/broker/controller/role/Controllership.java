@@ -35,6 +35,7 @@ import org.milena.broker.controller.role.ControllerState.Recovering;
 import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataKinds;
+import org.milena.broker.metadata.ReconciliationRequest;
 import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.replication.PartitionReports;
 import org.milena.broker.replication.PartitionReports.Opened;
@@ -330,6 +331,15 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         return asActiveController(controller -> controller.reassign(request));
     }
 
+    /** Serves the requests of this broker's leaders, or sends them to the controller once. Must be called on the serial executor. */
+    public CompletableFuture<List<Errors>> reconcile(List<ReconciliationRequest> requests) {
+        if (stateMachine.isActive()) {
+            return CompletableFuture.completedFuture(asActiveController(controller -> controller.reconcile(requests)));
+        }
+        return peers.send(context.image().controllerId(), PrivateApiKey.RECONCILE_PARTITIONS, ControllerMessages.writeReconciliations(requests))
+                .thenApply(ControllerMessages::readErrors);
+    }
+
     // ---- requests from other brokers
 
     /**
@@ -343,6 +353,8 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
                 submitUnlessOvertaken(api, request, controller -> List.of(controller.onReplicaReport(ControllerMessages.readReplicaReport(request))));
             case ALTER_ISR -> submitUnlessOvertaken(api, request, controller -> controller.alterIsr(ControllerMessages.readIsrChanges(request)));
             case REPORT_LOGS -> onLogReport(ControllerMessages.readOpened(request), ControllerMessages.readRemoved(request));
+            case RECONCILE_PARTITIONS ->
+                submit(controller -> ControllerMessages.response(controller.reconcile(ControllerMessages.readReconciliations(request))));
             case REPORT_LOG_SIZE -> submit(controller -> sizes.onReport(request));
             case PING -> CompletableFuture.completedFuture(success());
             case METADATA_CHANGED -> {

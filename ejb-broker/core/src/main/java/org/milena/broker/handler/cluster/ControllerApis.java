@@ -44,6 +44,7 @@ public final class ControllerApis {
                 .register(apis.api(PrivateApiKey.REPORT_LOGS))
                 .register(apis.api(PrivateApiKey.ALTER_ISR))
                 .register(apis.api(PrivateApiKey.REPORT_LOG_SIZE))
+                .register(apis.api(PrivateApiKey.RECONCILE_PARTITIONS))
                 .register(apis.api(PrivateApiKey.PING))
                 .register(apis.api(PrivateApiKey.METADATA_CHANGED));
     }

@@ -77,6 +77,8 @@ public record BrokerShare(boolean isEnabled, Map<TopicPartition, Leader> leaders
             case OWNERSHIP -> ProblemKind.OWNERSHIP;
             case TRANSACTION -> ProblemKind.TRANSACTION;
             case LOG -> ProblemKind.LOG;
+            case DISPLACED -> ProblemKind.DISPLACED;
+            case UNTIERED -> ProblemKind.UNTIERED;
         };
         return new Problem(partition, kind, problem.message().substring(0, hasMessage ? Math.min(problem.message().length(), MAX_MESSAGE_CHARS) : 0));
     }

@@ -1,0 +1,123 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.cluster.SimBucket.Call;
+import org.milena.broker.cluster.SimBucket.Outcome;
+import org.milena.broker.remote.RemoteProblem.Kind;
+import org.milena.broker.remote.StoredManifest;
+
+/** A bucket that loses objects, and the manual's remedies. */
+class LostObjectsTest {
+
+    private static void loseAll(SimTieredTopic topic) {
+        topic.bucket().keys(topic.objects().prefix()).forEach(topic.bucket().objects::remove);
+    }
+
+    /** Uploads one segment, which stays on the disks. */
+    private static void upload(SimTieredTopic topic, String value) {
+        topic.write(value);
+        topic.cluster().nodes.forEach(node -> topic.roll(node.id));
+        topic.await("the upload", () -> topic.manifest().endOffset() == topic.log().logEndOffset());
+    }
+
+    @Test
+    void uploadsResumeWhenTheLostRecordsAreDeleted() {
+        SimTieredTopic topic = SimTieredTopic.on(3, Map.of());
+        topic.archive("lost");
+        loseAll(topic);
+        topic.write("a");
+        assertThat(topic.awaitProblem(1, Kind.DAMAGE).message()).contains("no manifest for offsets 0 to 0");
+        topic.deleteRecords(1);
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("a");
+    }
+
+    @Test
+    void restoredObjectsAreUsedAgain() {
+        SimTieredTopic topic = SimTieredTopic.on(1, Map.of());
+        topic.archive("a");
+        Map<String, byte[]> saved = Map.copyOf(topic.bucket().objects);
+        loseAll(topic);
+        topic.write("b");
+        topic.awaitProblem(1, Kind.DAMAGE);
+        saved.keySet().stream().filter(key -> key.startsWith(topic.objects().prefix())).forEach(key -> topic.bucket().objects.put(key, saved.get(key)));
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aFormerLeaderDoesNotWriteBackTheManifestThatItRemembers() {
+        SimTieredTopic topic = SimTieredTopic.on(2, Map.of());
+        topic.archive("lost");
+        long number = topic.manifest().number();
+        loseAll(topic);
+        new SimAdmin(topic.cluster()).reassign("t", 2, 1);
+        topic.awaitLeader(2);
+        topic.deleteRecords(1);
+        topic.archive("a");
+        assertThat(topic.manifest().number()).isEqualTo(number);
+
+        topic.cluster().node(2).kill();
+        topic.archive("b");
+        assertThat(topic.consume()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aLostObjectIsUploadedAgainBeforeItsSegmentIsDeleted() {
+        SimTieredTopic topic = SimTieredTopic.on(3, SimTieredTopic.KEEP_LOCAL);
+        List.of("a", "b", "c").forEach(value -> upload(topic, value));
+        topic.bucket().objects.remove(topic.manifest().segments().get(1).key());
+        topic.set("local.retention.ms", "1");
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aFollowerKeepsTheLastCopyUntilItLeads() {
+        SimTieredTopic topic = SimTieredTopic.on(2, Map.of());
+        topic.bucket().when(call -> call.caller().id == 2 && call.isManifest(), Outcome.FAILS);
+        topic.write("a");
+        topic.await("the leader's deletion", () -> topic.log(1).localStartOffset() == 1);
+        topic.bucket().objects.remove(topic.manifest().segments().get(0).key());
+        topic.bucket().recover();
+        assertThat(topic.awaitProblem(2, Kind.DAMAGE).message()).contains("Make it the leader");
+
+        new SimAdmin(topic.cluster()).reassign("t", 2, 1);
+        topic.awaitLeader(2);
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("a");
+    }
+
+    @Test
+    void aKeyThatIsSaidToBeTakenIsNoProofOfAnUpload() {
+        SimTieredTopic topic = SimTieredTopic.on(1, Map.of());
+        topic.bucket().when(Call::createsSegment, Outcome.SAID_TO_BE_TAKEN);
+        topic.write("a");
+        assertThat(topic.awaitProblem(1, Kind.BUCKET).message()).contains("is taken, but does not have the object");
+        assertThat(topic.manifest().segments()).isEmpty();
+        topic.bucket().recover();
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("a");
+    }
+
+    @Test
+    void aPartitionThatWaitsForADamagedManifestServesWhenTheManifestsAreDeleted() {
+        SimTieredTopic topic = SimTieredTopic.on(1, Map.of());
+        topic.archive("lost");
+        String manifests = topic.objects().prefix() + StoredManifest.DIRECTORY;
+        topic.bucket().objects.put(manifests + topic.manifest().number(), new byte[1]);
+        topic.cluster().node(1).loseDisk();
+        topic.cluster().node(1).start();
+        assertThat(new SimAdmin(topic.cluster()).electUncleanly("t")).isEqualTo(Errors.NONE);
+        assertThat(topic.awaitProblem(1, Kind.DAMAGE).message()).contains("unavailable");
+
+        topic.bucket().keys(manifests).forEach(topic.bucket().objects::remove);
+        topic.archive("a");
+        assertThat(topic.consume()).containsExactly("a");
+    }
+}

@@ -1,0 +1,209 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.milena.broker.cluster.BucketOwnershipTest.claim;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.cluster.SimBucket.Outcome;
+import org.milena.broker.remote.RemoteProblem.Kind;
+
+/** Clusters that start from a backup, or merely start again. Only the bucket tells the two apart. */
+class TieredRestoreTest {
+
+    private static SimTieredTopic restore(SimTieredTopic original, SimCluster backup) {
+        original.cluster().nodes.forEach(SimNode::kill);
+        return original.restoredIn(backup);
+    }
+
+    private static void failForAll(SimTieredTopic topic) {
+        topic.bucket().when(call -> true, Outcome.FAILS);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAILS", "HELD"})
+    void anOrdinaryRestartServesWhileTheBucketIsAway(Outcome outage) {
+        SimTieredTopic topic = SimTieredTopic.on(3, Map.of());
+        topic.archive("a");
+        topic.bucket().when(call -> true, outage);
+        topic.cluster().nodes.forEach(SimNode::kill);
+        topic.cluster().nodes.forEach(SimNode::start);
+        long startMs = topic.cluster().world.millis();
+        topic.write("b");
+        assertThat(topic.cluster().world.millis() - startMs).isBetween(10_000L, 15_000L);
+
+        topic.bucket().recover();
+        topic.bucket().release();
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("a", "b");
+        assertThat(topic.displaced()).isEmpty();
+    }
+
+    @Test
+    void neitherAFailoverNorANewTopicWaitsForTheBucket() {
+        SimTieredTopic topic = SimTieredTopic.on(3, Map.of());
+        topic.archive("a");
+        failForAll(topic);
+        topic.cluster().node(1).kill();
+        topic.await("another leader", () -> topic.leaderNode() != null);
+        assertThat(topic.leaderNode().replicas.led("t", 0).awaitsRemoteLog()).isFalse();
+        SimTieredTopic created = new SimTieredTopic(topic.cluster(), "new").create(Map.of(), List.of(2, 3));
+        assertThat(created.leaderNode().replicas.led("new", 0).awaitsRemoteLog()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theTimeoutOfARestoredTransactionRemovesNoRecord(int brokers) {
+        SimTieredTopic original = SimTieredTopic.on(brokers, Map.of());
+        SimTransaction transaction = SimTransaction.begin(original, "open");
+        SimCluster backup = original.cluster().backUp();
+        transaction.end(original, true);
+        original.archive("later");
+
+        SimTieredTopic topic = restore(original, backup);
+        topic.advance(90_000);
+        claim(topic);
+        assertThat(topic.consume()).containsExactly("open", "later");
+    }
+
+    /** The marker of the timeout takes an offset of the remote records, but no client was told of it. */
+    @Test
+    void norDoesItWhileTheBucketIsAway() {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of());
+        SimTransaction transaction = SimTransaction.begin(original, "open");
+        SimCluster backup = original.cluster().backUp();
+        transaction.end(original, true);
+        original.archive("later");
+        failForAll(original);
+
+        SimTieredTopic topic = restore(original, backup);
+        topic.await("the abort", () -> topic.log().logEndOffset() == 2);
+        topic.bucket().recover();
+        claim(topic);
+        assertThat(topic.consume()).containsExactly("open", "later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogThatLacksOnlyAMarkerGetsTheUploadedOutcome(boolean commits) {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of("local.retention.ms", "-2"));
+        SimTransaction transaction = SimTransaction.begin(original, "open");
+        original.roll(1);
+        original.write("after");
+        SimCluster backup = original.cluster().backUp();
+        transaction.end(original, commits);
+        original.awaitUploaded(1);
+
+        SimTieredTopic topic = restore(original, backup);
+        topic.advance(90_000);
+        assertThat(topic.consume()).isEqualTo(commits ? List.of("open", "after") : List.of("after"));
+    }
+
+    /** The backup has "expired". The original has then uploaded "live", and dropped all before it. */
+    private static SimCluster backUpBeforeATurnover(SimTieredTopic original) {
+        original.write("expired");
+        SimCluster backup = original.cluster().backUp();
+        original.archive("expired too");
+        original.archive("live");
+        original.deleteRecords(2);
+        original.await("the manifest's start", () -> original.manifest().logStartOffset() == 2);
+        return backup;
+    }
+
+    @Test
+    void aBackupWhoseRecordsHaveAllExpiredGetsTheLiveOnes() {
+        SimTieredTopic original = SimTieredTopic.on(3, Map.of());
+        SimTieredTopic topic = restore(original, backUpBeforeATurnover(original));
+        topic.write("new");
+        claim(topic);
+        assertThat(topic.consume()).containsExactly("live", "new");
+    }
+
+    @Test
+    void recordsThatWereAcknowledgedWithoutTheBucketOutliveARestartAndAnEarlierExpiry() {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of());
+        SimCluster backup = backUpBeforeATurnover(original);
+        failForAll(original);
+        SimTieredTopic topic = restore(original, backup);
+        topic.write("new");
+        topic.cluster().node(1).kill();
+        topic.bucket().recover();
+        topic.cluster().node(1).start();
+
+        topic.claimBucket();
+        topic.awaitProblem(1, Kind.DISPLACED);
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("new");
+        assertThat(topic.exportDisplaced()).containsExactly("live");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void displacedRecordsAreKeptUntilTheyAreDiscarded(int brokers) {
+        SimTieredTopic original = SimTieredTopic.on(brokers, Map.of());
+        original.archive("a");
+        SimCluster backup = original.cluster().backUp();
+        original.archive("lost", "lost too");
+        failForAll(original);
+        SimTieredTopic topic = restore(original, backup);
+        topic.write("b");
+        topic.bucket().recover();
+        topic.claimBucket();
+
+        assertThat(topic.awaitProblem(topic.leaderNode().id, Kind.DISPLACED).message()).contains("from offset 1 to 2");
+        topic.awaitEmptyDisks();
+        topic.cluster().nodes.forEach(SimNode::kill);
+        topic.cluster().nodes.forEach(SimNode::start);
+        topic.advance(20_000);
+        assertThat(topic.consume()).containsExactly("a", "b");
+        assertThat(topic.exportDisplaced()).containsExactly("lost", "lost too");
+
+        topic.leaderNode().broker().remoteLogs().discardDisplaced(topic.partition(), topic.displaced().get(0).id());
+        topic.await("the deletion", () -> topic.displaced().isEmpty() && topic.objects().unneeded().isEmpty());
+        assertThat(topic.manifest().liveKeys()).hasSize(2);
+        assertThat(topic.problem(topic.leaderNode().id)).isEmpty();
+        assertThat(topic.consume()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aRestoreThatIsRecognizedWaitsForTheBucketHoweverLongThatTakes() {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of());
+        SimCluster backup = original.cluster().backUp();
+        original.archive("later");
+        original.cluster().node(1).kill();
+        original.cluster().node(1).start();
+        original.advance(2_000);
+        backup.node(1).copyFrom(original.cluster().node(1));
+        failForAll(original);
+
+        SimTieredTopic topic = restore(original, backup);
+        topic.advance(60_000);
+        assertThat(Errors.forCode(topic.fetch(0).errorCode())).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        topic.bucket().recover();
+        assertThat(topic.consume()).containsExactly("later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTopicThatBecameTieredAfterTheBackupIsReported(boolean wantsTheRecords) {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of("remote.storage.enable", "false"));
+        original.write("a");
+        SimCluster backup = original.cluster().backUp();
+        original.set("remote.storage.enable", "true");
+        original.archive("later");
+        SimTieredTopic topic = restore(original, backup);
+        claim(topic);
+        assertThat(topic.cluster().node(1).broker().remoteLogs().partitionProblems().get(topic.partition()).kind()).isEqualTo(Kind.UNTIERED);
+
+        topic.set(wantsTheRecords ? "remote.storage.enable" : "remote.log.delete.on.disable", "true");
+        topic.advance(5_000);
+        assertThat(topic.cluster().node(1).broker().remoteLogs().partitionProblems()).isEmpty();
+        assertThat(topic.consume()).isEqualTo(wantsTheRecords ? List.of("a", "later") : List.of("a"));
+        assertThat(topic.manifest().segments().isEmpty()).isNotEqualTo(wantsTheRecords);
+    }
+}

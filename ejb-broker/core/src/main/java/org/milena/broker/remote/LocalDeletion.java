@@ -1,0 +1,43 @@
+package org.milena.broker.remote;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.milena.broker.log.PartitionLog;
+
+/** Deletes the local segments that a replica no longer has to keep, as far as it has just found their objects in the bucket. */
+final class LocalDeletion {
+
+    private final RemoteEnvironment environment;
+    private final RemoteLog remote;
+    private final PartitionLog log;
+
+    LocalDeletion(RemoteEnvironment environment, RemoteLog remote) {
+        this.environment = environment;
+        this.remote = remote;
+        this.log = remote.log();
+    }
+
+    /**
+     * Blocks on the disk before it returns. Completes with the entry whose missing object keeps a segment on the disk, if there is one.
+     *
+     * @param uploadedEnd see {@link org.milena.broker.log.RemoteTier#deleteUploaded}
+     */
+    CompletableFuture<Optional<RemoteSegment>> run(Manifest manifest, LongSupplier uploadedEnd, boolean mayRoll) throws IOException {
+        long start = log.localStartOffset();
+        long end = remote.tier().deletableEnd(uploadedEnd.getAsLong());
+        return firstMissing(end > start ? manifest.overlapping(start, end) : List.of(), 0).thenApplyAsync(missing -> {
+            long found = missing.map(RemoteSegment::baseOffset).orElse(end);
+            remote.tier().deleteUploaded(() -> Math.min(found, uploadedEnd.getAsLong()), mayRoll);
+            return missing;
+        }, environment.disk());
+    }
+
+    private CompletableFuture<Optional<RemoteSegment>> firstMissing(List<RemoteSegment> segments, int from) {
+        return from == segments.size() ? CompletableFuture.completedFuture(Optional.empty()) : remote.objects().exists(segments.get(from))
+                .thenComposeAsync(exists -> exists ? firstMissing(segments, from + 1) : CompletableFuture.completedFuture(Optional.of(segments.get(from))),
+                        environment.scheduler());
+    }
+}

@@ -12,6 +12,7 @@ import org.milena.broker.config.InterBrokerConfig;
 import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.group.ReportListenerHandler;
+import org.milena.broker.handler.tiered.DisplacedRecordApis;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -60,6 +61,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         QuotaManager quotas = startQuotas(context, partitions, housekeeping, apis);
         ListenerRegistry groupListeners = startGroupListeners(context, groups, housekeeping, apis);
         RemoteLogManager remoteLogs = housekeeping.remoteLogs();
+        DisplacedRecordApis.register(apis, remoteLogs);
         metrics.observe(remoteLogs, context.clock());
         StatisticsSources numbers = new StatisticsSources(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
                 quotas::throttled, shares.partitions()::statistics, partitions.topics().features(), groupListeners, activity);

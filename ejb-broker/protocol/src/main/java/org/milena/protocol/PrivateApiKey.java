@@ -20,6 +20,7 @@ import org.milena.protocol.schema.CachedChunkSchemas;
 import org.milena.protocol.schema.ControllerSchemas;
 import org.milena.protocol.schema.CoordinatorSchemas;
 import org.milena.protocol.schema.DenialSchemas;
+import org.milena.protocol.schema.DisplacedRecordSchemas;
 import org.milena.protocol.schema.EnvelopeSchemas;
 import org.milena.protocol.schema.JmsCatalogSchemas;
 import org.milena.protocol.schema.LagHistorySchemas;
@@ -108,6 +109,15 @@ public enum PrivateApiKey {
 
     /** Appends to the schema registry's topic, if its log still ends at the expected offset. */
     APPEND_SCHEMA_RECORDS(30_030, "AppendSchemaRecords", BROKER, new Version(SchemaTopicSchemas.REQUEST, SchemaTopicSchemas.RESPONSE)),
+    /** Lists the displaced records of a topic's partitions that a broker leads. */
+    LIST_DISPLACED_RECORDS(30_031, "ListDisplacedRecords", GROUP_OPERATIONS,
+            new Version(DisplacedRecordSchemas.LIST_REQUEST, DisplacedRecordSchemas.LIST_RESPONSE)),
+    /** Returns the next batches of displaced records. */
+    EXPORT_DISPLACED_RECORDS(30_032, "ExportDisplacedRecords", GROUP_OPERATIONS,
+            new Version(DisplacedRecordSchemas.EXPORT_REQUEST, DisplacedRecordSchemas.EXPORT_RESPONSE)),
+    /** Has a leader delete the objects of displaced records. */
+    DISCARD_DISPLACED_RECORDS(30_033, "DiscardDisplacedRecords", GROUP_OPERATIONS,
+            new Version(DisplacedRecordSchemas.DISCARD_REQUEST, DisplacedRecordSchemas.DISCARD_RESPONSE)),
     /** Returns a part of a remote segment's chunk from a broker's segment cache. */
     FETCH_CACHED_CHUNK(30_040, "FetchCachedChunk", BROKER, new Version(CachedChunkSchemas.REQUEST, CachedChunkSchemas.RESPONSE)),
     /** Has a follower flush its replica up to an offset. */
@@ -146,7 +156,10 @@ public enum PrivateApiKey {
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
             RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
-            REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION);
+            REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
+            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS);
+    private static final Set<PrivateApiKey> FORWARDED = EnumSet.of(LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, LIST_DISPLACED_RECORDS,
+            EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {
@@ -193,8 +206,7 @@ public enum PrivateApiKey {
 
     /** Whether ApiVersions lists this API: only for its sender, and for brokers if they forward it although it is {@link #isOptional optional}. */
     public boolean isAdvertisedTo(String softwareName) {
-        boolean forwarded = this == LIST_SHARE_RECORDS || this == ALTER_SHARE_RECORD;
-        return sender.softwareName().equals(softwareName) || forwarded && BROKER.softwareName().equals(softwareName);
+        return sender.softwareName().equals(softwareName) || FORWARDED.contains(this) && BROKER.softwareName().equals(softwareName);
     }
 
     public short oldestVersion() {

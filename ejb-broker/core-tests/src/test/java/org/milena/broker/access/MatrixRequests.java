@@ -49,6 +49,7 @@ import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.queue.ShareRecordMessages;
+import org.milena.broker.handler.tiered.DisplacedMessages;
 import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.broker.handler.transaction.SplitRequests;
@@ -122,6 +123,9 @@ final class MatrixRequests {
         });
         addBoth("topic", name -> new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS,
                 BacklogMessages.request(List.of(new BacklogMessages.Position(new TopicPartition(name, 0), 0)))));
+        addBoth("topic", name -> DisplacedMessages.listRequest(name, List.of(0)));
+        addBoth("topic", name -> DisplacedMessages.exportRequest(new TopicPartition(name, 0), 1, 0));
+        addBoth("topic", name -> DisplacedMessages.discardRequest(new TopicPartition(name, 0), 1));
         addBoth("topic", name -> new FetchRequestData().setTopics(List.of(new FetchRequestData.FetchTopic().setTopic(name))));
         addBoth("topic", name -> {
             ProduceRequestData request = new ProduceRequestData().setAcks((short) -1);

@@ -143,6 +143,9 @@ class RolesTest {
         all.add(new Operation(subject, "summary", Role.VIEWER, caller -> topics.summary(caller, TOPIC)));
         all.add(new Operation(subject, "partitionSizes", Role.VIEWER, caller -> topics.partitionSizes(caller, TOPIC)));
         all.add(new Operation(subject, "tieredStorage", Role.VIEWER, caller -> topics.tieredStorage(caller, NameLimits.NONE)));
+        all.add(new Operation(subject, "displaced", Role.VIEWER, caller -> topics.displaced(caller, TOPIC)));
+        all.add(new Operation(subject, "exportDisplaced", Role.READER, caller -> topics.exportDisplaced(caller, TOPIC, 0, "0".repeat(16))));
+        all.add(new Operation(subject, "discardDisplaced", Role.OPERATOR, caller -> topics.discardDisplaced(caller, TOPIC, 0, "0".repeat(16))));
         all.add(new Operation(subject, "authorizedOperations", Role.VIEWER, caller -> topics.authorizedOperations(caller, TOPIC)));
         all.add(new Operation(subject, "defaults", Role.VIEWER, topics::defaults));
         all.add(new Operation(subject, "validateSettings", Role.OPERATOR,

@@ -67,6 +67,7 @@ import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.queue.ShareRecordMessages;
+import org.milena.broker.handler.tiered.DisplacedMessages;
 import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.broker.handler.transaction.SplitRequests;
@@ -336,6 +337,9 @@ class ApiRegistryTest {
                     .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, "open").set(TxnShareAcknowledgeSchemas.GROUP.name, "open"));
             case LIST_SHARE_RECORDS -> ShareRecordMessages.listRequest("open", new TopicPartition("open", 0), 0, 1);
             case ALTER_SHARE_RECORD -> ShareRecordMessages.alterRequest("open", new TopicPartition("open", 0), 0, Action.DELIVER_NOW);
+            case LIST_DISPLACED_RECORDS -> DisplacedMessages.listRequest("open", List.of(0));
+            case EXPORT_DISPLACED_RECORDS -> DisplacedMessages.exportRequest(new TopicPartition("open", 0), 1, 0);
+            case DISCARD_DISPLACED_RECORDS -> DisplacedMessages.discardRequest(new TopicPartition("open", 0), 1);
             case JMS_CATALOG -> new StructMessage(PrivateApiKey.JMS_CATALOG,
                     JmsCatalogSchemas.request(JmsCatalogSchemas.Action.RECEIVE_FROM_QUEUE, "open", ""));
             case REPORT_LISTENER -> ListenerReports.request("open", ListenerReports.RUNNING);
@@ -369,6 +373,8 @@ class ApiRegistryTest {
                 case RESET_GROUP_OFFSETS -> isDenial(OffsetResetMessages.error(message.struct()));
                 case TXN_SHARE_ACKNOWLEDGE -> isDenial(Errors.forCode(message.struct().getShort(TxnShareAcknowledgeSchemas.ERROR.name)));
                 case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD -> isDenial(ShareRecordMessages.error(message).error());
+                case LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS ->
+                        isDenial(DisplacedMessages.error(message).error());
                 case JMS_CATALOG -> isDenial(Errors.forCode(message.struct().getShort(JmsCatalogSchemas.ERROR.name)));
                 case REPORT_LISTENER -> isDenial(ListenerMessages.error(message.struct()));
                 case REPORT_SPLIT_TRANSACTION -> isDenial(SplitRequests.error(message));

@@ -16,9 +16,11 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.DisplacedStatus;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.RecordCursor;
 import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations;
@@ -116,6 +118,21 @@ public class TopicOperationsBean implements TopicOperations {
     @Override
     public CompletionStage<TieredStorageStatus> tieredStorage(Caller caller, NameLimits limits) {
         return operations.tieredStorage(caller, limits);
+    }
+
+    @Override
+    public CompletionStage<DisplacedStatus> displaced(Caller caller, String topic) {
+        return operations.displaced(caller, topic);
+    }
+
+    @Override
+    public CompletionStage<RecordCursor> exportDisplaced(Caller caller, String topic, int partition, String id) {
+        return operations.exportDisplaced(caller, topic, partition, id);
+    }
+
+    @Override
+    public CompletionStage<Void> discardDisplaced(Caller caller, String topic, int partition, String id) {
+        return operations.discardDisplaced(caller, topic, partition, id);
     }
 
     @Override

@@ -35,6 +35,26 @@ public interface TopicOperations {
         return unsupported("tieredStorage");
     }
 
+    /** Asks the leaders of a topic for its displaced records. */
+    default CompletionStage<DisplacedStatus> displaced(Caller caller, String topic) {
+        return unsupported("displaced");
+    }
+
+    /**
+     * Begins to read displaced records, without transaction markers and aborted records, and changes nothing. The caller needs the right to read the
+     * topic, and must close the cursor. Fails with {@code RESOURCE_NOT_FOUND} for an unknown id.
+     *
+     * @param id of a {@link DisplacedStatus.Range}
+     */
+    default CompletionStage<RecordCursor> exportDisplaced(Caller caller, String topic, int partition, String id) {
+        return unsupported("exportDisplaced");
+    }
+
+    /** Deletes displaced records permanently. The caller needs the right to delete records. Fails as {@link #exportDisplaced} does. */
+    default CompletionStage<Void> discardDisplaced(Caller caller, String topic, int partition, String id) {
+        return unsupported("discardDisplaced");
+    }
+
     /** Returns the ACL operations that the caller may perform on a topic, by Kafka's names, such as {@code DELETE} and {@code ALTER_CONFIGS}. */
     default CompletionStage<Set<String>> authorizedOperations(Caller caller, String topic) {
         return unsupported("authorizedOperations");

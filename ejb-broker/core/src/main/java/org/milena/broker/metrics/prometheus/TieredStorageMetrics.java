@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.milena.broker.health.TieredStorageAlerts;
+import org.milena.broker.remote.DisplacedRecords;
 import org.milena.broker.remote.RemoteCounters;
 import org.milena.broker.remote.RemoteCounters.Event;
 import org.milena.broker.remote.RemoteLogManager;
@@ -70,6 +71,8 @@ record TieredStorageMetrics(RemoteLogManager manager, BrokerClock clock) impleme
                 sum(led, RemoteLogStatus::garbageObjects), labels);
         out.gauge(PREFIX + "logsizebytes", "Bytes of the record batches in remote segments", sum(led, RemoteLogStatus::remoteBytes), labels);
         out.gauge(PREFIX + "logmetadatacount", "Remote segments", sum(led, RemoteLogStatus::remoteSegments), labels);
+        out.gauge("milena_remote_log_displaced_bytes", "Bytes of the objects with displaced records, which are kept until an operator discards them",
+                sum(led, status -> status.displaced().stream().mapToLong(DisplacedRecords::bytes).sum()), labels);
     }
 
     private static long sum(List<RemoteLogStatus> statuses, ToLongFunction<RemoteLogStatus> figure) {

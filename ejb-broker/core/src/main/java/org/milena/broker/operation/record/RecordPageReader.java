@@ -9,6 +9,7 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.broker.operation.routing.BatchReader;
 import org.milena.protocol.CommittedBatchFilter;
 
 /**

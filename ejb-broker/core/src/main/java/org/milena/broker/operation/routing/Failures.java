@@ -52,7 +52,8 @@ public final class Failures {
         return translated;
     }
 
-    private static OperationException toOperationException(String summary, Throwable error) {
+    /** Translates an error as {@link #wrap} does. */
+    public static OperationException toOperationException(String summary, Throwable error) {
         Errors code = Errors.forException(error);
         boolean expected = error instanceof ApiException;
         if (!expected) {

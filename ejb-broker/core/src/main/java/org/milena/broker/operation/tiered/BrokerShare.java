@@ -67,6 +67,12 @@ public record BrokerShare(boolean isEnabled, Map<TopicPartition, Leader> leaders
             boolean hasMessage = explained.size() < MAX_MESSAGES && explained.add(List.of(each.getKey().topic(), each.getValue().kind()));
             problems.add(problem(each.getKey(), each.getValue(), hasMessage));
         });
+        for (TopicPartition partition : alerts.displaced()) {
+            RemoteProblem reported = alerts.partitions().get(partition);
+            if (reported == null || reported.kind() != RemoteProblem.Kind.DISPLACED) {
+                problems.add(new Problem(partition, ProblemKind.DISPLACED, ""));
+            }
+        }
         return problems;
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -30,9 +31,11 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.DisplacedStatus;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.RecordCursor;
 import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations;
@@ -44,6 +47,7 @@ import org.milena.broker.operation.overview.Overviews;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.ListPaging;
 import org.milena.broker.operation.routing.RequestRouter;
+import org.milena.broker.operation.tiered.DisplacedRequests;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.Partition;
 
@@ -62,6 +66,7 @@ public final class TopicRequests implements TopicOperations {
     private final RequestRouter router;
     private final Overviews overviews;
     private final ReplicationFactorRequests replicationFactors;
+    private final DisplacedRequests displaced;
     private final Supplier<BrokerConfig> config;
 
     /** @param cordoned finds the brokers whose log directories are all cordoned */
@@ -70,6 +75,7 @@ public final class TopicRequests implements TopicOperations {
         this.router = router;
         this.overviews = overviews;
         this.replicationFactors = new ReplicationFactorRequests(router, config, cordoned);
+        this.displaced = new DisplacedRequests(router);
         this.config = config;
     }
 
@@ -96,6 +102,22 @@ public final class TopicRequests implements TopicOperations {
         // The problems of whole brokers belong to no topic, so the empty request checks that the caller may connect at all.
         return Failures.wrap("Cannot describe tiered storage",
                 () -> metadata(caller, List.of()).thenCompose(allowed -> overviews.tieredStorage(router.limits(caller).and(limits))));
+    }
+
+    @Override
+    public CompletionStage<DisplacedStatus> displaced(Caller caller, String topic) {
+        return Failures.wrap("Cannot list the displaced records of topic " + topic,
+                () -> checkVisible(caller, List.of(topic)).thenCompose(visible -> displaced.list(caller, topic)));
+    }
+
+    @Override
+    public CompletionStage<RecordCursor> exportDisplaced(Caller caller, String topic, int partition, String id) {
+        return displaced.export(caller, new TopicPartition(topic, partition), id);
+    }
+
+    @Override
+    public CompletionStage<Void> discardDisplaced(Caller caller, String topic, int partition, String id) {
+        return displaced.discard(caller, new TopicPartition(topic, partition), id);
     }
 
     @Override

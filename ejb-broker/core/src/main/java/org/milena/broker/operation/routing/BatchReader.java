@@ -1,4 +1,4 @@
-package org.milena.broker.operation.record;
+package org.milena.broker.operation.routing;
 
 import static org.milena.broker.api.operation.RecordOperations.RecordQuery.MAX_HEADERS;
 import static org.milena.broker.api.operation.RecordOperations.RecordQuery.MAX_HEADER_BYTES;
@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
@@ -26,11 +27,17 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
  * Reads the records of a batch one at a time while decompressing it. A key or value is truncated to {@code maxFieldBytes}, because a megabyte on disk
  * can decompress to a gigabyte, which would exhaust the broker's heap. Records in the message formats before Kafka 0.11 are not truncated.
  */
-final class BatchReader implements AutoCloseable {
+public final class BatchReader implements AutoCloseable {
+
+    /** About what a header occupies on the heap besides its bytes. */
+    private static final int HEADER_OVERHEAD_BYTES = 100;
 
     private final MutableRecordBatch batch;
     private final long startOffset;
     private final int maxFieldBytes;
+    private final int maxHeaders;
+    private final int maxHeaderBytes;
+    private final long maxRecordBytes;
     private final InputStream in;
     /** The records of a batch in a message format before Kafka 0.11; null for a v2 batch. */
     private final Iterator<Record> legacyRecords;
@@ -38,8 +45,15 @@ final class BatchReader implements AutoCloseable {
     private int lastRecordBytes;
 
     /** @param startOffset records before this offset are skipped */
-    BatchReader(MutableRecordBatch batch, long startOffset, int maxFieldBytes) {
+    public BatchReader(MutableRecordBatch batch, long startOffset, int maxFieldBytes) {
+        this(batch, startOffset, maxFieldBytes, MAX_HEADERS, MAX_HEADER_BYTES, Long.MAX_VALUE);
+    }
+
+    private BatchReader(MutableRecordBatch batch, long startOffset, int maxFieldBytes, int maxHeaders, int maxHeaderBytes, long maxRecordBytes) {
         this.maxFieldBytes = maxFieldBytes;
+        this.maxHeaders = maxHeaders;
+        this.maxHeaderBytes = maxHeaderBytes;
+        this.maxRecordBytes = maxRecordBytes;
         this.batch = batch;
         this.startOffset = startOffset;
         boolean isV2 = batch instanceof DefaultRecordBatch;
@@ -48,13 +62,18 @@ final class BatchReader implements AutoCloseable {
         this.remainingRecords = isV2 ? batch.countOrNull() : 0;
     }
 
+    /** Returns a reader that truncates nothing, and throws {@link RecordTooLargeException} at a record of more than {@code maxRecordBytes}. */
+    public static BatchReader untruncated(MutableRecordBatch batch, long startOffset, long maxRecordBytes) {
+        return new BatchReader(batch, startOffset, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, maxRecordBytes);
+    }
+
     /** The size of the record that {@link #next} returned last, after truncation. */
-    int lastRecordBytes() {
+    public int lastRecordBytes() {
         return lastRecordBytes;
     }
 
     /** Returns the next record, or null at the end of the batch. */
-    StoredRecord next() {
+    public StoredRecord next() {
         try {
             while (remainingRecords > 0) {
                 remainingRecords--;
@@ -77,7 +96,8 @@ final class BatchReader implements AutoCloseable {
 
     /** Parses one v2 record. Returns null if it lies before the start offset. */
     private StoredRecord readRecord() throws IOException {
-        RecordInputStream record = new RecordInputStream(in, ByteUtils.readVarint(in));
+        int recordBytes = ByteUtils.readVarint(in);
+        RecordInputStream record = new RecordInputStream(in, recordBytes);
         record.read(); // the attributes, which the format does not use
         long createTime = ((DefaultRecordBatch) batch).baseTimestamp() + ByteUtils.readVarlong(record);
         long offset = batch.baseOffset() + ByteUtils.readVarint(record);
@@ -85,19 +105,29 @@ final class BatchReader implements AutoCloseable {
             record.skipRest();
             return null;
         }
+        checkSize(offset, recordBytes);
         lastRecordBytes = 0;
         int keyBytes = ByteUtils.readVarint(record);
         byte[] key = readField(record, keyBytes, maxFieldBytes);
         int valueBytes = ByteUtils.readVarint(record);
         byte[] value = readField(record, valueBytes, maxFieldBytes);
         List<Header> headers = new ArrayList<>();
-        for (int count = ByteUtils.readVarint(record); count > 0 && headers.size() < MAX_HEADERS; count--) {
-            byte[] name = readField(record, ByteUtils.readVarint(record), MAX_HEADER_BYTES);
-            headers.add(new Header(new String(name, StandardCharsets.UTF_8), readField(record, ByteUtils.readVarint(record), MAX_HEADER_BYTES)));
+        int headerCount = Math.min(ByteUtils.readVarint(record), maxHeaders);
+        checkSize(offset, recordBytes + (long) headerCount * HEADER_OVERHEAD_BYTES);
+        while (headers.size() < headerCount) {
+            byte[] name = readField(record, ByteUtils.readVarint(record), maxHeaderBytes);
+            headers.add(new Header(new String(name, StandardCharsets.UTF_8), readField(record, ByteUtils.readVarint(record), maxHeaderBytes)));
         }
         record.skipRest();
         long timestamp = batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : createTime;
         return new StoredRecord(offset, Instant.ofEpochMilli(timestamp), key, keyBytes, value, valueBytes, headers);
+    }
+
+    private void checkSize(long offset, long bytes) {
+        if (bytes > maxRecordBytes) {
+            throw new RecordTooLargeException("The record at offset " + offset + " needs " + bytes + " bytes, but the heap of this broker allows "
+                    + maxRecordBytes + ". Use a broker with a larger heap");
+        }
     }
 
     private byte[] readField(RecordInputStream record, int length, int maxBytes) throws IOException {

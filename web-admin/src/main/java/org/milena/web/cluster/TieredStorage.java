@@ -13,6 +13,7 @@ import org.milena.broker.api.operation.TieredStorageStatus.PartitionStorage;
 import org.milena.broker.api.operation.TieredStorageStatus.ProblemKind;
 import org.milena.broker.api.operation.TieredStorageStatus.Usage;
 import org.milena.broker.api.operation.TopicOperations;
+import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.Format;
@@ -52,6 +53,16 @@ public class TieredStorage {
             topic = Await.result(topics.tieredStorage(me.caller(), me.limits().and(new NameLimits(name::equals, group -> true))));
         }
         return topic;
+    }
+
+    /** The alerts without those of whole brokers. A topic that is not tiered may have some too. */
+    public List<Alert> partitionAlerts(String name) {
+        return ofTopic(name).alerts().stream().filter(alert -> alert.partitionCount() > 0).toList();
+    }
+
+    /** Whether the topic may have displaced records, so that its leaders are worth asking. */
+    public boolean concerns(TopicOverview overview) {
+        return overview.tiered() != null || !partitionAlerts(overview.name()).isEmpty();
     }
 
     /** The topic's partitions on the current page of its table of partitions. */

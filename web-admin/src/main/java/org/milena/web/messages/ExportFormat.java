@@ -10,8 +10,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.Message;
@@ -34,18 +37,27 @@ public enum ExportFormat {
         public void write(List<Message> messages, List<String> incomplete, ContentReader reader, Writer out) throws IOException {
             boolean anyTruncated = messages.stream().anyMatch(message -> Content.hasTruncatedPart(message.stored()));
             boolean branches = messages.stream().anyMatch(message -> hasBranches(message.stored(), reader));
-            out.write(Csv.BOM + "partition,offset,timestamp,key format,key,value format,value,headers"
-                    + (anyTruncated ? ",truncated" : "") + (branches ? ",key branches,value branches" : "") + "\r\n");
+            out.write(CSV_HEADING + (anyTruncated ? ",truncated" : "") + (branches ? ",key branches,value branches" : "") + "\r\n");
             for (Message message : messages) {
                 StoredRecord stored = message.stored();
                 ExportedContent key = reader.export(Content.ofKey(stored));
                 ExportedContent value = reader.export(Content.ofValue(stored));
-                out.write(message.partition() + "," + stored.offset() + "," + stored.timestamp() + "," + key.format() + "," + Csv.cell(key.text())
-                        + "," + value.format() + "," + Csv.cell(value.text()) + ","
-                        + Csv.cell(stored.headers().isEmpty() ? null : headers(stored, reader).build().toString())
+                out.write(row(message.partition(), stored, key, value, headersText(stored, reader))
                         + (anyTruncated ? "," + String.join(" ", truncatedParts(stored)) : "")
                         + (branches ? "," + branchesCell(key) + "," + branchesCell(value) : "") + "\r\n");
             }
+        }
+
+        @Override
+        String heading() {
+            return CSV_HEADING + "\r\n";
+        }
+
+        @Override
+        String exactLine(int partition, StoredRecord stored) {
+            String headers = headersText(stored, WITHOUT_SCHEMAS);
+            return row(partition, stored, exactCell(Content.ofKey(stored)), exactCell(Content.ofValue(stored)),
+                    isAlteredByCsv(headers) ? withoutFormulaSigns(headers) : headers) + "\r\n";
         }
     },
 
@@ -56,15 +68,31 @@ public enum ExportFormat {
         @Override
         public void write(List<Message> messages, List<String> incomplete, ContentReader reader, Writer out) throws IOException {
             for (int i = 0; i < messages.size(); i++) {
-                JsonObjectBuilder line = line(messages.get(i), reader);
+                JsonObjectBuilder line = line(messages.get(i).partition(), messages.get(i).stored(), reader);
+                if (Content.hasTruncatedHeaders(messages.get(i).stored())) {
+                    line.add("headersTruncated", true);
+                }
                 if (i == messages.size() - 1 && !incomplete.isEmpty()) {
                     line.add("listTruncated", JSON.createArrayBuilder(incomplete));
                 }
                 out.write(line.build() + "\n");
             }
         }
+
+        @Override
+        String heading() {
+            return "";
+        }
+
+        @Override
+        String exactLine(int partition, StoredRecord stored) {
+            return line(partition, stored, WITHOUT_SCHEMAS).build() + "\n";
+        }
     };
 
+    private static final String CSV_HEADING = Csv.BOM + "partition,offset,timestamp,key format,key,value format,value,headers";
+    private static final ContentReader WITHOUT_SCHEMAS = new ContentReader(null);
+    private static final Pattern FORMULA_SIGN = Pattern.compile("[-=+@\\uff0d\\uff1d\\uff0b\\uff20]");
     private static final JsonBuilderFactory JSON = Json.createBuilderFactory(Map.of());
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
@@ -82,6 +110,40 @@ public enum ExportFormat {
      * @param incomplete the reasons why the list may lack messages, from {@link #whyIncomplete}; empty if it is complete
      */
     public abstract void write(List<Message> messages, List<String> incomplete, ContentReader reader, Writer out) throws IOException;
+
+    /** What precedes the first {@link #exactLine}. */
+    abstract String heading();
+
+    /** The line of a record that is not truncated, from which its bytes can be restored. No schema is applied. */
+    abstract String exactLine(int partition, StoredRecord stored);
+
+    private static String row(int partition, StoredRecord stored, ExportedContent key, ExportedContent value, String headers) {
+        return partition + "," + stored.offset() + "," + stored.timestamp() + "," + key.format() + "," + Csv.cell(key.text()) + "," + value.format()
+                + "," + Csv.cell(value.text()) + "," + Csv.cell(headers);
+    }
+
+    private static String headersText(StoredRecord stored, ContentReader reader) {
+        return stored.headers().isEmpty() ? null : headers(stored, reader).build().toString();
+    }
+
+    /** A cell that looks like a formula would get an apostrophe. Such text is written as base64, and base64 that begins with a plus as hex. */
+    private static ExportedContent exactCell(Content content) {
+        ExportedContent exported = WITHOUT_SCHEMAS.export(content);
+        if (!isAlteredByCsv(exported.text())) {
+            return exported;
+        }
+        ExportedContent encoded = new ExportedContent("base64", Base64.getEncoder().encodeToString(content.bytes()));
+        return isAlteredByCsv(encoded.text()) ? new ExportedContent("hex", HexFormat.of().formatHex(content.bytes())) : encoded;
+    }
+
+    private static boolean isAlteredByCsv(String text) {
+        return text != null && !Csv.cell(text).equals('"' + text.replace("\"", "\"\"") + '"');
+    }
+
+    /** The JSON of headers has no numbers, so each of these signs is within a string and may be escaped. */
+    private static String withoutFormulaSigns(String json) {
+        return FORMULA_SIGN.matcher(json).replaceAll(sign -> "\\\\u" + HexFormat.of().toHexDigits(sign.group().charAt(0)));
+    }
 
     /** Returns machine-readable reasons why the results of a search may lack matching messages. The list is empty if the results are complete. */
     public static List<String> whyIncomplete(Search.Progress progress, boolean hasOtherPages) {
@@ -132,9 +194,8 @@ public enum ExportFormat {
                 + extension;
     }
 
-    private static JsonObjectBuilder line(Message message, ContentReader reader) {
-        StoredRecord stored = message.stored();
-        JsonObjectBuilder line = JSON.createObjectBuilder().add("partition", message.partition()).add("offset", stored.offset())
+    private static JsonObjectBuilder line(int partition, StoredRecord stored, ContentReader reader) {
+        JsonObjectBuilder line = JSON.createObjectBuilder().add("partition", partition).add("offset", stored.offset())
                 .add("timestamp", stored.timestamp().toString());
         add(line, "key", reader.export(Content.ofKey(stored)));
         if (Content.ofKey(stored).isTruncated()) {
@@ -144,8 +205,7 @@ public enum ExportFormat {
         if (Content.ofValue(stored).isTruncated()) {
             line.add("valueBytes", stored.valueBytes());
         }
-        line.add("headers", headers(stored, reader));
-        return Content.hasTruncatedHeaders(stored) ? line.add("headersTruncated", true) : line;
+        return line.add("headers", headers(stored, reader));
     }
 
     private static JsonArrayBuilder headers(StoredRecord stored, ContentReader reader) {

@@ -164,7 +164,7 @@ public class Attention {
         runCheck(problems, () -> problems.addAll(replication.of(cluster.replication())));
         totals.disks().forEach(disk -> addDisk(problems, disk));
         runCheck(problems, () -> problems.addAll(new TieredStoragePoints(CurrentUrl.ofPath("brokers") + "#tiered",
-                topic -> CurrentUrl.of("topic", "name", topic) + "#tiered").of(Await.result(tiered))));
+                topic -> CurrentUrl.of("topic", "name", topic)).of(Await.result(tiered))));
         problems.addAll(CertificatePoints.of(view.getCertificates(), Instant.now(), CurrentUrl.ofPath("brokers") + "#certificates"));
         runCheck(problems, () -> addTransactions(problems, Await.result(transactions)));
         runCheck(problems, () -> cluster.await(troubles).ifPresentOrElse(found -> addGroups(problems, found),

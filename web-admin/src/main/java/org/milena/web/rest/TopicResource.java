@@ -17,6 +17,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,11 +34,15 @@ import org.milena.broker.api.operation.TopicOperations.TopicDescription;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.broker.api.operation.TopicQuery.Order;
 import org.milena.web.login.CurrentUser;
+import org.milena.web.messages.DisplacedExport;
+import org.milena.web.messages.ExportFormat;
+import org.milena.web.page.Await;
+import org.milena.web.rest.view.DisplacedRecordsView;
 import org.milena.web.rest.view.HeldRecordsView;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.NewTopicInput;
-import org.milena.web.rest.view.PartitionView;
 import org.milena.web.rest.view.PartitionCountInput;
+import org.milena.web.rest.view.PartitionView;
 import org.milena.web.rest.view.SettingView;
 import org.milena.web.rest.view.SettingsInput;
 import org.milena.web.rest.view.TieredStorageView;
@@ -50,6 +55,9 @@ import org.milena.web.rest.view.TopicView;
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
 public class TopicResource {
+
+    /** The values of an export's parameter {@code format}. */
+    private enum FileFormat { JSONL, CSV }
 
     private static final Map<String, Order> COLUMNS = Map.of("name", Order.NAME, "partitions", Order.PARTITIONS, "bytes", Order.BYTES,
             "recordsPerSecond", Order.RECORD_RATE, "bytesPerSecond", Order.BYTE_RATE, "retention", Order.RETENTION, "lag", Order.LAG,
@@ -125,6 +133,34 @@ public class TopicResource {
         NameLimits limits = me.limits().and(new NameLimits(topic::equals, group -> true));
         return replies.respond(topics.describe(caller, topic).thenCompose(exists -> topics.tieredStorage(caller, limits)),
                 TieredStorageView::ofTopic);
+    }
+
+    @GET
+    @Path("{topic}/tiered-storage/displaced")
+    public CompletionStage<DisplacedRecordsView> displaced(@PathParam("topic") String topic) {
+        return replies.respond(topics.displaced(me.caller(), topic), DisplacedRecordsView::of);
+    }
+
+    /** It runs on the request's thread, because it may take longer than an asynchronous response is allowed to. */
+    @GET
+    @Path("{topic}/tiered-storage/displaced/{partition}/{id}/records")
+    @Produces(MediaType.WILDCARD)
+    public Response exportDisplaced(@PathParam("topic") String topic, @PathParam("partition") String partition, @PathParam("id") String id,
+                                    @QueryParam("format") String format) {
+        int index = Parameters.number("partition", partition, 0, 0, Integer.MAX_VALUE);
+        boolean isCsv = Parameters.enumValue("format", format, FileFormat.class, FileFormat.JSONL) == FileFormat.CSV;
+        DisplacedExport export = new DisplacedExport(topic, index, isCsv ? ExportFormat.CSV : ExportFormat.JSON_LINES,
+                Await.result(topics.exportDisplaced(me.caller(), topic, index, id)));
+        StreamingOutput file = export::writeTo;
+        return Response.ok(file, export.format().contentType()).header(HttpHeaders.CONTENT_DISPOSITION, export.contentDisposition()).build();
+    }
+
+    @DELETE
+    @Path("{topic}/tiered-storage/displaced/{partition}/{id}")
+    public CompletionStage<Void> discardDisplaced(@PathParam("topic") String topic, @PathParam("partition") String partition,
+                                                  @PathParam("id") String id) {
+        return replies.respond(topics.discardDisplaced(me.caller(), topic, Parameters.number("partition", partition, 0, 0, Integer.MAX_VALUE), id),
+                Function.identity());
     }
 
     @GET

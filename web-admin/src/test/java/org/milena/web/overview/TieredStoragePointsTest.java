@@ -29,8 +29,9 @@ class TieredStoragePointsTest {
     @EnumSource
     void aProblemOfPartitionsLinksToTheFirstTopic(ProblemKind kind) {
         assertThat(points(new Alert(kind, List.of(2), 9, List.of("eu-orders-0", "eu-orders-1", "logs-0"), ""))).singleElement().satisfies(point -> {
-            assertThat(point.text()).startsWith("Tiered partitions (9) on broker 2 ").endsWith(": eu-orders-0, eu-orders-1, logs-0, ….");
-            assertThat(point.page()).isEqualTo("topic/eu-orders");
+            assertThat(point.text()).startsWith(kind == ProblemKind.UNTIERED ? "Partitions (9) " : "Tiered partitions (9) on broker 2 ")
+                    .endsWith(": eu-orders-0, eu-orders-1, logs-0, ….");
+            assertThat(point.page()).isEqualTo("topic/eu-orders" + (kind == ProblemKind.DISPLACED ? "#displaced" : "#tiered"));
         });
     }
 }

@@ -9,6 +9,7 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import java.io.File;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -85,6 +86,9 @@ class OpenApiTest {
             JsonObject responses = operation.getJsonObject("responses");
             JsonObject success = responses.getJsonObject(
                     responses.keySet().stream().filter(status -> status.startsWith("2")).findFirst().orElseThrow());
+            if (method.isAnnotationPresent(Produces.class) && success.containsKey("content") && content(success, "application/json") == null) {
+                return; // a file
+            }
             Optional<String> schema = success.containsKey("content")
                     ? Optional.of(content(success, "application/json").getJsonObject("schema").getString("$ref"))
                     : Optional.empty();

@@ -88,9 +88,10 @@ public class MessageExportServlet extends HttpServlet {
         }
     }
 
-    private static int status(OperationException failure) {
+    static int status(OperationException failure) {
         return switch (failure.error()) {
-            case "UNKNOWN_TOPIC_OR_PARTITION", "INVALID_TOPIC_EXCEPTION" -> HttpServletResponse.SC_NOT_FOUND;
+            case "UNKNOWN_TOPIC_OR_PARTITION", "INVALID_TOPIC_EXCEPTION", "RESOURCE_NOT_FOUND" -> HttpServletResponse.SC_NOT_FOUND;
+            case "INVALID_REQUEST" -> HttpServletResponse.SC_BAD_REQUEST;
             case "TOPIC_AUTHORIZATION_FAILED" -> HttpServletResponse.SC_FORBIDDEN;
             default -> HttpServletResponse.SC_SERVICE_UNAVAILABLE;
         };

@@ -1,0 +1,43 @@
+package org.milena.web.messages;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import org.milena.broker.api.operation.RecordCursor;
+import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+
+/** Streams displaced records as a file, for the console and the REST API. */
+public record DisplacedExport(String topic, int partition, ExportFormat format, RecordCursor records) {
+
+    /** Begins the last line of a file that lacks records. */
+    static final String FAILED = "EXPORT FAILED, THIS FILE IS INCOMPLETE: ";
+
+    public String contentDisposition() {
+        return "attachment; filename=\"" + format.fileName(topic + "-" + partition + "-displaced", Instant.now(), false) + "\"";
+    }
+
+    /**
+     * Writes all records and closes the cursor. The response's status has long been sent when a later read fails, and a servlet cannot abort its
+     * connection. So the file then ends with a line that names the cause and is not valid in its format, because it leaves a quote open.
+     *
+     * @throws IOException also after that line; the stream is not closed
+     */
+    public void writeTo(OutputStream stream) throws IOException {
+        Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
+        try (records) {
+            out.write(format.heading());
+            for (StoredRecord stored = records.next(); stored != null; stored = records.next()) {
+                out.write(format.exactLine(partition, stored));
+            }
+            out.flush();
+        } catch (RuntimeException e) {
+            out.write('"' + FAILED + String.valueOf(e.getMessage()).replaceAll("[\\s\",;]+", " "));
+            out.flush();
+            throw new IOException("The export of displaced records of " + topic + "-" + partition + " is incomplete", e);
+        }
+    }
+}

@@ -130,12 +130,28 @@ groups:
           summary: "{{ $value }} partitions on {{ $labels.instance }} have missing or damaged objects in the bucket."
           runbook: docs/operate/monitoring-tiered-storage.md#problems
       - alert: MilenaTieredPartitionsFailing
-        expr: milena_remote_log_partition_problems{job=~"milena.*", kind!="damage"} > 0
+        expr: milena_remote_log_partition_problems{job=~"milena.*", kind!~"damage|displaced|untiered"} > 0
         for: 10m
         labels:
           severity: warning
         annotations:
           summary: "Tiered storage fails for {{ $value }} partitions on {{ $labels.instance }} ({{ $labels.kind }})."
+          runbook: docs/operate/monitoring-tiered-storage.md#problems
+      - alert: MilenaRecordsDisplaced
+        expr: milena_remote_log_displaced_bytes{job=~"milena.*", topic!=""} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.topic }} on {{ $labels.instance }} has displaced records. Export them if you need them, then discard them."
+          runbook: docs/operate/monitoring-tiered-storage.md#displaced-records
+      - alert: MilenaUntieredHistory
+        expr: milena_remote_log_partition_problems{job=~"milena.*", kind="untiered"} > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The bucket has records of {{ $value }} partitions whose topics are not tiered. Decide on them before producers write."
           runbook: docs/operate/monitoring-tiered-storage.md#problems
       - alert: MilenaUploadsStalled
         expr: |-

@@ -1,0 +1,47 @@
+# Tests of alerts.yaml. Run them with: promtool test rules alerts-test.yaml
+rule_files:
+  - alerts.yaml
+tests:
+  - name: displaced records raise one alert for their topic, until they are discarded
+    interval: 1m
+    input_series:
+      - series: milena_remote_log_displaced_bytes{job="milena", instance="b1", topic="orders"}
+        values: 0 4096x15 0
+      - series: milena_remote_log_displaced_bytes{job="milena", instance="b1"}
+        values: 0 4096x15 0
+      - series: milena_remote_log_partition_problems{job="milena", instance="b1", kind="displaced"}
+        values: 0 1x15 0
+    alert_rule_test:
+      - alertname: MilenaRecordsDisplaced
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: milena, instance: b1, topic: orders}
+            exp_annotations:
+              summary: orders on b1 has displaced records. Export them if you need them, then discard them.
+              runbook: docs/operate/monitoring-tiered-storage.md#displaced-records
+      - {alertname: MilenaTieredPartitionsFailing, eval_time: 15m, exp_alerts: []}
+      - {alertname: MilenaRecordsDisplaced, eval_time: 17m, exp_alerts: []}
+
+  - name: untiered history has its own alert, and other problems keep theirs
+    interval: 1m
+    input_series:
+      - series: milena_remote_log_partition_problems{job="milena", instance="b1", kind="untiered"}
+        values: 0 3x15
+      - series: milena_remote_log_partition_problems{job="milena", instance="b1", kind="bucket"}
+        values: 0 2x15
+    alert_rule_test:
+      - {alertname: MilenaUntieredHistory, eval_time: 0m, exp_alerts: []}
+      - alertname: MilenaUntieredHistory
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: milena, instance: b1, kind: untiered}
+            exp_annotations:
+              summary: The bucket has records of 3 partitions whose topics are not tiered. Decide on them before producers write.
+              runbook: docs/operate/monitoring-tiered-storage.md#problems
+      - alertname: MilenaTieredPartitionsFailing
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: milena, instance: b1, kind: bucket}
+            exp_annotations:
+              summary: Tiered storage fails for 2 partitions on b1 (bucket).
+              runbook: docs/operate/monitoring-tiered-storage.md#problems

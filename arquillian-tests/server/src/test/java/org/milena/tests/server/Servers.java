@@ -2,6 +2,7 @@ package org.milena.tests.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
@@ -26,6 +27,7 @@ final class Servers {
 
     private static final String TIERED_STORAGE = "remote.log.storage.system.enable";
     private static final String BUCKET = "milena.remote.url";
+    private static final String TASK_INTERVAL = "remote.log.manager.task.interval.ms";
 
     private Servers() {
     }
@@ -40,8 +42,12 @@ final class Servers {
     /** The empty shared server with tiered storage disabled, as it is by default. */
     static AppServer emptyWithoutTieredStorage() throws IOException {
         AppServer server = SHARED.empty();
-        server.config().keySet().removeAll(List.of(TIERED_STORAGE, BUCKET));
+        server.config().keySet().removeAll(List.of(TIERED_STORAGE, BUCKET, TASK_INTERVAL));
         return server;
+    }
+
+    static Path bucket(AppServer server) {
+        return server.directory().resolve("bucket");
     }
 
     private static void configure(AppServer server) throws IOException {
@@ -56,7 +62,7 @@ final class Servers {
                 "milena.login.oidc.client.id", "milena-console",
                 "milena.login.oidc.client.secret", MockOidcProvider.CLIENT_SECRET,
                 "milena.login.oidc.groups.claim", "realm_access.roles"));
-        server.config().putAll(Map.of(TIERED_STORAGE, "true", BUCKET, "file:" + Files.createDirectories(server.directory().resolve("bucket"))));
+        server.config().putAll(Map.of(TIERED_STORAGE, "true", BUCKET, "file:" + Files.createDirectories(bucket(server)), TASK_INTERVAL, "500"));
         if (AppServer.isWildFly()) { // none of its stock configurations has both EJB and MicroProfile Health
             server.editConfiguration("<extension ", "<extension module=\"org.wildfly.extension.microprofile.health-smallrye\"/>$0");
             server.editConfiguration("<subsystem ",

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.milena.broker.api.operation.RecordCursor;
@@ -15,6 +17,8 @@ public record DisplacedExport(String topic, int partition, ExportFormat format, 
 
     /** Begins the last line of a file that lacks records. */
     static final String FAILED = "EXPORT FAILED, THIS FILE IS INCOMPLETE: ";
+
+    private static final Logger LOG = System.getLogger(DisplacedExport.class.getName());
 
     public String contentDisposition() {
         return "attachment; filename=\"" + format.fileName(topic + "-" + partition + "-displaced", Instant.now(), false) + "\"";
@@ -35,9 +39,11 @@ public record DisplacedExport(String topic, int partition, ExportFormat format, 
             }
             out.flush();
         } catch (RuntimeException e) {
+            String event = "An export of displaced records of " + topic + "-" + partition + " is incomplete";
+            LOG.log(Level.WARNING, event + ". Export them again before you discard them. " + e.getMessage());
             out.write('"' + FAILED + String.valueOf(e.getMessage()).replaceAll("[\\s\",;]+", " "));
             out.flush();
-            throw new IOException("The export of displaced records of " + topic + "-" + partition + " is incomplete", e);
+            throw new IOException(event, e);
         }
     }
 }

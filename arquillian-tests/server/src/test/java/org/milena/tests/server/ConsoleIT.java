@@ -12,7 +12,6 @@ import org.milena.testing.SecondTier;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.console.Console;
-import org.milena.tests.console.DisplacedPages;
 import org.milena.tests.console.OidcPages;
 import org.milena.tests.console.PageTests;
 
@@ -46,11 +45,6 @@ class ConsoleIT {
             OidcPages.bindsUsersToSubjects(console);
         }
         OidcPages.passwordsWorkWhileTheProviderIsDown(console);
-    }
-
-    @Test
-    void displacedRecords() throws Exception {
-        new DisplacedPages(console).areListedExportedAndDiscarded(Servers.bucket(Servers.SHARED.withMilena()));
     }
 
     @TestFactory

@@ -27,7 +27,6 @@ final class Servers {
 
     private static final String TIERED_STORAGE = "remote.log.storage.system.enable";
     private static final String BUCKET = "milena.remote.url";
-    private static final String TASK_INTERVAL = "remote.log.manager.task.interval.ms";
 
     private Servers() {
     }
@@ -42,7 +41,7 @@ final class Servers {
     /** The empty shared server with tiered storage disabled, as it is by default. */
     static AppServer emptyWithoutTieredStorage() throws IOException {
         AppServer server = SHARED.empty();
-        server.config().keySet().removeAll(List.of(TIERED_STORAGE, BUCKET, TASK_INTERVAL));
+        server.config().keySet().removeAll(List.of(TIERED_STORAGE, BUCKET));
         return server;
     }
 
@@ -62,7 +61,7 @@ final class Servers {
                 "milena.login.oidc.client.id", "milena-console",
                 "milena.login.oidc.client.secret", MockOidcProvider.CLIENT_SECRET,
                 "milena.login.oidc.groups.claim", "realm_access.roles"));
-        server.config().putAll(Map.of(TIERED_STORAGE, "true", BUCKET, "file:" + Files.createDirectories(bucket(server)), TASK_INTERVAL, "500"));
+        server.config().putAll(Map.of(TIERED_STORAGE, "true", BUCKET, "file:" + Files.createDirectories(bucket(server))));
         if (AppServer.isWildFly()) { // none of its stock configurations has both EJB and MicroProfile Health
             server.editConfiguration("<extension ", "<extension module=\"org.wildfly.extension.microprofile.health-smallrye\"/>$0");
             server.editConfiguration("<subsystem ",

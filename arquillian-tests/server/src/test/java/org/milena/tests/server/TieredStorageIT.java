@@ -15,8 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.LongRun;
 import org.milena.testing.process.S3Server;
 import org.milena.testing.server.AppServer;
+import org.milena.tests.console.Console;
+import org.milena.tests.console.DisplacedPages;
 
-/** The AWS SDK links and runs in the EAR on both servers, and leaves no thread behind. In CI, the acceptance test covers WildFly. */
+/**
+ * The AWS SDK links and runs in the EAR on both servers, and leaves no thread behind. In CI, the acceptance test covers WildFly. Both servers also
+ * stream an export of displaced records.
+ */
 @LongRun
 @Order(Servers.REPLACES_EAR)
 class TieredStorageIT {
@@ -52,5 +57,17 @@ class TieredStorageIT {
             assertThat(server.log()).noneMatch(line -> line.contains(S3Server.ACCESS_KEY_ID) || line.contains(S3Server.SECRET_ACCESS_KEY));
             Servers.SHARED.empty();
         }
+    }
+
+    @Test
+    void displacedRecordsAreListedExportedAndDiscarded() throws Exception {
+        Console.requireChromium();
+        AppServer server = Servers.SHARED.empty();
+        server.config().put("remote.log.manager.task.interval.ms", "500");
+        server.deploy(AppServer.ear());
+        try (Console console = new Console(server.url() + "/milena", server.bootstrap(), Servers.ADMIN_PASSWORD)) {
+            new DisplacedPages(console).areListedExportedAndDiscarded(Servers.bucket(server));
+        }
+        Servers.SHARED.empty();
     }
 }

@@ -7,6 +7,7 @@ import static org.milena.testing.DisplacedObjects.ID;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -35,13 +37,15 @@ import org.milena.broker.api.operation.TieredStorageStatus.Alert;
 import org.milena.broker.api.operation.TieredStorageStatus.ProblemKind;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.cluster.Brokers;
+import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.SkippingClock;
 import org.milena.broker.testing.Tiering;
 import org.milena.broker.testing.UnsyncedDisk;
 import org.milena.testing.DisplacedObjects;
 import org.milena.testing.Wait;
 
-/** An operator lists, exports and discards displaced records on a broker that has no replica of their partition. */
+/** An operator lists, exports and discards displaced records. */
 class DisplacedRecordsTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.APPLICATION, null);
@@ -98,6 +102,55 @@ class DisplacedRecordsTest {
             brokers.stop(2);
             Wait.untilAsserted("the partition is unknown",
                     () -> assertThat(join(topics.displaced(ANNA, TOPIC))).isEqualTo(new DisplacedStatus(List.of(), List.of(0))));
+        }
+    }
+
+    @Test
+    void theExportHasTheRecordsThatARestoredLeaderHasDisplaced() throws Exception {
+        InMemoryMetadataStore database = new InMemoryMetadataStore();
+        SkippingClock clock = new SkippingClock();
+        Path bucket = dir.resolve("bucket");
+        Path data = dir.resolve("data");
+        Map<String, String> configs = Tiering.brokerConfigs(bucket);
+        try (EmbeddedBroker broker = EmbeddedBroker.start(data, database, configs, Thread::new, clock);
+             TieredTopic topic = new TieredTopic(broker.properties(), TOPIC).create(List.of(1))) {
+            topic.produce(0, 50);
+        }
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, dir.resolve("backup").resolve(data.relativize(file)));
+            }
+        }
+        long end;
+        try (EmbeddedBroker broker = EmbeddedBroker.start(data, database, configs, Thread::new, clock);
+             TieredTopic topic = new TieredTopic(broker.properties(), TOPIC)) {
+            topic.produce(50, 250);
+            end = Tiering.awaitOffloaded(broker, topic.partition);
+        }
+        Files.move(data, dir.resolve("lost"));
+        Files.move(dir.resolve("backup"), data);
+        Files.move(bucket, dir.resolve("unmounted"));
+        try (EmbeddedBroker broker = EmbeddedBroker.start(data, database, configs, Thread::new, clock);
+             TieredTopic topic = new TieredTopic(broker.properties(), TOPIC)) {
+            Wait.until("the failure", () -> broker.broker().remoteLogs().partitionProblems().containsKey(topic.partition));
+            clock.skip(HistoryCheck.PATIENCE_MS);
+            topic.produce(50, 60, 1);
+            Files.move(dir.resolve("unmounted"), bucket);
+            TopicOperations topics = broker.broker().operations().topics();
+            Range range = Wait.forValue("the displacement", () -> join(topics.displaced(ANNA, TOPIC)).ranges(), found -> !found.isEmpty()).get(0);
+
+            assertThat(List.of(range.firstOffset(), range.endOffset())).containsExactly(50L, end);
+            try (RecordCursor cursor = join(topics.exportDisplaced(ANNA, TOPIC, 0, range.id()))) {
+                for (long offset = 50; offset < end; offset++) {
+                    assertThat(cursor.next()).extracting(StoredRecord::offset, record -> ByteBuffer.wrap(record.key()).getLong(),
+                            StoredRecord::valueBytes).containsExactly(offset, offset, 10_000);
+                }
+                assertThat(cursor.next()).isNull();
+            }
+            Wait.untilAsserted("the discard", () -> assertThat(topics.discardDisplaced(ANNA, TOPIC, 0, range.id())).succeedsWithin(Wait.TIMEOUT));
+            Wait.until("the alert ends", () -> broker.broker().remoteLogs().partitionProblems().isEmpty());
+            topic.assertRecords(0, 50);
+            topic.assertRecords(50, 60, 1);
         }
     }
 

@@ -152,7 +152,8 @@ public final class DisplacedMessages {
         };
         ApiError error = ApiError.fromThrowable(failure);
         String message = error.messageWithFallback();
-        response.struct().set(ERROR.name, error.error().code()).set(MESSAGE.name, message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS)));
+        response.struct().set(ERROR.name, error.error().code())
+                .set(MESSAGE.name, message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS)));
         return response;
     }
 

@@ -31,8 +31,8 @@ final class TieredStorageSetup {
         TopicAdministration topics = partitions.topics();
         RemoteLogManager manager = context.resources().add(new RemoteLogManager(
                 new RemoteLogManager.Parts(context.config(), context.metadata(), logs.manager(), partitions.replicas(), store,
-                        logs.caching().cache()::remoteChunks, scheduler, disk, context.clock(), new ReconciliationRequests(context.nodeId(),
-                                topics::reconcile, () -> topics.features().isSupported(Feature.RECONCILIATION), scheduler)),
+                        logs.caching().cache()::remoteChunks, scheduler, disk, context.clock(),
+                        new ReconciliationRequests(context.nodeId(), topics::reconcile, topics.features(), scheduler)),
                 new ControllerMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),
                         () -> topics.controller().isLocalController() && topics.features().isSupported(Feature.TIERED_STORAGE))));
         context.observe(manager);

@@ -45,7 +45,8 @@ class LostObjectsTest {
         loseAll(topic);
         topic.write("b");
         topic.awaitProblem(1, Kind.DAMAGE);
-        saved.keySet().stream().filter(key -> key.startsWith(topic.objects().prefix())).forEach(key -> topic.bucket().objects.put(key, saved.get(key)));
+        saved.keySet().stream().filter(key -> key.startsWith(topic.objects().prefix()))
+                .forEach(key -> topic.bucket().objects.put(key, saved.get(key)));
         topic.awaitEmptyDisks();
         assertThat(topic.consume()).containsExactly("a", "b");
     }

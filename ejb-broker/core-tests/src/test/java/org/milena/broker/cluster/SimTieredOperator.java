@@ -32,8 +32,9 @@ final class SimTieredOperator {
     void act(SimTieredTopic topic, PartitionRow state) {
         electIfOffline(topic, state);
         controller(topic).flatMap(node -> node.broker().remoteLogs().problem()).map(problem -> CLAIM.matcher(problem.message()))
-                .filter(Matcher::find).filter(claim -> !isClaimed(topic, claim.group(1))).ifPresent(claim -> send(topic, "claims", SimAdmin.setting(ConfigResource.Type.BROKER, "",
-                        Map.of(RemoteStorageKeys.CLAIM, claim.group(1)))));
+                .filter(Matcher::find).filter(claim -> !isClaimed(topic, claim.group(1)))
+                .ifPresent(claim -> send(topic, "claims",
+                        SimAdmin.setting(ConfigResource.Type.BROKER, "", Map.of(RemoteStorageKeys.CLAIM, claim.group(1)))));
         SimNode leader = topic.leaderNode();
         Optional<RemoteProblem> problem = Optional.ofNullable(leader).flatMap(node -> node.broker().remoteLogs().status(topic.partition()))
                 .map(RemoteLogStatus::problem);

@@ -35,7 +35,8 @@ class StalePartitionStateTest {
         long version = topics.state(TOPIC).version();
         cluster.nodes.stream().filter(SimNode::running).forEach(SimNode::kill);
         assertThat(cluster.store.updatePartitions(List.of(new PartitionUpdate(id,
-                new PartitionRow(0, -1, stale.leaderEpoch(), REPLICAS, isr, List.of(), version + 1, reassignment, Reconciliation.NONE), version)))).isTrue();
+                new PartitionRow(0, -1, stale.leaderEpoch(), REPLICAS, isr, List.of(), version + 1, reassignment, Reconciliation.NONE),
+                version)))).isTrue();
         List.of(3, 4, 1).forEach(this::start);
         assertThat(topics.state(TOPIC).leader()).isNegative();
         assertThat(topics.state(TOPIC).isr()).contains(1);

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.cluster.SimBucket.Outcome;
 import org.milena.broker.remote.RemoteProblem.Kind;
@@ -26,8 +26,8 @@ class TieredRestoreTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FAILS", "HELD"})
-    void anOrdinaryRestartServesWhileTheBucketIsAway(Outcome outage) {
+    @CsvSource({"FAILS, 10000", "HELD, 30000"})
+    void anOrdinaryRestartServesWhileTheBucketIsAway(Outcome outage, long waitMs) {
         SimTieredTopic topic = SimTieredTopic.on(3, Map.of());
         topic.archive("a");
         topic.bucket().when(call -> true, outage);
@@ -35,7 +35,7 @@ class TieredRestoreTest {
         topic.cluster().nodes.forEach(SimNode::start);
         long startMs = topic.cluster().world.millis();
         topic.write("b");
-        assertThat(topic.cluster().world.millis() - startMs).isBetween(10_000L, 15_000L);
+        assertThat(topic.cluster().world.millis() - startMs).isBetween(waitMs, waitMs + 5_000);
 
         topic.bucket().recover();
         topic.bucket().release();

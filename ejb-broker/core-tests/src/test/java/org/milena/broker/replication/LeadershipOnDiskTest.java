@@ -119,7 +119,8 @@ class LeadershipOnDiskTest {
         List<Integer> both = List.of(-1, 2);
         LeaderLease neverExpires = new LeaderLease(new ManualTime());
         LeaderContext context = new LeaderContext(-1, BrokerClock.SYSTEM, change -> { }, () -> Integer.MAX_VALUE,
-                (broker, topicId, index, leaderEpoch, end) -> CompletableFuture.completedFuture(null), neverExpires, ReplicationQuota.NONE, () -> true);
+                (broker, topicId, index, leaderEpoch, end) -> CompletableFuture.completedFuture(null), neverExpires, ReplicationQuota.NONE,
+                () -> true);
         Partition partition = new Partition(ID, alone.log(), new PartitionImage(0, -1, 1, both, both), AppendGate.OPEN, alone.counters(),
                 context);
         DurableAppend replicated = DurableAppend.to(partition);

@@ -29,9 +29,9 @@ final class Displacement {
      * starts with its local records, so that it has no gap.
      */
     CompletableFuture<Manifest> from(long divergence) {
-        if (!environment.reconciliations().isSupported()) {
+        if (!environment.reconciliations().isFinal()) {
             throw new ObjectStoreException("The leader has other records than the bucket from offset " + divergence + " on. It uploads them when "
-                    + "all brokers run this release");
+                    + "all brokers run this release, and no earlier one can join");
         }
         return environment.onDisk(() -> divergence < log.localStartOffset() || divergence <= manifest.logStartOffset()
                 ? displace(manifest.logStartOffset(), Math.max(divergence, log.localStartOffset()))
@@ -45,7 +45,8 @@ final class Displacement {
             long unstable = log.firstUnstableOffset(); // first, because such a transaction may be aborted at any moment
             List<AbortedTransaction> local = last < log.localStartOffset() ? List.of() : log.abortedTransactions(last, divergence);
             long first = LongStream.concat(local.stream().mapToLong(AbortedTransaction::firstOffset),
-                    uploaded.orElse(List.of()).stream().mapToLong(ClosedSegment.Aborted::firstOffset)).reduce(Math.min(divergence, unstable), Math::min);
+                    uploaded.orElse(List.of()).stream().mapToLong(ClosedSegment.Aborted::firstOffset))
+                    .reduce(Math.min(divergence, unstable), Math::min);
             return Math.max(first, Math.max(log.localStartOffset(), manifest.logStartOffset()));
         }, environment.disk());
     }

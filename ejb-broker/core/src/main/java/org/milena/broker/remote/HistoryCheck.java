@@ -30,11 +30,12 @@ final class HistoryCheck {
         }
     }
 
-    /** How long a restarted leader waits for a bucket that fails or does not respond, unless a reconciliation is due. */
-    static final long PATIENCE_MS = 10_000;
-
     private static final Logger LOG = System.getLogger(HistoryCheck.class.getName());
 
+    /** How long a restarted leader waits for a bucket that fails, unless a reconciliation is due. */
+    static final long PATIENCE_MS = 10_000;
+    /** The same for one that does not respond. The first request of a busy server is slow. */
+    private static final long SILENCE_MS = 30_000;
     private static final long WATCH_MS = 500;
     /** A leader that has not seen the manifest skips this many epochs, which the original of a restored cluster may have used. */
     private static final int UNSEEN_EPOCHS = 1_000;
@@ -90,7 +91,7 @@ final class HistoryCheck {
         if (look.isDone() || environment.isClosed()) {
             return;
         }
-        if (environment.clock().monotonicMillis() - Math.max(sinceMs, environment.lastManifestLoadMs()) >= PATIENCE_MS) {
+        if (environment.clock().monotonicMillis() - Math.max(sinceMs, environment.lastManifestLoadMs()) >= SILENCE_MS) {
             look.completeExceptionally(new ObjectStoreException("The bucket does not respond"));
         } else {
             environment.scheduler().schedule(WATCH_MS, () -> watch(look, sinceMs));
@@ -123,9 +124,8 @@ final class HistoryCheck {
 
     private CompletableFuture<Boolean> makeDue(Finding finding) {
         int next = Math.max(partition.leaderEpoch(), finding.usedEpoch()) + 1;
-        Reconciliation state = partition.reconciliation();
-        return environment.reconciliations().request(partition, next, state.isDue() && finding.usedEpoch() < partition.leaderEpoch() ? state
-                : state.withDue(true).unconfirmedFrom(next)).thenApply(done -> false);
+        return environment.reconciliations().request(partition, next, partition.reconciliation().withDue(true).unconfirmedFrom(next))
+                .thenApply(done -> false);
     }
 
     /** Records that are accepted from now on are unconfirmed, until {@link #confirm} has compared them as the owner of the bucket. */

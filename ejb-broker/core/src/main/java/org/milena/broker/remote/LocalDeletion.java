@@ -36,8 +36,11 @@ final class LocalDeletion {
     }
 
     private CompletableFuture<Optional<RemoteSegment>> firstMissing(List<RemoteSegment> segments, int from) {
-        return from == segments.size() ? CompletableFuture.completedFuture(Optional.empty()) : remote.objects().exists(segments.get(from))
-                .thenComposeAsync(exists -> exists ? firstMissing(segments, from + 1) : CompletableFuture.completedFuture(Optional.of(segments.get(from))),
-                        environment.scheduler());
+        if (from == segments.size()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        RemoteSegment segment = segments.get(from);
+        return remote.objects().exists(segment).thenComposeAsync(exists ->
+                exists ? firstMissing(segments, from + 1) : CompletableFuture.completedFuture(Optional.of(segment)), environment.scheduler());
     }
 }

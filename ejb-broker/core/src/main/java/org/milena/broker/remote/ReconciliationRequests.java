@@ -4,10 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.metadata.ReconciliationRequest;
 import org.milena.broker.replication.Partition;
@@ -20,22 +21,27 @@ public final class ReconciliationRequests {
 
     private final int broker;
     private final Function<List<ReconciliationRequest>, CompletableFuture<List<Errors>>> controller;
-    private final BooleanSupplier isSupported;
+    private final FeatureGate features;
     private final Executor executor;
     private final List<Pending> queued = new ArrayList<>();
     private boolean isSending;
 
-    /** @param isSupported whether all brokers know a {@link Reconciliation} */
     public ReconciliationRequests(int broker, Function<List<ReconciliationRequest>, CompletableFuture<List<Errors>>> controller,
-                                  BooleanSupplier isSupported, Executor executor) {
+                                  FeatureGate features, Executor executor) {
         this.broker = broker;
         this.controller = controller;
-        this.isSupported = isSupported;
+        this.features = features;
         this.executor = executor;
     }
 
+    /** Whether all brokers know a {@link Reconciliation}. */
     boolean isSupported() {
-        return isSupported.getAsBoolean();
+        return features.isSupported(Feature.RECONCILIATION);
+    }
+
+    /** Whether no broker can join that would delete displaced objects. */
+    boolean isFinal() {
+        return features.isFinal(Feature.RECONCILIATION);
     }
 
     /** After a failure, the change may have been stored or not. */
@@ -65,7 +71,8 @@ public final class ReconciliationRequests {
         if (batch.isEmpty()) {
             return;
         }
-        CompletableFuture.completedFuture(batch.stream().map(Pending::request).toList()).thenCompose(controller).whenCompleteAsync((results, error) -> {
+        List<ReconciliationRequest> requests = batch.stream().map(Pending::request).toList();
+        CompletableFuture.completedFuture(requests).thenCompose(controller).whenCompleteAsync((results, error) -> {
             for (int i = 0; i < batch.size(); i++) {
                 Errors result = error != null ? null : results.get(results.size() == batch.size() ? i : 0);
                 if (result == Errors.NONE) {

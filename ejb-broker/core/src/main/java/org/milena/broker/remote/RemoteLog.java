@@ -107,7 +107,8 @@ final class RemoteLog implements RemoteHistory {
         long from = Math.max(offset, displaced.firstOffset());
         RemoteSegment segment = displaced.page().segments().stream().filter(each -> each.endOffset() > from).findFirst().orElse(null);
         return segment == null ? CompletableFuture.completedFuture(null) : objects.read(segment, from, maxBytes)
-                .thenCompose(read -> read != null ? CompletableFuture.completedFuture(read) : readDisplaced(displaced, segment.endOffset(), maxBytes));
+                .thenCompose(read -> read != null ? CompletableFuture.completedFuture(read)
+                        : readDisplaced(displaced, segment.endOffset(), maxBytes));
     }
 
     int activeReaders() {

@@ -119,7 +119,8 @@ final class RemoteReplica {
             if (!remote.tier().isDeletionDue() || !mayDeleteLocally()) {
                 return CompletableFuture.completedFuture(false);
             }
-            return remote.loadManifest().thenCompose(manifest -> environment.onDisk(() -> deletion.run(manifest, () -> uploadedEnd(manifest), mayRoll)))
+            return remote.loadManifest()
+                    .thenCompose(manifest -> environment.onDisk(() -> deletion.run(manifest, () -> uploadedEnd(manifest), mayRoll)))
                     .thenApply(this::reportIfMissing);
         });
     }
@@ -207,6 +208,7 @@ final class RemoteReplica {
         long remoteOnlyBytes = manifest.segments().stream().limit(manifest.indexOf(log.localStartOffset())).mapToLong(RemoteSegment::recordBytes)
                 .sum();
         return new RemoteLogStatus(log.topicPartition(), leader != null, true, manifest.recordBytes(), manifest.segments().size(), lag.bytes(),
-                lag.segments(), manifest.garbage().size(), remoteOnlyBytes, displaced().stream().map(Manifest.Displaced::summary).toList(), problem());
+                lag.segments(), manifest.garbage().size(), remoteOnlyBytes,
+                displaced().stream().map(Manifest.Displaced::summary).toList(), problem());
     }
 }

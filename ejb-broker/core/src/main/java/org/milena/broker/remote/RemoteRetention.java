@@ -95,7 +95,8 @@ final class RemoteRetention {
         }
         Manifest known = Objects.requireNonNullElse(remote.manifests().known(), Manifest.NONE);
         long oldStart = log.logStartOffset();
-        long newestRemoteMs = known.overlapping(oldStart, log.localStartOffset()).stream().mapToLong(RemoteSegment::retentionTimestamp).max().orElse(0);
+        long newestRemoteMs = known.overlapping(oldStart, log.localStartOffset()).stream().mapToLong(RemoteSegment::retentionTimestamp)
+                .max().orElse(0);
         long start = permittedStart(config, remote.retentionPermit(),
                 (nowMs, bound) -> remote.tier().expiredEnd(config, nowMs, bound, nowMs - newestRemoteMs > config.retentionMs()));
         if (start <= oldStart || !config.equals(log.config())) {

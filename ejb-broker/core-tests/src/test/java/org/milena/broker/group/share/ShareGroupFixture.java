@@ -41,7 +41,8 @@ public final class ShareGroupFixture {
         Map<Uuid, TopicImage> byId = new HashMap<>();
         partitionCounts.forEach((name, count) -> {
             List<PartitionImage> partitions = IntStream.range(0, count)
-                    .mapToObj(index -> new PartitionImage(index, 1, LEADER_EPOCH, List.of(1), List.of(1), List.of(), 0, null, Reconciliation.NONE)).toList();
+                    .mapToObj(index -> new PartitionImage(index, 1, LEADER_EPOCH, List.of(1), List.of(1), List.of(), 0, null, Reconciliation.NONE))
+                    .toList();
             TopicImage topic = new TopicImage(new Uuid(7, name.hashCode()), name, false, partitions, Map.of(), false);
             byName.put(name, topic);
             byId.put(topic.id(), topic);

@@ -320,7 +320,7 @@ public final class Failover {
         List<Integer> availableIsr = ableToReplicate(isr.stream().filter(member -> isAvailable(member, key)).toList(), key);
         Comparator<Integer> byFitness = Comparator.<Integer, Boolean>comparing(member -> lacksTieredStorage(member, topic))
                 .thenComparing(member -> isDiskFull(member, key));
-        boolean hasFitter = availableIsr.stream().anyMatch(member -> reports.containsKey(member) && byFitness.compare(member, partition.leader()) < 0);
+        boolean hasFitter = availableIsr.stream().filter(reports::containsKey).anyMatch(member -> byFitness.compare(member, partition.leader()) < 0);
         if (availableIsr.contains(partition.leader()) && partition.leader() != uncleanBroker && isLeading(partition, key) && !hasFitter) {
             return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(),
                     availableIsr, completeReplicas);

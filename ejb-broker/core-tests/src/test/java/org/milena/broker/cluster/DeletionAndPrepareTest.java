@@ -138,6 +138,21 @@ class DeletionAndPrepareTest {
         assertThat(prepare(branch, 2)).isEqualTo(XaAnswer.OK);
     }
 
+    /** Admin repeats a deletion only after NOT_CONTROLLER. */
+    @Test
+    void aCoordinatorThatMovesDuringTheCheckDelaysTheDeletion() {
+        beginWithRecord(2);
+        cluster.privateRequestFilter = request -> {
+            if (request.api() == PrivateApiKey.COORDINATE_TRANSACTIONS) {
+                cluster.privateRequestFilter = any -> true;
+                cluster.node(1).sendRequest(SimAdmin.reassignment(TransactionTopic.NAME, List.of(3)));
+            }
+            return true;
+        };
+
+        assertThat(await(delete(TOPIC))).isEqualTo(Errors.NOT_CONTROLLER);
+    }
+
     @Test
     void aRefusedDeletionLeavesTheTopicUsable() {
         SimBranch branch = beginWithRecord(2);

@@ -69,10 +69,13 @@ record SimAdmin(SimCluster cluster) {
     }
 
     private Errors alterReassignment(String topic, List<Integer> replicas) {
-        AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTopics(List.of(
+        return Errors.forCode(askController(reassignment(topic, replicas), AlterPartitionReassignmentsResponseData.class).responses().get(0)
+                .partitions().get(0).errorCode());
+    }
+
+    static AlterPartitionReassignmentsRequestData reassignment(String topic, List<Integer> replicas) {
+        return new AlterPartitionReassignmentsRequestData().setTopics(List.of(
                 new ReassignableTopic().setName(topic).setPartitions(List.of(new ReassignablePartition().setReplicas(replicas)))));
-        return Errors.forCode(askController(request, AlterPartitionReassignmentsResponseData.class).responses().get(0).partitions().get(0)
-                .errorCode());
     }
 
     static DeleteRecordsRequestData deleteRecords(TopicPartition partition, long offset) {

@@ -17,6 +17,8 @@ import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.errors.NotCoordinatorException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
@@ -182,7 +184,9 @@ public final class BranchCoordinator {
         return overKnown(queries::unfinishedBeforeDeletion).exceptionally(e -> {
             Throwable cause = Errors.maybeUnwrapException(e);
             // Administrative clients repeat a deletion for NOT_CONTROLLER only.
-            throw new CompletionException(cause instanceof CoordinatorLoadInProgressException ? new NotControllerException(cause.getMessage()) : cause);
+            boolean isMoving = cause instanceof CoordinatorLoadInProgressException || cause instanceof NotCoordinatorException
+                    || cause instanceof NotLeaderOrFollowerException;
+            throw new CompletionException(isMoving ? new NotControllerException(cause.getMessage()) : cause);
         }).thenAccept(found -> {
             List<String> holding = found.stream().filter(each -> each.branch().isInDoubt()).filter(each -> topic.equals(TransactionTopic.NAME)
                     || each.partitions().stream().anyMatch(partition -> partition.topic().equals(topic))).map(each -> each.branch().xid()

@@ -115,6 +115,17 @@ class RemoteTierCrashTest {
         })).containsExactly(0L, 20L);
     }
 
+    /** An older snapshot would keep a transaction open whose marker has left the disk, and none would let a retry be written twice. */
+    @Test
+    void theProducersOfDeletedSegmentsAreKept() {
+        assertThat(crashAtEachStep(log -> {
+            fixture.now.addAndGet(10);
+            log.append(fixture.idempotent(PRODUCER + 1, 0, 0, "last"), AppendOrigin.CLIENT, RECORDS / RECORDS_PER_EPOCH);
+        }, log -> log.tier().deleteUploaded(() -> RECORDS, false), log -> assertThat(log.activeProducers())
+                .filteredOn(producer -> producer.producerId() == PRODUCER).extracting(ProducerState::lastSequence).containsExactly(RECORDS - 1)))
+                .contains((long) RECORDS);
+    }
+
     @Test
     void whileAReplicaSkipsToTheEndOfTheRemoteRecords() {
         ProducerEntry producer = new ProducerEntry(PRODUCER);

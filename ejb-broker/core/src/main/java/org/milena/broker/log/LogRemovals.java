@@ -161,6 +161,8 @@ final class LogRemovals {
     private void removeUploaded(List<LogSegment> uploaded, long nowMs) throws IOException {
         long localStart = segments.higherKey(uploaded.get(uploaded.size() - 1).baseOffset());
         log.directory().reserve().runWithReserve(() -> {
+            // The producers cannot be rebuilt without the segments.
+            log.directory().disk().replace(ProducerSnapshots.file(log.path(), localStart), log.producersAt(localStart), true);
             log.tier().commit(log.logStartOffset(), localStart);
             return null;
         });

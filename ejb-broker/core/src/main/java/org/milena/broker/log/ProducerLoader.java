@@ -107,7 +107,7 @@ final class ProducerLoader {
                 disk.delete(file);
                 continue;
             }
-            if (offset > rebuildFrom) {
+            if (offset > Math.max(rebuildFrom, segments.firstKey())) {
                 continue;
             }
             try {

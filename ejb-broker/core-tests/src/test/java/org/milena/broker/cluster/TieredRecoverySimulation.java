@@ -140,7 +140,10 @@ final class TieredRecoverySimulation {
     }
 
     private void write(boolean produces) {
-        cluster.nodes.stream().filter(SimNode::isResponsive).forEach(node -> writer.step(node, cluster.world.millis(), produces));
+        cluster.nodes.stream().filter(SimNode::isResponsive).forEach(node -> {
+            writer.step(node, cluster.world.millis(), produces);
+            node.serveFlushes();
+        });
     }
 
     private void advance(long ms) {

@@ -238,7 +238,7 @@ public final class FollowedPartition implements ReadableReplica {
      * transaction must not continue at exactly that offset. It fetches its last batch again, and skips too if the leader no longer has it.
      */
     private void stepBackIntoOpenTransaction() {
-        if (!isElectable && log.config().remote().isEnabled() && log.latestEpoch().orElse(leaderEpoch) < leaderEpoch
+        if (!isElectable && log.config().remote().isEnabled() && log.latestEpoch().orElse(-1) < leaderEpoch
                 && log.activeProducers().stream().anyMatch(producer -> producer.currentTxnStartOffset() >= 0)) {
             log.truncateTo(log.logEndOffset() - 1);
             highWatermark = Math.min(highWatermark, log.logEndOffset());

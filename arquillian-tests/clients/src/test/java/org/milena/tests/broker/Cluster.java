@@ -77,6 +77,11 @@ public final class Cluster {
         });
     }
 
+    /** Looks up one of a partition's offsets. */
+    public static long offset(Admin admin, TopicPartition partition, OffsetSpec which) {
+        return get(admin.listOffsets(Map.of(partition, which)).partitionResult(partition)).offset();
+    }
+
     /** The future's value; its error is thrown as it is. */
     public static <T> T get(KafkaFuture<T> future) {
         try {

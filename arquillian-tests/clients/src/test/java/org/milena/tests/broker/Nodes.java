@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,19 +23,24 @@ import org.milena.testing.server.ServerStarts;
 
 /**
  * A cluster of application servers that share one PostgreSQL database, controlled through the script {@code arquillian-tests/cluster/nodes}. Each
- * server (node) runs one broker in its own network namespace. Nodes are numbered from 1. Requires root.
+ * server (node) runs one broker, in its own network namespace unless it is {@link #onLoopback}. Nodes are numbered from 1. Requires root.
  */
 public final class Nodes implements AutoCloseable {
 
     /** The root of this checkout. */
     public static final Path THIS_BUILD = Path.of("../..").toAbsolutePath().normalize();
     private static final Path SCRIPT = Path.of("../cluster/nodes").toAbsolutePath().normalize();
+    private static final int DATABASE_HOST = 254;
+
+    private enum Network { NAMESPACES, LOOPBACK }
 
     private final Path dir;
     private final int count;
     private final String server;
     private final Path build;
     private final List<String> services;
+    private final Map<String, String> configs;
+    private final Network network;
 
     /** Starts WildFly servers. The directory must either not exist or hold the data of an earlier cluster with the same number of nodes. */
     public Nodes(Path dir, int count) throws IOException, InterruptedException {
@@ -42,15 +49,24 @@ public final class Nodes implements AutoCloseable {
 
     /** @param server the home directory of a WildFly or Payara installation */
     public Nodes(Path dir, int count, String server) throws IOException, InterruptedException {
-        this(dir, count, server, THIS_BUILD, List.of());
+        this(dir, count, server, THIS_BUILD, List.of(), Map.of());
     }
 
     /**
      * @param build    the built checkout whose archives are deployed initially
      * @param services "connect", "sql", both or neither
+     * @param configs  of all brokers; no value may contain a space
      */
-    public Nodes(Path dir, int count, String server, Path build, List<String> services) throws IOException, InterruptedException {
+    public Nodes(Path dir, int count, String server, Path build, List<String> services, Map<String, String> configs)
+            throws IOException, InterruptedException {
+        this(dir, count, server, build, services, configs, Network.NAMESPACES);
+    }
+
+    private Nodes(Path dir, int count, String server, Path build, List<String> services, Map<String, String> configs, Network network)
+            throws IOException, InterruptedException {
         requirePrerequisites();
+        this.configs = configs;
+        this.network = network;
         this.server = server;
         this.build = build.toAbsolutePath();
         this.services = services;
@@ -65,12 +81,21 @@ public final class Nodes implements AutoCloseable {
         }
     }
 
+    /** Starts WildFly servers that reach what a test runs on the loopback address. Their networks and disks cannot be made to fail. */
+    public static Nodes onLoopback(Path dir, int count, Map<String, String> configs) throws IOException, InterruptedException {
+        return new Nodes(dir, count, System.getProperty("milena.test.wildfly"), THIS_BUILD, List.of(), configs, Network.LOOPBACK);
+    }
+
+    private String address(int host) {
+        return network == Network.LOOPBACK ? "127.0.0.1" : "10.98.0." + host;
+    }
+
     public String bootstrap() {
-        return IntStream.rangeClosed(1, count).mapToObj(node -> "10.98.0." + node + ":" + (19090 + node)).collect(Collectors.joining(","));
+        return IntStream.rangeClosed(1, count).mapToObj(node -> address(node) + ":" + (19090 + node)).collect(Collectors.joining(","));
     }
 
     public String console(int node) {
-        return "http://10.98.0." + node + ":" + (18080 + 100 * node) + "/milena";
+        return "http://" + address(node) + ":" + (18080 + 100 * node) + "/milena";
     }
 
     /** Returns the data directory of a WildFly node. Listeners set in its {@code milena.properties} replace the plaintext one at the next start. */
@@ -79,7 +104,7 @@ public final class Nodes implements AutoCloseable {
     }
 
     public String databaseUrl() {
-        return "jdbc:postgresql://10.98.0.254:20990/postgres";
+        return "jdbc:postgresql://" + address(DATABASE_HOST) + ":20990/postgres";
     }
 
     /** Skips the test if root, {@code ip} or PostgreSQL is missing. With {@code -Dmilena.clients.required=true}, fails it instead. */
@@ -113,10 +138,16 @@ public final class Nodes implements AutoCloseable {
 
     /** Returns the number of lines that match the regular expression in the server logs of all nodes. */
     public long countLogLines(String pattern) throws IOException {
-        long matches = 0;
+        return logMatches(pattern).size();
+    }
+
+    /** Returns the first match of the regular expression in each line of the server logs of all nodes. */
+    public List<MatchResult> logMatches(String pattern) throws IOException {
+        Pattern compiled = Pattern.compile(pattern);
+        List<MatchResult> matches = new ArrayList<>();
         for (int node = 1; node <= count; node++) {
             try (Stream<String> lines = Files.lines(dir.resolve("node-" + node + ".log"))) {
-                matches += lines.filter(Pattern.compile(pattern).asPredicate()).count();
+                lines.map(compiled::matcher).filter(Matcher::find).map(Matcher::toMatchResult).forEach(matches::add);
             }
         }
         return matches;
@@ -124,7 +155,21 @@ public final class Nodes implements AutoCloseable {
 
     /** Returns the log directory ({@code log.dirs}) of each node. */
     public Map<Integer, Path> logDirs() {
-        return IntStream.rangeClosed(1, count).boxed().collect(Collectors.toMap(node -> node, node -> dir.resolve("disk-" + node + "/logs")));
+        return IntStream.rangeClosed(1, count).boxed().collect(Collectors.toMap(node -> node, this::logDir));
+    }
+
+    private Path logDir(int node) {
+        return network == Network.LOOPBACK ? dataDir(node).resolve("logs") : dir.resolve("disk-" + node + "/logs");
+    }
+
+    /** Snapshots the data directories of running servers that are {@link #onLoopback}, and dumps the database. */
+    public void backUp() throws IOException, InterruptedException {
+        run("backup");
+    }
+
+    /** Replaces the data directories and the database with the backup. All servers must be stopped. */
+    public void restore() throws IOException, InterruptedException {
+        run("restore");
     }
 
     /** Kills the server with SIGKILL, to simulate a crash. */
@@ -199,6 +244,12 @@ public final class Nodes implements AutoCloseable {
         run("down");
     }
 
+    /** Milena's own keys already have the prefix that a system property needs. */
+    private String configOptions() {
+        return configs.entrySet().stream().map(config -> " -Dmilena." + config.getKey().replaceFirst("^milena\\.", "") + "=" + config.getValue())
+                .collect(Collectors.joining());
+    }
+
     private String serviceOptions() {
         return services.isEmpty() ? "" : " -Dmilena.admin.password=" + Standalone.ADMIN_PASSWORD
                 + " -Dmilena.sql.checkpoint.dir=" + dir.resolve("checkpoints") + " -Dmilena.sql.engine.jvm.options=-XX:TieredStopAtLevel=1";
@@ -210,8 +261,8 @@ public final class Nodes implements AutoCloseable {
         Path output = Files.createTempFile("nodes", ".out");
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         process.environment().put("SERVER", server);
-        process.environment().put("HOSTS", "1");
-        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2" + serviceOptions());
+        process.environment().put("HOSTS", network == Network.NAMESPACES ? "1" : "");
+        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2" + configOptions() + serviceOptions());
         process.environment().put("BUILD", build.toString());
         process.environment().put("SERVICES", String.join(" ", services));
         process.environment().put("MILENA_TEST_STARTS", ServerStarts.FILE.toString());

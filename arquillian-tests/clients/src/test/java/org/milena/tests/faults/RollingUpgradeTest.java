@@ -11,6 +11,7 @@ import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.Membership;
@@ -24,7 +25,8 @@ import org.milena.tests.streams.StreamsUpgradeCheck;
 
 /**
  * Three servers start on the EAR and both WARs of the previous release, whose built checkout {@code -Dmilena.previous} names. They are upgraded one
- * at a time, while clients, a connector and a persistent query run. Everything that the previous release offers must work at every step.
+ * at a time, while clients, a connector and a persistent query run. The clients' topics are tiered. Everything that the previous release offers
+ * must work at every step.
  */
 @LongRun
 @NeedsMachine
@@ -67,11 +69,12 @@ class RollingUpgradeTest {
         List<Step> steps = List.of(new Step(1, current), new Step(2, current), new Step(1, previous), new Step(3, current), new Step(1, current));
         String raised = LEVEL_RAISED + Membership.LEVEL;
         Path dir = Path.of(System.getProperty("milena.test.target", "target"), "upgrade-" + System.currentTimeMillis());
-        try (Nodes nodes = new Nodes(dir, NODES, System.getProperty("milena.test.wildfly"), previous, List.of("connect", "sql"));
+        Map<String, String> tiering = TieredUpgradeCheck.brokerConfigs(dir.resolve("bucket"));
+        try (Nodes nodes = new Nodes(dir, NODES, System.getProperty("milena.test.wildfly"), previous, List.of("connect", "sql"), tiering);
              Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             Wait.until("all brokers", () -> Cluster.get(admin.describeCluster().nodes()).size() == NODES);
             Wait.until("the previous feature level", ServiceLoad.TIMEOUT, () -> nodes.countLogLines(LEVEL_RAISED + PREVIOUS_LEVEL) > 0);
-            Cluster.get(admin.createTopics(List.of(new NewTopic(TOPIC, NODES, (short) NODES),
+            Cluster.get(admin.createTopics(List.of(new NewTopic(TOPIC, NODES, (short) NODES).configs(TieredUpgradeCheck.TOPIC_CONFIGS),
                     new NewTopic(ServiceLoad.INPUT, 1, (short) NODES))).all());
             ServiceLoad services = new ServiceLoad(nodes);
             services.start();
@@ -79,7 +82,9 @@ class RollingUpgradeTest {
             queues.writeState();
             try (StreamsUpgradeCheck streams = new StreamsUpgradeCheck(nodes.bootstrap(), admin, dir.resolve("streams"))) {
                 streams.writeState();
-                try (DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
+                try (DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES);
+                     TieredUpgradeCheck history = new TieredUpgradeCheck(nodes.bootstrap(), admin)) {
+                    history.assertEachBrokerUploadsAndServes();
                     clients.awaitProgress();
                     clients.reset();
                     for (Step step : steps) {
@@ -95,11 +100,14 @@ class RollingUpgradeTest {
                         assertTopicCanBeDeleted(admin, "deleted-" + steps.indexOf(step));
                         queues.assertGroupsContinue();
                         streams.assertGroupIsServed();
+                        history.assertEachBrokerUploadsAndServes();
                         RELEASED_CONFIGS.forEach(config -> config.validate(admin));
                         System.out.println("RollingUpgradeTest: " + step + ", longest waits in ms " + clients.longestWaits());
                     }
                     Wait.until("this build's feature level", ServiceLoad.TIMEOUT, () -> nodes.countLogLines(raised) > 0);
                     services.awaitProgress(1);
+                    history.assertEachBrokerUploadsAndServes();
+                    history.assertUploadsGoOn(TOPIC);
                     clients.awaitProgress();
                     assertThat(clients.rebalances()).as("rebalances").isZero();
                 }
@@ -115,7 +123,14 @@ class RollingUpgradeTest {
     private static void assertTopicCanBeDeleted(Admin admin, String topic) {
         Wait.until("full ISRs", ServiceLoad.TIMEOUT, () -> FaultInjector.allIsrsAreFull(admin));
         Cluster.get(admin.createTopics(List.of(new NewTopic(topic, 1, (short) NODES))).all());
-        Cluster.get(admin.deleteTopics(List.of(topic)).all());
+        Wait.until("the deletion of " + topic, () -> {
+            try {
+                Cluster.get(admin.deleteTopics(List.of(topic)).all());
+                return true;
+            } catch (NotLeaderOrFollowerException e) { // A coordinator is moving back to its preferred broker.
+                return false;
+            }
+        });
         Wait.until("the end of " + topic, () -> !Cluster.get(admin.listTopics().names()).contains(topic));
     }
 }

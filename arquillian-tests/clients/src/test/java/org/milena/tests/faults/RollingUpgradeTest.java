@@ -127,7 +127,7 @@ class RollingUpgradeTest {
             try {
                 Cluster.get(admin.deleteTopics(List.of(topic)).all());
                 return true;
-            } catch (NotLeaderOrFollowerException e) { // A coordinator is moving back to its preferred broker.
+            } catch (NotLeaderOrFollowerException e) { // from a controller of release 0.4, while a coordinator moves
                 return false;
             }
         });

@@ -41,7 +41,7 @@ import org.milena.tests.broker.Nodes;
  */
 @LongRun
 @NeedsMachine
-class TieredRestoreTest {
+class TieredClusterRestoreTest {
 
     private static final int NODES = 3;
     private static final String TRANSACTIONAL_ID = "open-at-the-backup";

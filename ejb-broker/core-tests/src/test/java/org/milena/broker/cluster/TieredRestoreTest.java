@@ -142,6 +142,23 @@ class TieredRestoreTest {
         assertThat(topic.exportDisplaced()).containsExactly("live");
     }
 
+    /** The record is below the bucket's start, and only its marker has the offset of a remote record. */
+    @Test
+    void soDoesATransactionThatEndsAmongTheRemoteRecords() {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of());
+        SimCluster backup = backUpBeforeATurnover(original);
+        failForAll(original);
+        SimTieredTopic topic = restore(original, backup);
+        topic.awaitServing();
+        SimTransaction.begin(topic, "new").end(topic, true);
+        topic.bucket().recover();
+
+        topic.claimBucket();
+        topic.awaitProblem(1, Kind.DISPLACED);
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("new");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void displacedRecordsAreKeptUntilTheyAreDiscarded(int brokers) {

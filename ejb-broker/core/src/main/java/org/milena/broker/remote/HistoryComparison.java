@@ -101,10 +101,14 @@ final class HistoryComparison {
         }, environment.disk());
     }
 
-    /** A leader that serves has acknowledged or delivered whatever it has. */
+    /**
+     * If the two share no remote record, the own ones may begin below the bucket's start. A leader that serves has acknowledged or delivered whatever
+     * it has.
+     */
     private Verdict diverged(long offset) {
-        boolean hasOwn = hasRecords(isServing ? offset : Math.max(offset, ownFrom), logEnd);
-        return hasOwn ? new Prevails(offset <= manifest.logStartOffset() ? Math.min(offset, ownFrom) : offset) : new Behind(offset, Set.of(), logEnd);
+        long divergence = offset <= manifest.logStartOffset() ? Math.min(offset, ownFrom) : offset;
+        return hasRecords(isServing ? divergence : Math.max(divergence, ownFrom), logEnd) ? new Prevails(divergence)
+                : new Behind(offset, Set.of(), logEnd);
     }
 
     /** Goes back one epoch at a time, until a batch is the same in both. Logs that share a batch are equal before it. */

@@ -14,6 +14,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.milena.broker.api.TransactionsUnavailableException;
 import org.milena.broker.api.operation.OperationException;
+import org.milena.broker.api.operation.RecordCursor;
 
 /**
  * Forwards the calls of an application to one of the broker's enterprise beans. Each call looks the bean up, so the application may start before
@@ -117,7 +118,8 @@ final class BeanProxy implements InvocationHandler {
         stage.whenComplete((value, failure) -> {
             try {
                 if (failure == null) {
-                    copied.complete(toApplication.copy(value));
+                    RecordCursor cursor = CopyingCursor.of(value, toApplication).orElse(null);
+                    copied.complete(cursor != null ? cursor : toApplication.copy(value));
                 } else {
                     copied.completeExceptionally(toApplication.copyFailure(failure));
                 }

@@ -44,6 +44,8 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.RecordCursor;
+import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.security.QuotaType;
 
@@ -54,7 +56,7 @@ class BeanProxyTest {
     private static final URL CLASSES = Caller.class.getProtectionDomain().getCodeSource().getLocation();
     private static final Set<Class<?>> COPIED_OR_SHARED = Set.of(String.class, Integer.class, Long.class, Double.class, Boolean.class, Void.class,
             byte[].class, Instant.class, Duration.class, List.class, Set.class, Collection.class, Map.class, SortedMap.class, Optional.class,
-            CompletionStage.class, Predicate.class);
+            CompletionStage.class, Predicate.class, RecordCursor.class);
 
     private final ValueCopier toApplication = new ValueCopier(Caller.class.getClassLoader());
 
@@ -63,6 +65,7 @@ class BeanProxyTest {
         Set<Type> seen = new HashSet<>();
         Stream.of(BrokerBeans.class.getDeclaredMethods()).filter(producer -> producer.isAnnotationPresent(Produces.class))
                 .flatMap(producer -> Stream.of(producer.getReturnType().getMethods())).forEach(method -> check(method, seen));
+        check(StoredRecord.class, seen);
         assertThat(seen).contains(Caller.Origin.class, TopicOperations.Partition.class);
     }
 
@@ -103,6 +106,29 @@ class BeanProxyTest {
                 assertThat(toApplication.copy(copied)).isEqualTo(value);
             }
             assertThat(toApplication.copy(toBroker.copy(NameLimits.NONE))).isSameAs(NameLimits.NONE);
+        }
+    }
+
+    @Test
+    void aCursorReachesTheApplicationWithItsFailures() throws Exception {
+        try (URLClassLoader broker = new URLClassLoader(new URL[] {CLASSES}, null)) {
+            Throwable failure = (Throwable) broker.loadClass(OperationException.class.getName())
+                    .getConstructor(int.class, String.class, boolean.class, String.class).newInstance(56, "KAFKA_STORAGE_ERROR", true, "away");
+            List<String> calls = new ArrayList<>();
+            Object cursor = Proxy.newProxyInstance(broker, new Class<?>[] {broker.loadClass(RecordCursor.class.getName())}, (self, method, none) -> {
+                calls.add(method.getName());
+                if (calls.size() == 2) {
+                    throw failure;
+                }
+                return null;
+            });
+            TopicOperations topics = proxy(broker, (bean, method, arguments) -> CompletableFuture.completedFuture(cursor));
+
+            try (RecordCursor records = topics.exportDisplaced(CALLER, "t", 0, "id").toCompletableFuture().join()) {
+                assertThat(records.next()).isNull();
+                assertThatThrownBy(records::next).isInstanceOf(OperationException.class).hasMessage("away");
+            }
+            assertThat(calls).containsExactly("next", "next", "close");
         }
     }
 

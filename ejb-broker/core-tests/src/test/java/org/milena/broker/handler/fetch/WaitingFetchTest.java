@@ -20,6 +20,7 @@ import org.milena.broker.config.LogConfigs;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestQuota;
 import org.milena.broker.log.DirectoryExecutor;
+import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
@@ -69,7 +70,9 @@ class WaitingFetchTest {
             }
         };
         LogDirectory directory = stub(LogDirectory.class, (method, args) -> method.equals("executor") ? executor : method.equals("online"));
+        LogConfig config = LogConfigs.of(BrokerConfig.of(Map.of("milena.data.dir", "unused")), Map.of(), false);
         PartitionLog log = stub(PartitionLog.class, (method, args) -> switch (method) {
+            case "config" -> config;
             case "topicPartition" -> new TopicPartition("t", 0);
             case "topicId" -> new Uuid(3, 3);
             case "directory" -> directory;
@@ -83,8 +86,7 @@ class WaitingFetchTest {
         });
         replicas = new ReplicaManager(stub(LogManager.class, (method, args) -> method.equals("log") ? Optional.of(log) : log), AppendGate.OPEN, () -> MetadataImages.empty("cluster"));
         PartitionImage image = new PartitionImage(0, 1, 0, List.of(1), List.of(1));
-        Leaders.lead(replicas, new TopicImage(new Uuid(3, 3), "t", false, List.of(image), Map.of(), false), List.of(image),
-                LogConfigs.of(BrokerConfig.of(Map.of("milena.data.dir", "unused")), Map.of(), false));
+        Leaders.lead(replicas, new TopicImage(new Uuid(3, 3), "t", false, List.of(image), Map.of(), false), List.of(image), config);
         partition = replicas.partition("t", 0);
     }
 

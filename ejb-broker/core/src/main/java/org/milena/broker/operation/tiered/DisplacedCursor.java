@@ -10,9 +10,9 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordCursor;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
-import org.milena.broker.handler.tiered.DisplacedMessages.Chunk;
 import org.milena.broker.operation.routing.BatchReader;
 import org.milena.broker.operation.routing.Failures;
+import org.milena.broker.operation.tiered.DisplacedMessages.Chunk;
 import org.milena.protocol.CommittedBatchFilter;
 
 /** The committed records of an export. It holds one chunk, and decompresses one record at a time on the caller's thread. */

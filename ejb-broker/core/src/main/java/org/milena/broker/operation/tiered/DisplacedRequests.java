@@ -19,13 +19,12 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.DisplacedStatus;
 import org.milena.broker.api.operation.DisplacedStatus.Range;
 import org.milena.broker.api.operation.RecordCursor;
-import org.milena.broker.handler.tiered.DisplacedMessages;
-import org.milena.broker.handler.tiered.DisplacedMessages.Chunk;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.operation.routing.RequestRouter;
+import org.milena.broker.operation.tiered.DisplacedMessages.Chunk;
 import org.milena.protocol.StructMessage;
 import org.milena.protocol.schema.DisplacedRecordSchemas;
 

@@ -1,9 +1,9 @@
-package org.milena.broker.handler.tiered;
+package org.milena.broker.operation.tiered;
 
-import static org.milena.broker.handler.tiered.DisplacedMessages.errorResponse;
-import static org.milena.broker.handler.tiered.DisplacedMessages.id;
-import static org.milena.broker.handler.tiered.DisplacedMessages.offset;
-import static org.milena.broker.handler.tiered.DisplacedMessages.partition;
+import static org.milena.broker.operation.tiered.DisplacedMessages.errorResponse;
+import static org.milena.broker.operation.tiered.DisplacedMessages.id;
+import static org.milena.broker.operation.tiered.DisplacedMessages.offset;
+import static org.milena.broker.operation.tiered.DisplacedMessages.partition;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -29,8 +29,8 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Changes;
 import org.milena.broker.handler.audit.RequestedChange;
-import org.milena.broker.handler.tiered.DisplacedMessages.Chunk;
 import org.milena.broker.objects.ObjectStoreException;
+import org.milena.broker.operation.tiered.DisplacedMessages.Chunk;
 import org.milena.broker.remote.DisplacedRecords;
 import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.remote.RemoteLogStatus;

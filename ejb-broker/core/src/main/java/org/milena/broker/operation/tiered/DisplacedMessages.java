@@ -1,4 +1,4 @@
-package org.milena.broker.handler.tiered;
+package org.milena.broker.operation.tiered;
 
 import static org.milena.protocol.schema.DisplacedRecordSchemas.ABORTED;
 import static org.milena.protocol.schema.DisplacedRecordSchemas.BATCHES;

@@ -5,8 +5,10 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.replication.FollowedPartition;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReadableReplica;
 
@@ -22,6 +24,7 @@ final class ClusterHistory {
     private final Map<PartitionLog, Long> compared = new IdentityHashMap<>();
     /** The end offset of each log when it was first seen, and so at least that with which its broker has started. */
     private final Map<PartitionLog, Long> recoveredEnds = new IdentityHashMap<>();
+    private final Map<PartitionLog, Integer> followedEpochs = new IdentityHashMap<>();
     private final List<Runnable> deferredChecks = new ArrayList<>();
 
     ClusterHistory(SimCluster cluster, List<TopicPartition> topicPartitions) {
@@ -61,13 +64,22 @@ final class ClusterHistory {
     void check() {
         for (SimNode node : cluster.nodes) {
             if (node.running()) {
-                node.replicas.followed().stream().filter(this::covers)
-                        .forEach(follower -> compare(follower.log(), follower.leaderEpoch(), follower.highWatermark()));
+                node.replicas.followed().stream().filter(this::covers).forEach(this::check);
                 node.replicas.partitions().stream().filter(this::covers).forEach(leader -> check(node, leader));
             }
         }
         deferredChecks.forEach(Runnable::run);
         deferredChecks.clear();
+    }
+
+    /** A tiered replica that cannot be elected fetches its last batch again, if that is in a transaction. */
+    private void check(FollowedPartition follower) {
+        PartitionLog log = follower.log();
+        boolean isNewEpoch = !Objects.equals(followedEpochs.put(log, follower.leaderEpoch()), follower.leaderEpoch());
+        if (isNewEpoch && !follower.isElectable() && log.config().remote().isEnabled()) {
+            compared.computeIfPresent(log, (same, offset) -> Math.min(offset, log.logEndOffset()));
+        }
+        compare(log, follower.leaderEpoch(), follower.highWatermark());
     }
 
     private void check(SimNode node, Partition leader) {

@@ -186,6 +186,11 @@ public final class FollowedPartition implements ReadableReplica {
         return log.logEndOffset() < highWatermark;
     }
 
+    /** Whether this replica was in sync or eligible when the leader epoch began. */
+    public boolean isElectable() {
+        return isElectable;
+    }
+
     boolean endsAtHighWatermark() {
         return log.logEndOffset() == highWatermark;
     }

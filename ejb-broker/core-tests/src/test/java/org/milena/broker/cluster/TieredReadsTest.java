@@ -131,6 +131,18 @@ class TieredReadsTest {
         return response.responses().stream().flatMap(topic -> entries(topic.partitions().get(0)).stream()).map(LogEntry::value).toList();
     }
 
+    @Test
+    void theAlertOfAMissingObjectEndsWhenItsRecordsAreDeleted() {
+        SimTieredTopic topic = SimTieredTopic.on(1, Map.of());
+        topic.archive("a");
+        topic.bucket().objects.keySet().removeIf(key -> key.startsWith(topic.objects().prefix()) && !key.contains("manifest"));
+        assertThat(Errors.forCode(topic.fetch(0).errorCode())).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
+        topic.awaitProblem(1, Kind.DAMAGE);
+
+        topic.deleteRecords(1);
+        assertThat(topic.problem(1)).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"damaged segment", "missing segment", "damaged manifest", "missing manifest"})
     void damageGivesARetriableErrorAndAnAlertUntilItIsRepaired(String damage) {

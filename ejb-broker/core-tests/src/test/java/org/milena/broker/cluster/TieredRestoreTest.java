@@ -89,6 +89,38 @@ class TieredRestoreTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aLeaderThatServesWithoutTheBucketLooksAgainBeforeTheClaim(int brokers) {
+        SimTieredTopic original = SimTieredTopic.on(brokers, Map.of());
+        original.archive("a");
+        SimCluster backup = original.cluster().backUp();
+        original.archive("later");
+        failForAll(original);
+        SimTieredTopic topic = restore(original, backup);
+        topic.awaitServing();
+        topic.bucket().recover();
+        topic.advance(5_000);
+
+        topic.write("new");
+        claim(topic);
+        assertThat(topic.consume()).containsExactly("a", "later", "new");
+    }
+
+    @Test
+    void theEarliestOffsetIsNotThatOfRecordsWhichHaveExpiredSinceTheBackup() {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of());
+        original.archive("expired");
+        original.archive("live");
+        SimCluster backup = original.cluster().backUp();
+        original.deleteRecords(1);
+        original.await("the manifest's start", () -> original.manifest().logStartOffset() == 1);
+
+        SimTieredTopic topic = restore(original, backup);
+        topic.awaitServing();
+        assertThat(topic.log().logStartOffset()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLogThatLacksOnlyAMarkerGetsTheUploadedOutcome(boolean commits) {
         SimTieredTopic original = SimTieredTopic.on(1, Map.of("local.retention.ms", "-2"));
@@ -214,10 +246,13 @@ class TieredRestoreTest {
         original.set("remote.storage.enable", "true");
         original.archive("later");
         SimTieredTopic topic = restore(original, backup);
-        claim(topic);
+        topic.advance(5_000);
         assertThat(topic.cluster().node(1).broker().remoteLogs().partitionProblems().get(topic.partition()).kind()).isEqualTo(Kind.UNTIERED);
 
         topic.set(wantsTheRecords ? "remote.storage.enable" : "remote.log.delete.on.disable", "true");
+        topic.advance(5_000);
+        assertThat(topic.log().logEndOffset()).as("before the claim").isEqualTo(wantsTheRecords ? 2 : 1);
+        claim(topic);
         topic.advance(5_000);
         assertThat(topic.cluster().node(1).broker().remoteLogs().partitionProblems()).isEmpty();
         assertThat(topic.consume()).isEqualTo(wantsTheRecords ? List.of("a", "later") : List.of("a"));

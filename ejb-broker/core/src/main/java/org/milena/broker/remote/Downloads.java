@@ -172,12 +172,19 @@ final class Downloads {
     synchronized RemoteProblem problem() {
         long nowMs = environment.clock().monotonicMillis();
         failures.values().removeIf(failure -> nowMs - failure.failedMs() > REPORT_MS);
+        failures.keySet().removeIf(key -> key instanceof RemoteChunks.Key chunk && hasLeftTheLog(chunk));
         if (failures.containsKey(MANIFEST) && knownUpTo(log.localStartOffset()) != null) { // The leader has loaded it, so no reader will.
             failures.remove(MANIFEST);
         }
         return failures.values().stream().map(Failure::problem).findFirst().or(() -> running.values().stream().filter(load -> isSlow(load, nowMs))
                 .map(load -> new RemoteProblem(RemoteProblem.Kind.BUCKET, slowMessage(), environment.clock().millis() - (nowMs - load.startedMs())))
                 .findAny()).orElse(null);
+    }
+
+    private boolean hasLeftTheLog(RemoteChunks.Key chunk) {
+        Manifest known = manifests.known();
+        return known != null
+                && known.overlapping(log.logStartOffset(), Long.MAX_VALUE).stream().noneMatch(each -> each.objectId() == chunk.objectId());
     }
 
     // ---- read-ahead

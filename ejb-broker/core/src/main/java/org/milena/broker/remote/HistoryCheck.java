@@ -70,7 +70,13 @@ final class HistoryCheck {
 
     private CompletableFuture<Finding> compare(Manifest manifest, long generation) {
         return environment.onDisk(() -> new HistoryComparison(environment, partition, remote, manifest, generation).run())
-                .thenApply(verdict -> new Finding(manifest, verdict));
+                .thenApplyAsync(verdict -> {
+                    if (verdict instanceof Continues) { // Otherwise the earliest offset would be out of range.
+                        remote.tier().advanceLogStart(Math.min(manifest.logStartOffset(), remote.log().localStartOffset()));
+                    }
+                    remote.compared(verdict);
+                    return new Finding(manifest, verdict);
+                }, environment.disk());
     }
 
     // ---- a leader that waits
@@ -169,7 +175,7 @@ final class HistoryCheck {
     CompletableFuture<Boolean> confirm() {
         leader.doubt();
         if (!ownership.mayUpload()) {
-            return remote.isManifestCurrent() ? CompletableFuture.completedFuture(false) : remote.loadManifest().thenApply(loaded -> false);
+            return lookWithoutOwnership();
         }
         long generation = ownership.generation();
         return load().thenCompose(manifest -> {
@@ -179,6 +185,15 @@ final class HistoryCheck {
             return partition.log().config().remote().mode() == RemoteLogConfig.Mode.DELETE ? checked(manifest, generation)
                     : compare(manifest, generation).thenCompose(finding -> confirm(finding, generation));
         });
+    }
+
+    /** Until an operator claims the bucket, a restored leader that has not seen it could give away the offsets of its records. */
+    private CompletableFuture<Boolean> lookWithoutOwnership() {
+        if (!remote.mayBeBehind() || !partition.log().config().remote().isEnabled()) {
+            return remote.isManifestCurrent() ? CompletableFuture.completedFuture(false) : remote.loadManifest().thenApply(loaded -> false);
+        }
+        return load().thenCompose(manifest -> compare(manifest, ownership.generation()))
+                .thenCompose(finding -> finding.verdict() instanceof Behind ? stopServing(finding) : CompletableFuture.completedFuture(false));
     }
 
     /** Either this leader has been replaced, and the controller refuses; or the metadata was restored. */
@@ -204,6 +219,10 @@ final class HistoryCheck {
                                 return true;
                             });
         }
+        return stopServing(finding);
+    }
+
+    private CompletableFuture<Boolean> stopServing(Finding finding) {
         return CompletableFuture.supplyAsync(() -> stopServingAt(((Behind) finding.verdict()).logEnd()), partition::execute)
                 .thenCompose(hasStopped -> hasStopped ? makeDue(finding) : CompletableFuture.completedFuture(true));
     }

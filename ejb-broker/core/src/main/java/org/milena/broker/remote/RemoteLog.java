@@ -39,6 +39,7 @@ final class RemoteLog implements RemoteHistory {
     private volatile long roleOfManifest = -1;
     /** Since when a leader of this log has waited for the bucket, across its epochs; null if none does. */
     private volatile Long waitingSinceMs;
+    private volatile boolean mayBeBehind = true;
 
     RemoteLog(RemoteEnvironment environment, RemoteChunks cache, IndexCache indexes, LongSupplier readAheadBudget, RemoteCounters counters,
               PartitionLog log, RemoteTier tier) {
@@ -100,6 +101,15 @@ final class RemoteLog implements RemoteHistory {
 
     void notWaiting() {
         waitingSinceMs = null;
+    }
+
+    void compared(HistoryComparison.Verdict verdict) {
+        mayBeBehind = verdict instanceof HistoryComparison.Behind;
+    }
+
+    /** Whether this log has not been compared with a manifest since it was opened, or lacked remote records the last time. */
+    boolean mayBeBehind() {
+        return mayBeBehind;
     }
 
     /** The batches of displaced records from this offset on, at least one; null after the last. */

@@ -69,7 +69,7 @@ final class SegmentObject implements ObjectContent {
 
     private IOException damaged(int position, String what) {
         return new IOException("Segment " + segment + " is damaged at position " + (firstPosition + position) + " (" + what
-                + "), so it is not uploaded. Make another replica the leader");
+                + "), so it is not uploaded. Make another replica the leader. If there is none, delete the records up to the segment's end");
     }
 
     /** Verifies the batches, and divides them into blocks and chunks. */

@@ -1,8 +1,11 @@
 package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.Seeds;
@@ -22,5 +25,11 @@ class TieredRecoverySimulationTest {
             assertThat(counts).containsKeys("runs at the default interval", "restores to different moments", "claims", "deletions of lost records",
                     "requests for an unclean election", "runs with displaced records");
         }
+    }
+
+    /** In this run, a stale leader has the commit of a transaction whose first records are only remote, and were uploaded as aborted. */
+    @Test
+    void aCommitThatALaterLeaderHasSupersededIsDropped() {
+        assertThatNoException().isThrownBy(new TieredRecoverySimulation(new Random(new SplittableRandom(2949).nextLong()), event -> { })::run);
     }
 }

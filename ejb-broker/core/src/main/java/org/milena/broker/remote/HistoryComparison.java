@@ -3,6 +3,8 @@ package org.milena.broker.remote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerState;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.broker.log.ClosedSegment;
 import org.milena.broker.log.EpochHistory;
@@ -151,7 +155,7 @@ final class HistoryComparison {
         long end = manifest.endOffset();
         Set<Long> open = log.activeProducers().stream().filter(each -> each.currentTxnStartOffset() >= 0 && each.currentTxnStartOffset() < end)
                 .map(ProducerState::producerId).collect(Collectors.toSet());
-        if (end <= log.localStartOffset() || open.isEmpty() && !mayCollide) {
+        if (end < log.localStartOffset() || open.isEmpty() && !mayCollide || manifest.segments().isEmpty()) {
             return CompletableFuture.completedFuture(new Continues());
         }
         return remote.objects().abortedAt(segmentAt(end - 1), end - 1).thenApplyAsync(found -> {
@@ -159,11 +163,12 @@ final class HistoryComparison {
                 return new Continues();
             }
             Set<Long> aborted = found.get().stream().map(ClosedSegment.Aborted::producerId).collect(Collectors.toSet());
-            if (contradicts(found.get(), open)) {
+            boolean hasLocalPart = end > log.localStartOffset();
+            if (hasLocalPart && contradicts(found.get(), open) || hasSupersededCommit(aborted)) {
                 long from = ownFrom < logEnd ? Math.max(end, ownFrom) : end;
                 return hasRecords(isServing || ownFrom < logEnd ? from : logEnd, logEnd) ? new Prevails(end) : new Behind(from, aborted, logEnd);
             }
-            return open.isEmpty() ? new Continues() : new Behind(logEnd, aborted, logEnd);
+            return open.isEmpty() || !hasLocalPart ? new Continues() : new Behind(logEnd, aborted, logEnd);
         }, environment.disk());
     }
 
@@ -173,6 +178,29 @@ final class HistoryComparison {
         Set<Long> local = log.abortedTransactions(end - 1, end).stream().map(AbortedTransaction::producerId).collect(Collectors.toSet());
         return !uploaded.stream().map(ClosedSegment.Aborted::producerId).toList().containsAll(local) || uploaded.stream().anyMatch(each ->
                 each.firstOffset() >= log.localStartOffset() && !open.contains(each.producerId()) && !local.contains(each.producerId()));
+    }
+
+    /** Whether the next marker of one of these producers commits, in an epoch before that of the leader who has uploaded the abort. */
+    private boolean hasSupersededCommit(Set<Long> aborted) {
+        int uploadEpoch = segmentAt(manifest.endOffset() - 1).leaderEpoch();
+        Set<Long> undecided = new HashSet<>(aborted);
+        long offset = manifest.endOffset();
+        while (!undecided.isEmpty() && offset < logEnd) {
+            RecordBatch batch = first(batchAt(offset));
+            if (batch == null || batch.partitionLeaderEpoch() >= uploadEpoch) {
+                return false;
+            }
+            if (batch.isControlBatch() && undecided.remove(batch.producerId()) && commits(batch)) {
+                return true;
+            }
+            offset = batch.nextOffset();
+        }
+        return false;
+    }
+
+    private static boolean commits(RecordBatch marker) {
+        Iterator<Record> records = marker.iterator();
+        return records.hasNext() && ControlRecordType.parse(records.next().key()) == ControlRecordType.COMMIT;
     }
 
     /** Whether the local log has anything but markers in this range. */

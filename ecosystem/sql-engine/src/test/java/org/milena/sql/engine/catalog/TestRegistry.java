@@ -7,6 +7,8 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.registry.Registry;
@@ -24,6 +26,8 @@ public final class TestRegistry implements AutoCloseable {
 
     private final RegistryApi api;
     private final HttpServer server;
+    /** The port may have been a broker's. A client of that broker, which sends no HTTP, must not block the only thread. */
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private volatile int failure;
 
     public TestRegistry(EmbeddedBroker broker) {
@@ -34,6 +38,7 @@ public final class TestRegistry implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         server.createContext("/", this::handle);
+        server.setExecutor(threads);
         server.start();
     }
 
@@ -63,5 +68,6 @@ public final class TestRegistry implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        threads.shutdownNow();
     }
 }

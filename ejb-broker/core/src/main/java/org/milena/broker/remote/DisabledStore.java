@@ -11,7 +11,7 @@ import org.milena.broker.objects.ObjectStoreException;
 public final class DisabledStore implements ObjectStore {
 
     static final String MESSAGE = "Tiered storage is disabled on this broker, which has replicas of tiered topics. Their remote records cannot be "
-            + "read, and their local records do not expire. Set " + RemoteStorageKeys.SYSTEM_ENABLE + "=true and milena.remote.url";
+            + "read, and the local retention does not apply. Set " + RemoteStorageKeys.SYSTEM_ENABLE + "=true and milena.remote.url";
 
     private static <T> CompletableFuture<T> refused() {
         return CompletableFuture.failedFuture(new ObjectStoreException(MESSAGE));

@@ -164,9 +164,12 @@ final class HistoryComparison {
             }
             Set<Long> aborted = found.get().stream().map(ClosedSegment.Aborted::producerId).collect(Collectors.toSet());
             boolean hasLocalPart = end > log.localStartOffset();
-            if (hasLocalPart && contradicts(found.get(), open) || hasSupersededCommit(aborted)) {
+            if (hasLocalPart && contradicts(found.get(), open) || hasSupersededCommit(found.get())) {
                 long from = ownFrom < logEnd ? Math.max(end, ownFrom) : end;
-                return hasRecords(isServing || ownFrom < logEnd ? from : logEnd, logEnd) ? new Prevails(end) : new Behind(from, aborted, logEnd);
+                if (!hasRecords(isServing || ownFrom < logEnd ? from : logEnd, logEnd)) {
+                    return new Behind(from, aborted, logEnd);
+                }
+                return hasLocalPart ? new Prevails(end) : new Continues(); // Only local records can replace uploaded ones.
             }
             return open.isEmpty() || !hasLocalPart ? new Continues() : new Behind(logEnd, aborted, logEnd);
         }, environment.disk());
@@ -180,10 +183,11 @@ final class HistoryComparison {
                 each.firstOffset() >= log.localStartOffset() && !open.contains(each.producerId()) && !local.contains(each.producerId()));
     }
 
-    /** Whether the next marker of one of these producers commits, in an epoch before that of the leader who has uploaded the abort. */
-    private boolean hasSupersededCommit(Set<Long> aborted) {
+    /** Whether a marker after the remote records commits one of these, in an epoch before that of the leader who has uploaded the abort. */
+    private boolean hasSupersededCommit(List<ClosedSegment.Aborted> uploaded) {
         int uploadEpoch = segmentAt(manifest.endOffset() - 1).leaderEpoch();
-        Set<Long> undecided = new HashSet<>(aborted);
+        Set<Long> undecided = uploaded.stream().filter(each -> each.lastOffset() >= manifest.endOffset()).map(ClosedSegment.Aborted::producerId)
+                .collect(Collectors.toCollection(HashSet::new));
         long offset = manifest.endOffset();
         while (!undecided.isEmpty() && offset < logEnd) {
             RecordBatch batch = first(batchAt(offset));

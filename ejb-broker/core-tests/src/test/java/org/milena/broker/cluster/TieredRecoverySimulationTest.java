@@ -8,6 +8,8 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.testing.Seeds;
 
 /** Runs {@link TieredRecoverySimulation}. */
@@ -27,9 +29,10 @@ class TieredRecoverySimulationTest {
         }
     }
 
-    /** In this run, a stale leader has the commit of a transaction whose first records are only remote, and were uploaded as aborted. */
-    @Test
-    void aCommitThatALaterLeaderHasSupersededIsDropped() {
-        assertThatNoException().isThrownBy(new TieredRecoverySimulation(new Random(new SplittableRandom(2949).nextLong()), event -> { })::run);
+    /** In these rare runs, a new leader has deleted its copy of a transaction's first records, and lacks its marker or has another. */
+    @ParameterizedTest
+    @ValueSource(longs = {443, 2_949, 10_247})
+    void aTransactionWhoseFirstRecordsAreOnlyRemoteKeepsItsOutcome(long seed) {
+        assertThatNoException().isThrownBy(new TieredRecoverySimulation(new Random(new SplittableRandom(seed).nextLong()), event -> { })::run);
     }
 }

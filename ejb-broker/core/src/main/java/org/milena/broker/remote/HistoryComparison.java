@@ -171,7 +171,7 @@ final class HistoryComparison {
                 }
                 return hasLocalPart ? new Prevails(end) : new Continues(); // Only local records can replace uploaded ones.
             }
-            return open.isEmpty() || !hasLocalPart ? new Continues() : new Behind(logEnd, aborted, logEnd);
+            return open.isEmpty() ? new Continues() : new Behind(logEnd, aborted, logEnd);
         }, environment.disk());
     }
 

@@ -3,6 +3,7 @@ package org.milena.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -397,6 +398,26 @@ class TransactionalLogTest {
         LogRead rest = log().read(2, 10_000, bound, true);
         assertThat(log().abortedTransactions(2, rest, bound)).extracting(AbortedTransaction::producerId).containsExactly(2L, 3L);
         rest.release();
+    }
+
+    /** Neither the deletion of a snapshot nor the content of a new one is flushed. */
+    @Test
+    void aSnapshotFromBeforeTheFirstSegmentOpensNoTransactionAfterAPowerCut() throws IOException {
+        Path directory = Path.of("/logs/orders-0");
+        append(fixture.transactional(1, 0, 0, "a"), guard(1, 0, 0, true));
+        byte[] whileOpen = log().flushes().producerSnapshot();
+        end(1, 1, 0, true);
+        log().rollIfDue(fixture.now.get() + 2 * log().config().segmentMs());
+        fixture.append("b");
+        log().advanceLogStart(2);
+        assertThat(log().enforceRetention(fixture.now.get(), 2)).isEqualTo(1);
+        fixture.close();
+        for (long offset : ProducerLoader.snapshots(disk, directory)) {
+            disk.delete(ProducerSnapshots.file(directory, offset));
+        }
+        disk.replace(ProducerSnapshots.file(directory, 1), whileOpen, true);
+        fixture.open();
+        assertThat(log().firstUnstableOffset()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

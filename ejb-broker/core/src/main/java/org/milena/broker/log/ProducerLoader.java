@@ -62,7 +62,7 @@ final class ProducerLoader {
     /** Returns the producers as of the base offset of a segment, as in a snapshot file. Changes no file. */
     byte[] snapshotAt(long baseOffset) throws IOException {
         long from = 0;
-        for (long offset : snapshots(disk, path).stream().filter(each -> each <= baseOffset).toList()) {
+        for (long offset : snapshots(disk, path).stream().filter(each -> each >= segments.firstKey() && each <= baseOffset).toList()) {
             try {
                 producers.load(ProducerSnapshots.read(disk, ProducerSnapshots.file(path, offset)));
                 from = offset;
@@ -99,11 +99,14 @@ final class ProducerLoader {
         }
     }
 
-    /** Loads the newest whole snapshot at or below the log end and removes later ones; returns its offset, or -1. */
+    /**
+     * Loads the newest whole snapshot at or below the log end and removes later ones; returns its offset, or -1. A power cut can bring back one from
+     * before the first segment. It is removed too, because the markers of its open transactions may have been deleted.
+     */
     private long loadSnapshot(long end) throws IOException {
         for (long offset : snapshots(disk, path)) {
             Path file = ProducerSnapshots.file(path, offset);
-            if (offset > end) {
+            if (offset > end || offset < segments.firstKey()) {
                 disk.delete(file);
                 continue;
             }

@@ -33,6 +33,16 @@ class TieredRecoverySimulationTest {
     @ParameterizedTest
     @ValueSource(longs = {443, 2_949, 10_247})
     void aTransactionWhoseFirstRecordsAreOnlyRemoteKeepsItsOutcome(long seed) {
-        assertThatNoException().isThrownBy(new TieredRecoverySimulation(new Random(new SplittableRandom(seed).nextLong()), event -> { })::run);
+        assertThatNoException().isThrownBy(simulation(seed)::run);
+    }
+
+    /** In this run, the database fails after a standalone broker has recreated its lost partition, and before it has stored the leader. */
+    @Test
+    void anUncleanElectionThatHasFailedCanBeRepeated() {
+        assertThatNoException().isThrownBy(simulation(8_335)::run);
+    }
+
+    private static TieredRecoverySimulation simulation(long seed) {
+        return new TieredRecoverySimulation(new Random(new SplittableRandom(seed).nextLong()), event -> { });
     }
 }

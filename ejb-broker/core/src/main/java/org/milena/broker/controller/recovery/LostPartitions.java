@@ -63,6 +63,15 @@ public final class LostPartitions {
                 && logs.directory(new TopicPartition(topic.name(), p.index())).isEmpty()).toList();
     }
 
+    /** Also those with an empty log, which an attempt leaves behind if it cannot store their leader. */
+    private List<PartitionImage> withoutRecords(TopicImage topic) {
+        return topic.partitions().stream().filter(p -> p.leader() < 0 && hasNoRecords(new TopicPartition(topic.name(), p.index()))).toList();
+    }
+
+    private boolean hasNoRecords(TopicPartition partition) {
+        return context.logs().directory(partition).isEmpty() || context.logs().log(partition).filter(log -> log.logEndOffset() == 0).isPresent();
+    }
+
     /**
      * Begins those that are asked for anew, under the epoch that nobody has led them in. Nothing is lost for good while a directory is
      * offline: then none.
@@ -76,7 +85,7 @@ public final class LostPartitions {
         }
         List<CompletableFuture<?>> all = new ArrayList<>();
         for (TopicImage topic : topics) {
-            if (in(topic, context.logs()).stream().anyMatch(p -> asked.test(new TopicPartition(topic.name(), p.index())))) {
+            if (withoutRecords(topic).stream().anyMatch(p -> asked.test(new TopicPartition(topic.name(), p.index())))) {
                 all.add(changes.run(topic.name(), () -> beginAnew(topic.id(), asked, begun)).exceptionally(error -> {
                     LOG.log(WARNING, "Lost partitions of topic " + topic.name() + " could not be recreated", TopicChanges.cause(error));
                     return null;
@@ -91,7 +100,7 @@ public final class LostPartitions {
         if (topic == null) {
             return CompletableFuture.completedFuture(null);
         }
-        Set<Integer> wanted = in(topic, context.logs()).stream().map(PartitionImage::index)
+        Set<Integer> wanted = withoutRecords(topic).stream().map(PartitionImage::index)
                 .filter(index -> asked.test(new TopicPartition(topic.name(), index))).collect(Collectors.toSet());
         if (wanted.isEmpty()) {
             return CompletableFuture.completedFuture(null);

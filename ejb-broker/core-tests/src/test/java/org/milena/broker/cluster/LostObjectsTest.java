@@ -2,12 +2,17 @@ package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
+import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.remote.RemoteProblem.Kind;
 import org.milena.broker.remote.StoredManifest;
 
@@ -16,6 +21,14 @@ class LostObjectsTest {
 
     private static void loseAll(SimTieredTopic topic) {
         topic.bucket().keys(topic.objects().prefix()).forEach(topic.bucket().objects::remove);
+    }
+
+    /** During an outage, because a renewal in progress would leave a trace of the cluster. */
+    private static void emptyTheBucket(SimTieredTopic topic) {
+        topic.bucket().when(call -> true, Outcome.FAILS);
+        topic.advance(1_000);
+        topic.bucket().objects.clear();
+        topic.bucket().recover();
     }
 
     /** Uploads one segment, which stays on the disks. */
@@ -92,6 +105,37 @@ class LostObjectsTest {
         topic.awaitLeader(2);
         topic.awaitEmptyDisks();
         assertThat(topic.consume()).containsExactly("a");
+    }
+
+    @Test
+    void aLeaderThatSkipsToTheRemoteEndSavesTheLastCopyOfRecords() throws IOException {
+        SimTieredTopic original = SimTieredTopic.on(1, SimTieredTopic.KEEP_LOCAL);
+        List.of("a", "b").forEach(value -> upload(original, value));
+        SimCluster backup = original.cluster().backUp();
+        upload(original, "c");
+        original.cluster().node(1).kill();
+        original.bucket().objects.remove(original.manifest().segments().get(1).key());
+
+        SimTieredTopic topic = original.restoredIn(backup);
+        topic.awaitServing();
+        assertThat(topic.log().localStartOffset()).isEqualTo(3);
+        topic.cluster().node(1).powerCut(new Random(1));
+        topic.cluster().node(1).start();
+        byte[] saved = topic.cluster().node(1).disk().readAll(topic.strayCopies(1).get(0).resolve("00000000000000000001.log"));
+        assertThat(LogEntry.of(MemoryRecords.readableRecords(ByteBuffer.wrap(saved)))).extracting(LogEntry::value).containsExactly("b");
+    }
+
+    @Test
+    void theAlertSaysHowToClaimASecondEmptyBucket() {
+        SimTieredTopic topic = SimTieredTopic.on(1, Map.of());
+        emptyTheBucket(topic);
+        BucketOwnershipTest.claim(topic);
+        emptyTheBucket(topic);
+        assertThat(topic.awaitProblem(1, Kind.OWNERSHIP).message()).contains("first delete the cluster-wide config " + RemoteStorageKeys.CLAIM);
+        topic.setOnBrokers(RemoteStorageKeys.CLAIM, null);
+        topic.await("the next advice", () -> topic.problem(1).orElseThrow().message().endsWith(RemoteStorageKeys.CLAIM + "=0"));
+        BucketOwnershipTest.claim(topic);
+        topic.archive("a");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package org.milena.broker.cluster;
 
+import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -31,10 +33,7 @@ final class SimTieredOperator {
 
     void act(SimTieredTopic topic, PartitionRow state) {
         electIfOffline(topic, state);
-        controller(topic).flatMap(node -> node.broker().remoteLogs().problem()).map(problem -> CLAIM.matcher(problem.message()))
-                .filter(Matcher::find).filter(claim -> !isClaimed(topic, claim.group(1)))
-                .ifPresent(claim -> send(topic, "claims",
-                        SimAdmin.setting(ConfigResource.Type.BROKER, "", Map.of(RemoteStorageKeys.CLAIM, claim.group(1)))));
+        controller(topic).flatMap(node -> node.broker().remoteLogs().problem()).ifPresent(problem -> claimIfAsked(topic, problem.message()));
         SimNode leader = topic.leaderNode();
         Optional<RemoteProblem> problem = Optional.ofNullable(leader).flatMap(node -> node.broker().remoteLogs().status(topic.partition()))
                 .map(RemoteLogStatus::problem);
@@ -47,12 +46,18 @@ final class SimTieredOperator {
         }
     }
 
-    private static boolean isClaimed(SimTieredTopic topic, String number) {
-        return number.equals(controller(topic).orElseThrow().image().brokerConfigs().getOrDefault("", Map.of()).get(RemoteStorageKeys.CLAIM));
+    private void claimIfAsked(SimTieredTopic topic, String alert) {
+        Matcher claim = CLAIM.matcher(alert);
+        String wanted = claim.find() ? claim.group(1) : null;
+        String current = controller(topic).orElseThrow().image().brokerConfigs().getOrDefault("", Map.of()).get(RemoteStorageKeys.CLAIM);
+        if (alert.contains(RemoteStorageKeys.CLAIM) && !Objects.equals(wanted, current)) {
+            send(topic, wanted == null ? "deletions of a used claim" : "claims",
+                    SimAdmin.setting(ConfigResource.Type.BROKER, "", Collections.singletonMap(RemoteStorageKeys.CLAIM, wanted)));
+        }
     }
 
     private static boolean isLoss(String message) {
-        return Stream.of("no manifest", "is missing", "has disappeared").anyMatch(message::contains);
+        return Stream.of("no manifest", "is missing", "has disappeared", "is aborted in remote storage").anyMatch(message::contains);
     }
 
     void electIfOffline(SimTieredTopic topic, PartitionRow state) {

@@ -2,6 +2,7 @@ package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -160,6 +161,11 @@ record SimTieredTopic(SimCluster cluster, String name) {
             }
         }
         return values;
+    }
+
+    /** The directories in which a broker has saved segments. */
+    List<Path> strayCopies(int broker) {
+        return cluster.node(broker).disk().list(Path.of("/logs")).stream().filter(path -> path.toString().endsWith("-stray")).toList();
     }
 
     /** Follows the advice of the controller's alert. */

@@ -18,7 +18,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.transaction.TransactionTopic;
 
-/** A transaction with one record in a {@link SimTieredTopic}. Its coordinator is the cluster's last broker. */
+/** A transaction in a {@link SimTieredTopic}. Its coordinator is the cluster's last broker. */
 record SimTransaction(long producerId, short epoch) {
 
     private static final String ID = "writer";
@@ -31,13 +31,18 @@ record SimTransaction(long producerId, short epoch) {
         InitProducerIdResponseData init = topic.ask(coordinator(topic), 5,
                 new InitProducerIdRequestData().setTransactionalId(ID).setTransactionTimeoutMs(TIMEOUT_MS), InitProducerIdResponseData.class);
         assertThat(Errors.forCode(init.errorCode())).isEqualTo(Errors.NONE);
+        SimTransaction transaction = new SimTransaction(init.producerId(), init.producerEpoch());
+        transaction.write(topic, 0, value);
+        return transaction;
+    }
+
+    void write(SimTieredTopic topic, int sequence, String value) {
         ProduceRequestData request = new ProduceRequestData().setTransactionalId(ID).setAcks((short) -1).setTimeoutMs(TIMEOUT_MS);
         request.topicData().add(new TopicProduceData().setName(topic.name()).setPartitionData(List.of(new PartitionProduceData()
-                .setRecords(MemoryRecords.withTransactionalRecords(Compression.NONE, init.producerId(), init.producerEpoch(), 0,
+                .setRecords(MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, epoch, sequence,
                         new SimpleRecord(Utils.utf8(value)))))));
         ProduceResponseData response = topic.ask(topic.leaderNode(), 12, request, ProduceResponseData.class);
         assertThat(Errors.forCode(response.responses().iterator().next().partitionResponses().get(0).errorCode())).isEqualTo(Errors.NONE);
-        return new SimTransaction(init.producerId(), init.producerEpoch());
     }
 
     /** Uploads a transaction's record, but not its marker, which stays in the active segment. */

@@ -65,7 +65,7 @@ final class TieredRecoverySimulation {
     private boolean isRestoring;
     private boolean crashesAtCalls;
 
-    /** @param counter is told of each notable event */
+    /** @param counter receives the name of each event that the test's summary counts */
     TieredRecoverySimulation(Random random, Consumer<String> counter) {
         this.random = random;
         this.counter = counter;
@@ -136,6 +136,8 @@ final class TieredRecoverySimulation {
         }
         crashesAtCalls = false;
         settle();
+        advance(pace * 5_000L); // The controller may notice the last fault only now.
+        settle();
         checkLog();
     }
 
@@ -151,7 +153,8 @@ final class TieredRecoverySimulation {
         for (SimNode node : cluster.nodes) {
             PartitionLog log = node.running() ? node.broker().logs().log(topic.partition()).orElse(null) : null;
             Bounds before = log == null ? bounds.remove(node.id) : bounds.put(node.id, new Bounds(log, log.localStartOffset(), log.logEndOffset()));
-            if (before != null && before.log() == log && log.localStartOffset() <= before.end() && log.logEndOffset() == before.end()) {
+            if (before != null && before.log() == log && log.localStartOffset() <= before.end() && log.logEndOffset() == before.end()
+                    && topic.strayCopies(node.id).isEmpty()) {
                 LongStream.range(Math.max(before.localStart(), log.logStartOffset()), log.localStartOffset())
                         .forEach(offset -> uploads.onDeletedLocally(node.id, offset));
             }

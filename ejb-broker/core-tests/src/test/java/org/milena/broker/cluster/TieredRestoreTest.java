@@ -5,11 +5,13 @@ import static org.milena.broker.cluster.BucketOwnershipTest.claim;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
 import org.milena.broker.remote.RemoteProblem.Kind;
 
@@ -134,6 +136,38 @@ class TieredRestoreTest {
         SimTieredTopic topic = restore(original, backup);
         topic.advance(90_000);
         assertThat(topic.consume()).isEqualTo(commits ? List.of("open", "after") : List.of("after"));
+    }
+
+    /** Only the transaction's first record is ever uploaded: as committed by the original, and again as aborted by a restored cluster. */
+    @Test
+    void aTransactionWithTwoOutcomesIsReportedUntilItsRemotePartIsDeleted() {
+        SimTieredTopic original = SimTieredTopic.on(1, SimTieredTopic.KEEP_LOCAL);
+        Predicate<Call> isLaterUpload = call -> call.createsSegment() && !call.key().contains("/0/0-");
+        original.bucket().when(isLaterUpload, Outcome.FAILS);
+        SimTransaction transaction = SimTransaction.begin(original, "first");
+        original.roll(1);
+        transaction.write(original, 1, "second");
+        SimCluster open = original.cluster().backUp();
+        transaction.end(original, true);
+        original.set("local.retention.ms", "1");
+        original.await("the local deletion", () -> original.log().localStartOffset() == 1);
+        SimCluster committed = original.cluster().backUp();
+        original.bucket().keys(original.objects().prefix()).forEach(original.bucket().objects::remove);
+
+        SimTieredTopic aborted = restore(original, open);
+        aborted.claimBucket();
+        aborted.awaitUploaded(1);
+        failForAll(aborted);
+        SimTieredTopic topic = restore(aborted, committed);
+        topic.write("own");
+        topic.bucket().recover();
+        topic.claimBucket();
+        assertThat(topic.awaitProblem(1, Kind.DAMAGE).message()).contains("is aborted in remote storage", "from offset 1 on");
+
+        topic.deleteRecords(1);
+        topic.awaitEmptyDisks();
+        assertThat(topic.problem(1)).isEmpty();
+        assertThat(topic.consume()).containsExactly("second", "own");
     }
 
     /** The backup has "expired". The original has then uploaded "live", and dropped all before it. */

@@ -39,6 +39,8 @@ final class UploadHistory {
     private StoredManifest manifest;
     private long deletedBelow;
     private int displacements;
+    /** The calls that were made before the last loss of manifests. One of them may create a manifest whose number is free again. */
+    private List<SimBucket.Call> callsBeforeLoss = List.of();
 
     /** @param isCurrentEpoch whether a leader in this epoch has not been replaced */
     UploadHistory(SimWorld world, BucketCheck objects, long retentionMs, IntPredicate isCurrentEpoch) {
@@ -81,6 +83,9 @@ final class UploadHistory {
 
     /** Removes objects, as a wrong lifecycle rule does. */
     void lose(List<String> keys) {
+        if (keys.stream().anyMatch(key -> key.contains(StoredManifest.DIRECTORY))) {
+            callsBeforeLoss = List.copyOf(objects.bucket().calls);
+        }
         keys.forEach(key -> lostMs.put(key, world.millis()));
         keys.forEach(objects.bucket().objects::remove);
         manifest = objects.manifest();
@@ -117,7 +122,7 @@ final class UploadHistory {
             return;
         }
         Set<String> listedBefore = new HashSet<>(before.liveKeys());
-        manifest.liveKeys().forEach(key -> BUCKET.check(listedBefore.contains(key) || wasJustThere(key),
+        manifest.liveKeys().forEach(key -> BUCKET.check(listedBefore.contains(key) || wasJustThere(key) || callsBeforeLoss.contains(call),
                 () -> "a manifest has begun to list the missing object " + key));
         objects.assertContiguous();
         records = recordsOf(manifest);

@@ -2,6 +2,7 @@ package org.milena.broker.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -311,6 +312,15 @@ public final class RemoteTier {
     public boolean skipTo(ReplicaStart start, long expectedEnd) {
         skips.incrementAndGet();
         return log.truncation().skipTo(start, expectedEnd);
+    }
+
+    /** Copies the segments from this offset on to a directory beside the log's, durably. The log must take no appends meanwhile. */
+    public Path copyToStrayDirectory(long offset) {
+        try {
+            return StrayCopy.of(log, offset);
+        } catch (IOException e) {
+            throw log.directory().failed("a copy of the segments of " + log.topicPartition(), e);
+        }
     }
 
     /** Changes with each {@link #skipTo}. What was known about the remote records before may have been cut from the log since. No I/O. */

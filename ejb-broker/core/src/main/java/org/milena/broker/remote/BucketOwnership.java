@@ -125,7 +125,9 @@ final class BucketOwnership {
     }
 
     private static String foreignMessage(BucketOwner state) {
-        String remedy = ", set the cluster-wide config " + RemoteStorageKeys.CLAIM + "=" + state.foreign();
+        String remedy = state.claimed() == state.foreign()
+                ? ", first delete the cluster-wide config " + RemoteStorageKeys.CLAIM + ", which an earlier claim has used. This alert then changes"
+                : ", set the cluster-wide config " + RemoteStorageKeys.CLAIM + "=" + state.foreign();
         return state.foreign() == 0 ? "The bucket has no trace of this cluster, which has used it before. Nothing is uploaded or deleted. Check "
                 + "milena.remote.url. To go on with an empty bucket" + remedy
                 : "Another cluster with this cluster's id has written to the bucket last, or the metadata database was restored from a backup. "

@@ -3,6 +3,7 @@ package org.milena.broker.remote;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerState;
@@ -38,7 +39,9 @@ final class HistoryAdoption {
         CompletableFuture<Optional<byte[]>> snapshot = !skips || forgetsProducers || manifest.segments().isEmpty()
                 ? CompletableFuture.completedFuture(Optional.empty())
                 : remote.objects().producerSnapshot(manifest.segments().get(manifest.segments().size() - 1));
-        return snapshot.thenAcceptAsync(producers -> {
+        CompletableFuture<Optional<RemoteSegment>> missing = !skips ? CompletableFuture.completedFuture(Optional.empty())
+                : remote.objects().firstMissing(manifest, log.localStartOffset(), behind.agreedEnd());
+        return snapshot.thenAcceptBothAsync(missing, (producers, lost) -> {
             if (!partition.online() || log.logEndOffset() != behind.logEnd()) {
                 return;
             }
@@ -48,12 +51,21 @@ final class HistoryAdoption {
                 log.truncateTo(behind.agreedEnd());
             }
             if (skips) {
+                lost.ifPresent(this::keepLocalCopy);
                 skipToEnd(producers.orElseGet(() -> new byte[0]));
             } else if (log.logEndOffset() >= manifest.endOffset()) {
                 log.activeProducers().stream().filter(this::spansTheEnd).forEach(producer -> end(producer, behind));
             }
             log.flush();
         }, partition::execute);
+    }
+
+    /** A leader that waits may not upload, and the skip deletes its segments. */
+    private void keepLocalCopy(RemoteSegment lost) {
+        Path copy = remote.tier().copyToStrayDirectory(lost.baseOffset());
+        LOG.log(Level.ERROR, "The bucket has lost the object {0}, so consumers of {1} stop at offset {2,number,#}. The records that this broker had "
+                + "from there on are kept in {3}. Restore the object, or read them with kafka-dump-log", remote.manifests().key(lost.name()),
+                partition.topicPartition(), lost.baseOffset(), copy);
     }
 
     /** The log forgets its transactional producers. Their markers may be lost, but the objects have recorded the outcomes. */

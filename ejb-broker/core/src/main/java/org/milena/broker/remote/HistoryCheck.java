@@ -9,6 +9,7 @@ import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.objects.ObjectStoreException;
 import org.milena.broker.remote.HistoryComparison.Behind;
 import org.milena.broker.remote.HistoryComparison.Continues;
+import org.milena.broker.remote.HistoryComparison.Contradicts;
 import org.milena.broker.remote.HistoryComparison.Prevails;
 import org.milena.broker.remote.HistoryComparison.Verdict;
 import org.milena.broker.replication.Partition;
@@ -210,6 +211,11 @@ final class HistoryCheck {
         }
         if (!partition.log().config().remote().isEnabled()) {
             return CompletableFuture.completedFuture(false);
+        }
+        if (finding.verdict() instanceof Contradicts) {
+            throw new DamagedObjectException("A transaction of " + partition.topicPartition() + " is aborted in remote storage, but its records from "
+                    + "offset " + finding.manifest().endOffset() + " on are committed. Nothing is uploaded until you delete the records before that "
+                    + "offset with kafka-delete-records. Copy those that you need first");
         }
         if (finding.verdict() instanceof Prevails prevails) {
             return !ownership.mayDelete() || !partition.isLeading() ? CompletableFuture.completedFuture(false)

@@ -55,6 +55,10 @@ final class HistoryComparison {
     record Prevails(long divergence) implements Verdict {
     }
 
+    /** The leader has own records, and commits a transaction whose first records are only remote, and aborted there. Neither part can change. */
+    record Contradicts() implements Verdict {
+    }
+
     private final RemoteEnvironment environment;
     private final RemoteLog remote;
     private final PartitionLog log;
@@ -164,12 +168,15 @@ final class HistoryComparison {
             }
             Set<Long> aborted = found.get().stream().map(ClosedSegment.Aborted::producerId).collect(Collectors.toSet());
             boolean hasLocalPart = end > log.localStartOffset();
-            if (hasLocalPart && contradicts(found.get(), open) || hasSupersededCommit(found.get())) {
+            if (hasLocalPart && contradicts(found.get(), open) || hasSupersededCommit(found.get(), false)) {
                 long from = ownFrom < logEnd ? Math.max(end, ownFrom) : end;
                 if (!hasRecords(isServing || ownFrom < logEnd ? from : logEnd, logEnd)) {
                     return new Behind(from, aborted, logEnd);
                 }
-                return hasLocalPart ? new Prevails(end) : new Continues(); // Only local records can replace uploaded ones.
+                if (hasLocalPart) { // Only local records can replace uploaded ones.
+                    return new Prevails(end);
+                }
+                return log.logStartOffset() < end && hasSupersededCommit(found.get(), true) ? new Contradicts() : new Continues();
             }
             return open.isEmpty() ? new Continues() : new Behind(logEnd, aborted, logEnd);
         }, environment.disk());
@@ -183,18 +190,25 @@ final class HistoryComparison {
                 each.firstOffset() >= log.localStartOffset() && !open.contains(each.producerId()) && !local.contains(each.producerId()));
     }
 
-    /** Whether a marker after the remote records commits one of these, in an epoch before that of the leader who has uploaded the abort. */
-    private boolean hasSupersededCommit(List<ClosedSegment.Aborted> uploaded) {
+    /**
+     * Whether a marker after the remote records commits one of these, in an epoch before that of the leader who has uploaded the abort.
+     *
+     * @param needsRecords whether the transaction must also have a record after the remote ones
+     */
+    private boolean hasSupersededCommit(List<ClosedSegment.Aborted> uploaded, boolean needsRecords) {
         int uploadEpoch = segmentAt(manifest.endOffset() - 1).leaderEpoch();
         Set<Long> undecided = uploaded.stream().filter(each -> each.lastOffset() >= manifest.endOffset()).map(ClosedSegment.Aborted::producerId)
                 .collect(Collectors.toCollection(HashSet::new));
+        Set<Long> withRecords = new HashSet<>();
         long offset = manifest.endOffset();
         while (!undecided.isEmpty() && offset < logEnd) {
             RecordBatch batch = first(batchAt(offset));
             if (batch == null || batch.partitionLeaderEpoch() >= uploadEpoch) {
                 return false;
             }
-            if (batch.isControlBatch() && undecided.remove(batch.producerId()) && commits(batch)) {
+            if (!batch.isControlBatch()) {
+                withRecords.add(batch.producerId());
+            } else if (undecided.remove(batch.producerId()) && commits(batch) && (!needsRecords || withRecords.contains(batch.producerId()))) {
                 return true;
             }
             offset = batch.nextOffset();

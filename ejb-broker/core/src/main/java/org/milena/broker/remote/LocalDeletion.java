@@ -1,7 +1,6 @@
 package org.milena.broker.remote;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -28,19 +27,10 @@ final class LocalDeletion {
     CompletableFuture<Optional<RemoteSegment>> run(Manifest manifest, LongSupplier uploadedEnd, boolean mayRoll) throws IOException {
         long start = log.localStartOffset();
         long end = remote.tier().deletableEnd(uploadedEnd.getAsLong());
-        return firstMissing(end > start ? manifest.overlapping(start, end) : List.of(), 0).thenApplyAsync(missing -> {
+        return remote.objects().firstMissing(manifest, start, end).thenApplyAsync(missing -> {
             long found = missing.map(RemoteSegment::baseOffset).orElse(end);
             remote.tier().deleteUploaded(() -> Math.min(found, uploadedEnd.getAsLong()), mayRoll);
             return missing;
         }, environment.disk());
-    }
-
-    private CompletableFuture<Optional<RemoteSegment>> firstMissing(List<RemoteSegment> segments, int from) {
-        if (from == segments.size()) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-        RemoteSegment segment = segments.get(from);
-        return remote.objects().exists(segment).thenComposeAsync(exists ->
-                exists ? firstMissing(segments, from + 1) : CompletableFuture.completedFuture(Optional.of(segment)), environment.scheduler());
     }
 }

@@ -29,6 +29,20 @@ final class ObjectReads {
                 environment.store().read(manifests.key(segment.name()), segment.objectBytes() - 1, 1))).thenApply(Optional::isPresent);
     }
 
+    /** The first entry for this range of offsets whose object does not exist. */
+    CompletableFuture<Optional<RemoteSegment>> firstMissing(Manifest manifest, long start, long end) {
+        return firstMissing(end > start ? manifest.overlapping(start, end) : List.of(), 0);
+    }
+
+    private CompletableFuture<Optional<RemoteSegment>> firstMissing(List<RemoteSegment> segments, int from) {
+        if (from == segments.size()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        RemoteSegment segment = segments.get(from);
+        return exists(segment).thenComposeAsync(exists ->
+                exists ? firstMissing(segments, from + 1) : CompletableFuture.completedFuture(Optional.of(segment)), environment.scheduler());
+    }
+
     /** The aborted transactions that overlap an offset. Empty if the object is missing. */
     CompletableFuture<Optional<List<ClosedSegment.Aborted>>> abortedAt(RemoteSegment segment, long offset) {
         return unlessMissing(index(segment).thenApply(index -> index.aborted(offset, offset + 1)));

@@ -2,6 +2,7 @@ package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -141,14 +142,16 @@ class TieredUncleanElectionTest {
         assertThat(topic.consume()).containsExactly("a", "b", "c");
     }
 
-    /** The follower's log ends where the new leader's begins, inside a transaction whose marker only the bucket remembers. */
-    @Test
-    void aFollowerDoesNotKeepATransactionOpenThatItsLeaderHasSkipped() {
+    /** The follower shares the records up to the new leader's first. They end inside a transaction whose marker only the bucket remembers. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aFollowerDoesNotKeepATransactionOpenThatItsLeaderHasSkipped(int divergingRecords) {
         SimTieredTopic topic = onTwoOfThreeBrokers();
         topic.set("local.retention.ms", "-2");
         SimTransaction transaction = SimTransaction.begin(topic, "a");
-        topic.cluster().node(2).kill();
         topic.roll(1);
+        topic.write(Collections.nCopies(divergingRecords, "lost").toArray(String[]::new));
+        topic.cluster().node(2).kill();
         topic.advance(5_000);
         transaction.end(topic, true);
         topic.awaitUploaded(1);

@@ -40,7 +40,7 @@ public final class FollowedPartition implements ReadableReplica {
     /**
      * The state of the local log that a Fetch request reports to the leader.
      *
-     * @param offset           the fetch offset, which is the log end offset
+     * @param offset           the fetch offset: the log end offset, or one beyond any log, to which the leader responds with a diverging epoch
      * @param lastFetchedEpoch the leader epoch of the last record, by which the leader detects a diverging log; -1 for an empty log
      */
     public record Position(long offset, int lastFetchedEpoch, long logStartOffset) {
@@ -65,6 +65,8 @@ public final class FollowedPartition implements ReadableReplica {
     private volatile boolean hasFetched;
     private volatile long lastFetchNanos;
     private volatile long highWatermark;
+    /** Whether the next fetch only asks where the leader ends this log's latest epoch; see {@link #mayMissMarkers}. */
+    private volatile boolean needsEpochEnd;
     private volatile boolean ended;
     /** Why the last fetch failed; null if it succeeded. */
     private volatile String failure;
@@ -201,12 +203,16 @@ public final class FollowedPartition implements ReadableReplica {
     }
 
     public Position position() {
-        return new Position(log.logEndOffset(), log.latestEpoch().orElse(-1), log.logStartOffset());
+        return new Position(fetchOffset(), log.latestEpoch().orElse(-1), log.logStartOffset());
+    }
+
+    private long fetchOffset() {
+        return needsEpochEnd ? Long.MAX_VALUE : log.logEndOffset();
     }
 
     /** Whether the log still has this start offset and end offset. */
     boolean isAt(Position position) {
-        return log.logEndOffset() == position.offset() && log.logStartOffset() == position.logStartOffset();
+        return fetchOffset() == position.offset() && log.logStartOffset() == position.logStartOffset();
     }
 
     /** Runs work that may block on this partition's disk; work of one partition runs in order. */
@@ -235,19 +241,30 @@ public final class FollowedPartition implements ReadableReplica {
         if (isBeingAdded) {
             compactedCopy.added();
         }
-        stepBackIntoOpenTransaction();
+        if (mayMissMarkers()) {
+            askForEpochEnd();
+        }
+    }
+
+    private void askForEpochEnd() {
+        needsEpochEnd = log.latestEpoch().isPresent();
+        if (!needsEpochEnd) {
+            stepBack();
+        }
+    }
+
+    private void stepBack() {
+        log.truncateTo(log.logEndOffset() - 1);
+        highWatermark = Math.min(highWatermark, log.logEndOffset());
     }
 
     /**
-     * A leader that has skipped to the end of the remote records has no markers for the transactions that are open there. So a replica with such a
-     * transaction must not continue at exactly that offset. It fetches its last batch again, and skips too if the leader no longer has it.
+     * A leader that has skipped to the end of the remote records has no markers for the transactions that are open there, and begins a new epoch. So
+     * a replica with an open transaction must not continue at the end of an epoch. It fetches its last batch again, and skips too if that is gone.
      */
-    private void stepBackIntoOpenTransaction() {
-        if (!isElectable && log.config().remote().isEnabled() && log.latestEpoch().orElse(-1) < leaderEpoch
-                && log.activeProducers().stream().anyMatch(producer -> producer.currentTxnStartOffset() >= 0)) {
-            log.truncateTo(log.logEndOffset() - 1);
-            highWatermark = Math.min(highWatermark, log.logEndOffset());
-        }
+    private boolean mayMissMarkers() {
+        return !isElectable && log.config().remote().isEnabled() && log.latestEpoch().orElse(-1) < leaderEpoch
+                && log.activeProducers().stream().anyMatch(producer -> producer.currentTxnStartOffset() >= 0);
     }
 
     /** Called when a new leader epoch begins or the partition is removed. Later fetch responses are ignored. */
@@ -366,11 +383,20 @@ public final class FollowedPartition implements ReadableReplica {
                     topicPartition(), endOffset, log.logEndOffset(), leader);
         }
         highWatermark = Math.min(highWatermark, endOffset);
+        boolean isShortened = endOffset < log.logEndOffset();
         if (endOffset < log.logStartOffset()) { // After an unclean election, the leader may write these offsets again.
             log.restartAt(endOffset);
         } else {
             log.truncateTo(endOffset);
-            stepBackIntoOpenTransaction();
+        }
+        needsEpochEnd = false;
+        if (!mayMissMarkers()) {
+            return;
+        }
+        if (isShortened && log.latestEpoch().orElse(-1) != leaderEpochEnd.epoch()) { // It may still diverge.
+            askForEpochEnd();
+        } else if (log.logEndOffset() == leaderEpochEnd.endOffset()) {
+            stepBack();
         }
     }
 
@@ -391,6 +417,7 @@ public final class FollowedPartition implements ReadableReplica {
         if (ended) {
             return;
         }
+        needsEpochEnd = false;
         if (log.logEndOffset() < leaderStartOffset) {
             LOG.log(Level.INFO, "Truncating partition {0} fully and starting at offset {1,number,#}, the log start offset of its leader",
                     topicPartition(), leaderStartOffset);

@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
   <ear-subdeployments-isolated>false</ear-subdeployments-isolated>
+  <ear-exclusions-cascaded-to-subdeployments>true</ear-exclusions-cascaded-to-subdeployments>
   <deployment>
     <!-- What the EAR does not use. With messaging-activemq, every bean would depend on the default JMS connection factory, and stop with
          its provider. A WildFly without that subsystem warns of the exclusion (WFLYSRV0273). -->
@@ -9,6 +10,16 @@
       <subsystem name="jpa"/>
       <subsystem name="messaging-activemq"/>
     </exclude-subsystems>
+    <!-- JAX-RS would bring the server's Jackson, which comes before the EAR's and may be older. -->
+    <exclusions>
+      <module name="com.fasterxml.jackson.core.jackson-annotations"/>
+      <module name="com.fasterxml.jackson.core.jackson-core"/>
+      <module name="com.fasterxml.jackson.core.jackson-databind"/>
+      <module name="com.fasterxml.jackson.datatype.jackson-datatype-jdk8"/>
+      <module name="com.fasterxml.jackson.datatype.jackson-datatype-jsr310"/>
+      <module name="com.fasterxml.jackson.jakarta.jackson-jakarta-json-provider"/>
+      <module name="org.jboss.resteasy.resteasy-jackson2-provider"/>
+    </exclusions>
     <dependencies>
       <!-- sun.misc.Unsafe: Netty's direct buffers -->
       <module name="jdk.unsupported"/>

@@ -170,6 +170,32 @@ class TieredRestoreTest {
         assertThat(topic.consume()).containsExactly("second", "own");
     }
 
+    /** Both restored clusters use the same leader epoch, from different offsets on. */
+    @Test
+    void twoHistoriesWithACommonEpochAreNotJoined() {
+        SimTieredTopic original = SimTieredTopic.on(1, Map.of());
+        original.archive("common");
+        SimCluster older = original.cluster().backUp();
+        original.bucket().when(Call::createsManifest, Outcome.FAILS);
+        original.write("first");
+        original.cluster().node(1).kill();
+        original.cluster().node(1).start();
+        original.write("second");
+        SimCluster newer = original.cluster().backUp();
+        original.advance(5_000);
+
+        SimTieredTopic between = restore(original, older);
+        between.bucket().recover();
+        claim(between);
+        between.archive("other");
+        SimTieredTopic topic = restore(between, newer);
+        topic.write("own");
+        claim(topic);
+        topic.awaitEmptyDisks();
+        assertThat(topic.consume()).containsExactly("common", "first", "second", "own");
+        assertThat(topic.exportDisplaced()).containsExactly("other");
+    }
+
     /** The backup has "expired". The original has then uploaded "live", and dropped all before it. */
     private static SimCluster backUpBeforeATurnover(SimTieredTopic original) {
         original.write("expired");

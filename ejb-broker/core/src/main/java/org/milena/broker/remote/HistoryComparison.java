@@ -68,6 +68,8 @@ final class HistoryComparison {
     private final EpochHistory epochs;
     /** The first offset of the epochs that have own records, if any has; at most {@link #logEnd}. */
     private final long ownFrom;
+    /** Whether the bucket was claimed since the manifest was written, as it is after every restore. */
+    private final boolean isClaimed;
     /** Whether equal epochs may have different records, because a restored cluster uses those of its original again. */
     private final boolean mayCollide;
 
@@ -82,7 +84,8 @@ final class HistoryComparison {
         Reconciliation state = partition.reconciliation();
         long unconfirmedFrom = state.isUnconfirmed() ? startOfEpochsFrom(state.unconfirmedEpoch()) : logEnd;
         ownFrom = Math.min(unconfirmedFrom, startOfEpochsFrom(manifest.writer().leaderEpoch() + 1));
-        mayCollide = state.isDue() || unconfirmedFrom < logEnd || manifest.writer().generation() != generation;
+        isClaimed = manifest.writer().generation() != generation;
+        mayCollide = state.isDue() || unconfirmedFrom < logEnd || isClaimed;
     }
 
     private long startOfEpochsFrom(int epoch) {
@@ -100,7 +103,8 @@ final class HistoryComparison {
                     : CompletableFuture.completedFuture(logEnd < manifest.endOffset() ? new Behind(logEnd, Set.of(), logEnd) : new Continues());
         }
         long byEpochs = epochs.divergence(manifest.epochs(), commonEnd).orElse(commonEnd);
-        boolean isCertain = !mayCollide || byEpochs == commonEnd && ownFrom >= commonEnd && logEnd >= manifest.endOffset() && isServing;
+        boolean onlyAppends = byEpochs == commonEnd && ownFrom >= commonEnd && logEnd >= manifest.endOffset();
+        boolean isCertain = !mayCollide || onlyAppends && isServing && !isClaimed;
         return (isCertain ? CompletableFuture.completedFuture(byEpochs) : agreedEnd(byEpochs)).thenComposeAsync(agreed -> {
             if (agreed < commonEnd) {
                 return CompletableFuture.completedFuture(diverged(agreed));

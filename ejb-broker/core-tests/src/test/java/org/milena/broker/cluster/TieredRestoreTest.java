@@ -170,6 +170,27 @@ class TieredRestoreTest {
         assertThat(topic.consume()).containsExactly("second", "own");
     }
 
+    /** The restored log has all remote records in their epochs, so only the outcome shows that it is out of date. */
+    @Test
+    void aRestoredCommitYieldsToAnUploadedAbort() {
+        SimTieredTopic original = SimTieredTopic.on(1, SimTieredTopic.KEEP_LOCAL);
+        original.bucket().when(call -> call.createsSegment() && !call.key().contains("/0/0-"), Outcome.FAILS);
+        original.bucket().when(Call::createsManifest, Outcome.FAILS);
+        SimTransaction transaction = SimTransaction.begin(original, "open");
+        original.roll(1);
+        SimCluster open = original.cluster().backUp();
+        transaction.end(original, true);
+        SimCluster committed = original.cluster().backUp();
+
+        SimTieredTopic aborted = restore(original, open);
+        aborted.bucket().recover();
+        aborted.bucket().when(call -> call.createsSegment() && !call.key().contains("/0/0-"), Outcome.FAILS);
+        aborted.awaitUploaded(1);
+        SimTieredTopic topic = restore(aborted, committed);
+        topic.write("own");
+        assertThat(topic.consume()).containsExactly("own");
+    }
+
     /** Both restored clusters use the same leader epoch, from different offsets on. */
     @Test
     void twoHistoriesWithACommonEpochAreNotJoined() {

@@ -85,7 +85,7 @@ final class HistoryComparison {
         long unconfirmedFrom = state.isUnconfirmed() ? startOfEpochsFrom(state.unconfirmedEpoch()) : logEnd;
         ownFrom = Math.min(unconfirmedFrom, startOfEpochsFrom(manifest.writer().leaderEpoch() + 1));
         isClaimed = manifest.writer().generation() != generation;
-        mayCollide = state.isDue() || unconfirmedFrom < logEnd || isClaimed;
+        mayCollide = !isServing || unconfirmedFrom < logEnd || isClaimed; // A leader that waits may not know yet that it was restored.
     }
 
     private long startOfEpochsFrom(int epoch) {

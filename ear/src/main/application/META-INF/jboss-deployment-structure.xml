@@ -1,7 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
   <ear-subdeployments-isolated>false</ear-subdeployments-isolated>
-  <ear-exclusions-cascaded-to-subdeployments>true</ear-exclusions-cascaded-to-subdeployments>
   <deployment>
     <!-- What the EAR does not use. With messaging-activemq, every bean would depend on the default JMS connection factory, and stop with
          its provider. A WildFly without that subsystem warns of the exclusion (WFLYSRV0273). -->
@@ -34,5 +33,17 @@
       <subsystem name="jpa"/>
       <subsystem name="messaging-activemq"/>
     </exclude-subsystems>
+  </sub-deployment>
+  <sub-deployment name="milena-web-admin.war">
+    <!-- As above. If the list were cascaded, WildFly would warn that the broker's jar has none of these. -->
+    <exclusions>
+      <module name="com.fasterxml.jackson.core.jackson-annotations"/>
+      <module name="com.fasterxml.jackson.core.jackson-core"/>
+      <module name="com.fasterxml.jackson.core.jackson-databind"/>
+      <module name="com.fasterxml.jackson.datatype.jackson-datatype-jdk8"/>
+      <module name="com.fasterxml.jackson.datatype.jackson-datatype-jsr310"/>
+      <module name="com.fasterxml.jackson.jakarta.jackson-jakarta-json-provider"/>
+      <module name="org.jboss.resteasy.resteasy-jackson2-provider"/>
+    </exclusions>
   </sub-deployment>
 </jboss-deployment-structure>

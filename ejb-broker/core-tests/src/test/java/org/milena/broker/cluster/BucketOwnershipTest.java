@@ -234,5 +234,13 @@ class BucketOwnershipTest {
         assertThat(topic.awaitProblem(stray.id, Kind.OWNERSHIP).message()).contains("same milena.remote.url");
         assertThat(stray.bucket.objects).isEmpty();
         assertThat(topic.logs()).extracting(PartitionLog::localStartOffset).containsOnly(0L);
+
+        stray.kill();
+        stray.bucket = topic.bucket();
+        stray.start();
+        topic.awaitServing();
+        topic.awaitEmptyDisks();
+        assertThat(topic.problem(stray.id)).isEmpty();
+        assertThat(topic.consume()).containsExactly("a");
     }
 }

@@ -3,6 +3,9 @@ package org.milena.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.milena.broker.cluster.SimTieredTopic.KEEP_LOCAL;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -13,10 +16,13 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
 import org.milena.broker.config.RemoteStorageKeys;
+import org.milena.broker.log.Disk;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.SimulatedDisk;
 import org.milena.broker.remote.RemoteProblem.Kind;
 
 /** What leaders upload, and when replicas delete it from their disks. */
@@ -158,6 +164,32 @@ class TieredUploadsTest {
         topic.awaitUploaded(3);
         topic.await("the end of the alert", () -> topic.problem(1).isEmpty());
         assertThat(topic.consume()).containsExactly("before", "after");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aDamagedLocalSegmentIsUploadedByAnotherLeaderOrDeleted(int replicas) throws IOException {
+        SimTieredTopic topic = SimTieredTopic.on(replicas, KEEP_LOCAL);
+        topic.write("a");
+        SimulatedDisk disk = topic.cluster().node(1).disk();
+        Path segment = Path.of("/logs/t-0/00000000000000000000.log");
+        try (Disk.Handle file = disk.open(segment, Disk.Mode.WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {1, 2}), disk.size(segment) - 2);
+        }
+        topic.roll(1);
+        assertThat(topic.awaitProblem(1, Kind.LOG).message()).contains("Make another replica the leader");
+
+        if (replicas == 1) {
+            topic.deleteRecords(1);
+        } else {
+            new SimAdmin(topic.cluster()).reassign("t", 2, 1);
+            topic.awaitLeader(2);
+        }
+        topic.write("b");
+        topic.set("local.retention.ms", "1");
+        topic.awaitEmptyDisks();
+        topic.await("the end of the alert", () -> topic.problem(1).isEmpty());
+        assertThat(topic.consume()).isEqualTo(replicas == 1 ? List.of("b") : List.of("a", "b"));
     }
 
     /** KAFKA-15351: a restart took the first local segment for the start of the log, and the followers adopted that. */

@@ -181,7 +181,7 @@ public final class RemoteTier {
         }
         long last = front.get(front.size() - 1).baseOffset();
         return log.segmentsAround(last).stream().mapToLong(LogSegment::baseOffset).filter(base -> base > last).findFirst()
-                .orElse(log.localStartOffset());
+                .orElse(last); // The active segment is due too, but it has to roll first.
     }
 
     /**

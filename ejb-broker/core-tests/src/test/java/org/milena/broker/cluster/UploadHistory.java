@@ -38,6 +38,8 @@ final class UploadHistory {
     private NavigableMap<Long, LogEntry> records = new TreeMap<>();
     private StoredManifest manifest;
     private long deletedBelow;
+    /** The highest log start offset of a manifest that may have been lost since. */
+    private long expiredBeforeLoss;
     private int displacements;
     /** The calls that were made before the last loss of manifests. One of them may create a manifest whose number is free again. */
     private List<SimBucket.Call> callsBeforeLoss = List.of();
@@ -86,6 +88,7 @@ final class UploadHistory {
         if (keys.stream().anyMatch(key -> key.contains(StoredManifest.DIRECTORY))) {
             callsBeforeLoss = List.copyOf(objects.bucket().calls);
         }
+        expiredBeforeLoss = Math.max(expiredBeforeLoss, manifest.logStartOffset());
         keys.forEach(key -> lostMs.put(key, world.millis()));
         keys.forEach(objects.bucket().objects::remove);
         manifest = objects.manifest();
@@ -105,7 +108,7 @@ final class UploadHistory {
     void onDeletedLocally(int broker, long offset) {
         boolean isUploaded = contents.entrySet().stream()
                 .anyMatch(object -> wasJustThere(object.getKey()) && object.getValue().stream().anyMatch(entry -> entry.offset() == offset));
-        BUCKET.check(isUploaded || offset < Math.max(deletedBelow, manifest.logStartOffset()),
+        BUCKET.check(isUploaded || offset < expiredBeforeLoss || offset < Math.max(deletedBelow, manifest.logStartOffset()),
                 () -> "broker " + broker + " has deleted offset " + offset + ", which is in no object");
     }
 

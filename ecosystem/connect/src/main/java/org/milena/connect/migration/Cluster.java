@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -170,6 +171,11 @@ final class Cluster implements AutoCloseable {
                     .forEach((partition, found) -> offsets.put(partition, found.offset()));
         }
         return offsets;
+    }
+
+    /** Of all types of groups. */
+    Set<String> groupIds() {
+        return get(admin.listGroups().all()).stream().map(GroupListing::groupId).collect(Collectors.toSet());
     }
 
     /** Leaves out the groups that do not exist. */

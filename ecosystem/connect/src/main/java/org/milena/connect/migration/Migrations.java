@@ -151,7 +151,11 @@ final class Migrations {
             throw invalid("The source has no topic _schemas. To migrate the schemas, enter the URL of its registry.");
         }
         requireAll(plan.topics(), existing, "topic");
-        requireAll(plan.groups(), source.describeGroups(plan.groups()).keySet(), "consumer group");
+        if (!plan.groups().isEmpty()) {
+            // Describing a group makes a source that has never had one create __consumer_offsets. Listing them does not.
+            requireAll(plan.groups(), source.groupIds(), "consumer group");
+            requireAll(plan.groups(), source.describeGroups(plan.groups()).keySet(), "consumer group");
+        }
         for (Inspection.Topic topic : Inspection.topics(source, target, plan.topics(), connectors.plans())) {
             if (topic.problem() != null) {
                 throw new MigrationException(MigrationException.CONFLICT, topic.name().equals(Plan.SCHEMAS_TOPIC)

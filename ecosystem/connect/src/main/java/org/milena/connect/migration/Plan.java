@@ -47,6 +47,8 @@ record Plan(String name, String alias, Map<String, String> source, List<String> 
     private static final int MIN_REQUEST_BYTES = 32 << 20;
     /** With exactly-once, the producer is flushed after each poll, so it never buffers more than the task has in memory already. */
     private static final int TRANSACTIONAL_REQUEST_BYTES = 1 << 30;
+    /** By default, MirrorMaker's consumer makes the source create a deleted topic again. */
+    private static final Map<String, String> READ_ONLY_SOURCE = Map.of("source.consumer.allow.auto.create.topics", "false");
 
     static String recordsConnector(String name) {
         return "migration-" + name + "-records";
@@ -73,6 +75,16 @@ record Plan(String name, String alias, Map<String, String> source, List<String> 
         } catch (JsonProcessingException | IllegalArgumentException edited) {
             return Optional.empty();
         }
+    }
+
+    /** Adds what keeps the source unchanged to the config of a records connector or of one of its tasks. Any other config is returned as it is. */
+    static Map<String, String> withReadOnlySource(Map<String, String> config) {
+        if (!config.containsKey(TOPICS) || !config.containsKey(ALIAS)) {
+            return config;
+        }
+        Map<String, String> result = new HashMap<>(config);
+        result.putAll(READ_ONLY_SOURCE);
+        return result;
     }
 
     private static List<String> list(String json) throws JsonProcessingException {
@@ -127,6 +139,7 @@ record Plan(String name, String alias, Map<String, String> source, List<String> 
         config.put("connector.class", MirrorSourceConnector.class.getName());
         config.put("tasks.max", String.valueOf(MAX_TASKS));
         config.put("exactly.once.support", exactlyOnce ? "required" : "requested");
+        config.putAll(READ_ONLY_SOURCE);
         config.put("source.consumer.isolation.level", "read_committed");
         config.put("source.consumer.max.poll.records", "5000"); // each poll is one transaction
         config.put("source.consumer.interceptor.classes", NegativeTimestamps.class.getName());

@@ -28,6 +28,9 @@ final class SourceTransport implements RegistryTransport {
 
     @Override
     public HttpResponse send(String method, String path, String body) throws IOException {
+        if (!method.equals("GET")) {
+            throw new IllegalArgumentException("A migration only reads the source's registry, and cannot send " + method + " " + path);
+        }
         HttpResponse response = responses.get(path);
         if (response == null) {
             response = registry.send(method, path, body);

@@ -35,6 +35,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
@@ -45,6 +46,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.connect.mirror.IdentityReplicationPolicy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.access.FaultyAccessStore;
@@ -77,6 +79,7 @@ class MigrationTest {
 
     private static KafkaPeer kafka;
     private static String saslAddress;
+    private static SourceTap tap;
     private static Map<String, String> tls;
     private static EmbeddedBroker milena;
     private static TestRegistry registry;
@@ -110,9 +113,13 @@ class MigrationTest {
                 "ssl.truststore.location", authority.writePemTruststore(directory.resolve("ca.pem")).toString()));
         kafka.configure(Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:ANONYMOUS;User:mirror"));
-        kafka.configure(Map.of("listeners", "PLAINTEXT://" + kafka.bootstrap() + ",SASL://" + saslAddress + ",CONTROLLER://" + controller,
+        int tapped = Ports.reserve();
+        tap = new SourceTap(tapped);
+        String listeners = "PLAINTEXT://" + kafka.bootstrap() + ",SASL://" + saslAddress + ",CONTROLLER://" + controller;
+        kafka.configure(Map.of("listeners", listeners + ",TAPPED://127.0.0.1:" + tapped,
+                "advertised.listeners", listeners + ",TAPPED://" + tap.address(),
                 "controller.quorum.voters", "1@" + controller, "sasl.enabled.mechanisms", "PLAIN",
-                "listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL:SASL_SSL",
+                "listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL:SASL_SSL,TAPPED:PLAINTEXT",
                 "listener.name.sasl.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required user_mirror="
                         + "\"p\\\\\"a\\\\\\\\ss \\\\044{env:x}\";", // escaped for JAAS, and again for the properties file
                 "log.retention.ms", "-1", "offsets.topic.num.partitions", "1")).start();
@@ -123,11 +130,16 @@ class MigrationTest {
 
     @AfterAll
     static void stop() throws Exception {
-        for (AutoCloseable each : new AutoCloseable[] {worker, source, target, registry, milena, kafka}) {
+        for (AutoCloseable each : new AutoCloseable[] {worker, source, target, registry, milena, tap, kafka}) {
             if (each != null) {
                 each.close();
             }
         }
+    }
+
+    @BeforeEach
+    void forgetRequests() {
+        tap.clear();
     }
 
     @Test
@@ -224,14 +236,17 @@ class MigrationTest {
     }
 
     @Test
-    void aGroupThatWouldReadAgainNeedsForceAndSkipsNothing() throws Exception {
+    void aGroupThatWouldReadAgainNeedsForceAndTheSourceIsOnlyRead() throws Exception {
         create(new NewTopic("ticks", 1, (short) 1));
         try (var producer = producer(Map.of())) {
             List.of("first", "tick", "tick", "tick", "last").forEach(value -> producer.send(new ProducerRecord<>("ticks", 0, 5000L, null, value)));
         }
         commit("counter", Map.of(new TopicPartition("ticks", 0), 3L));
-        ok(start("ticks", List.of("ticks"), List.of("counter"), false));
+        ok(worker.send("POST", ROUTES + "/inspect", Map.of("source", Map.of("bootstrapServers", tap.address()))));
+        assertThat(startTapped("ticks", "mistyped").text()).contains("The source has no consumer group mistyped");
+        ok(startTapped("ticks", "counter"));
         awaitStatus("ticks", "CAUGHT_UP");
+        ok(worker.get(ROUTES + "/ticks/access"));
 
         assertThat(named(status("ticks"), "groups", "counter").toString()).contains("\"canSwitch\":false", "identical neighbor");
         assertThat(start("again", List.of("ticks"), List.of(), false).text()).contains("The migration ticks is copying it");
@@ -246,6 +261,28 @@ class MigrationTest {
         assertThat(read(milena.bootstrap(), "counter", "ticks")).isEqualTo(read(kafka.bootstrap(), null, "ticks").subList(1, 5));
         assertThat(worker.get(ROUTES).text()).contains("COMPLETED");
         assertThat(start("again", List.of("ticks"), List.of(), false).text()).contains("exists in Milena and has records");
+        assertThat(tap.apis()).contains(ApiKeys.FETCH, ApiKeys.OFFSET_FETCH, ApiKeys.DESCRIBE_ACLS);
+        assertThat(tap.writes()).isEmpty();
+        assertThat(tap.locatedGroups()).contains("counter").doesNotContain("mistyped");
+    }
+
+    private static TestWorker.Reply startTapped(String topic, String group) {
+        return worker.send("POST", ROUTES, Map.of("name", topic, "source", Map.of("bootstrapServers", tap.address()), "topics", List.of(topic),
+                "groups", List.of(group)));
+    }
+
+    @Test
+    void aMigrationThatAnEarlierReleaseStoredOnlyReadsTheSource() throws Exception {
+        create(new NewTopic("stored", 1, (short) 1));
+        Map<String, String> config = new Plan("stored", "stored-1", Map.of("bootstrap.servers", tap.address()), List.of("stored"), List.of(),
+                Optional.empty(), List.of(), false, Baseline.UNKNOWN, Report.NONE).recordsConfig((short) 1, 0, true);
+        config.remove("source.consumer.allow.auto.create.topics");
+        Wait.untilAsserted("the connector", () -> ok(worker.send("PUT", "/connectors/migration-stored-records/config", config)));
+
+        Wait.until("MirrorMaker's first fetch", () -> tap.apis().contains(ApiKeys.FETCH));
+
+        Wait.until("the deletion", () -> worker.send("DELETE", "/connectors/migration-stored-records", null).status() == 204);
+        assertThat(tap.writes()).isEmpty();
     }
 
     @Test

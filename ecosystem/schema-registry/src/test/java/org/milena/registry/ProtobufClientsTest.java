@@ -71,6 +71,18 @@ class ProtobufClientsTest {
     }
 
     @Test
+    void aCheckWarnsOfAFileThatClientsNumberDifferently() {
+        String check = "POST /compatibility/subjects/warned/versions/latest";
+        ObjectNode mapFirst = proto("message W { map<string, string> tags = 1; message Paid {} message Refunded {} }");
+        int id = api.register("warned", mapFirst);
+        assertThat(api.modern().ok(check, mapFirst)).containsOnlyOnce("MAP_BEFORE_NESTED_MESSAGES");
+
+        ObjectNode mapLast = proto("message W { message Paid {} message Refunded {} map<string, string> tags = 1; }");
+        assertThat(api.modern().ok(check, mapLast)).doesNotContain("warnings");
+        assertThat(api.register("warned", mapLast)).isEqualTo(id);
+    }
+
+    @Test
     void aSchemaIsFoundInOtherSpellings() throws Exception {
         int map = api.register("map", proto("message M { map<string, string> tags = 1; message Line {} }"));
         assertThat(post("java", "map", true, proto(ENTRY + "message Line {} }"))).isEqualTo(map);

@@ -1,10 +1,15 @@
 package org.milena.schema.wire;
 
+import static org.milena.schema.wire.ProtobufBytes.fields;
+import static org.milena.schema.wire.ProtobufBytes.text;
+import static org.milena.schema.wire.ProtobufBytes.varint;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.milena.schema.InvalidPayloadException;
 import org.milena.schema.SchemaLimits;
 
@@ -14,12 +19,18 @@ import org.milena.schema.SchemaLimits;
  *
  * <p>An index is a position in the registered descriptor, where the entry types of maps are nested messages too. Some clients do not count those, so
  * indexes that lead to an entry type are tried again without them.
+ *
+ * <p>Indexes from a client with another numbering can also lead to a sibling. A payload is therefore refused if its fields fit such a sibling, but
+ * not the selected message. It is never read as the sibling, because it may also come from a newer version of the selected message.
  */
 public final class MessageIndexes {
 
     /** The smallest tag of a field. A payload that starts below it must start with indexes. */
     private static final int FIRST_TAG = 8;
-    private static final long INVALID = -1;
+    /** Limits the work for one payload. */
+    private static final int MAX_CANDIDATES = 100;
+    private static final String REMEDY = "Clients disagree on whether the indexes count maps. Declare nested messages before maps or at the top "
+            + "level, then register that file and rebuild the producer";
 
     // field numbers in descriptor.proto
     private static final int FILE_PACKAGE = 2;
@@ -38,8 +49,19 @@ public final class MessageIndexes {
         ENTRIES_MOVED
     }
 
-    /** A file or a message. Of the {@code nested} messages, those that are not entry types are {@code declared}. */
-    private record Scope(String name, boolean mapEntry, List<Scope> nested, List<Scope> declared) {
+    /**
+     * A file or a message. Of the {@code nested} messages, those that are not entry types are {@code declared}.
+     *
+     * @param fields null if no enclosing message has a map, so that all clients give it the same indexes
+     */
+    private record Scope(String name, boolean mapEntry, List<Scope> nested, List<Scope> declared, MessageFields fields) {
+
+        /** The messages that an index can mean: its client has counted none, some or all of the entry types before them. */
+        Stream<Scope> candidates(int index) {
+            int first = Math.max(0, index - (nested.size() - declared.size()));
+            int last = Math.min(index, declared.size() - 1);
+            return first > last ? Stream.empty() : declared.subList(first, last + 1).stream();
+        }
 
         Scope child(int index, Numbering numbering) {
             List<Scope> choices = numbering == Numbering.WITHOUT_ENTRIES ? declared : nested;
@@ -63,7 +85,7 @@ public final class MessageIndexes {
      */
     public static MessageIndexes of(byte[] fileDescriptorProto) {
         ByteBuffer file = ByteBuffer.wrap(fileDescriptorProto);
-        return new MessageIndexes(scope(text(file, FILE_PACKAGE), false, fields(file, FILE_MESSAGES), 0));
+        return new MessageIndexes(scope(text(file, FILE_PACKAGE), false, null, fields(file, FILE_MESSAGES), 0));
     }
 
     /** Returns the full name of the payload's message, and moves the position to the start of that message. */
@@ -76,15 +98,41 @@ public final class MessageIndexes {
             for (Numbering numbering : Numbering.values()) {
                 Scope message = follow(payload.position(start), numbering);
                 if (message != null) {
+                    requireUnambiguous(message, payload, start);
                     return message.name;
                 }
             }
             payload.position(start);
             if (Byte.toUnsignedInt(payload.get(start)) < FIRST_TAG) {
-                throw new InvalidPayloadException("its message indexes select no message of the schema");
+                throw new InvalidPayloadException("its message indexes select no message of the schema"
+                        + fittingCandidate(payload, start).map(other -> ", but may mean " + other.name + ". " + REMEDY).orElse(""));
             }
         }
         return file.nested.get(0).name;
+    }
+
+    /** @param payload its position is after the indexes, which begin at {@code start} */
+    private void requireUnambiguous(Scope selected, ByteBuffer payload, int start) throws InvalidPayloadException {
+        if (selected.fields == null || selected.fields.fit(payload)) {
+            return;
+        }
+        Optional<Scope> other = fittingCandidate(payload, start);
+        if (other.isPresent()) {
+            throw new InvalidPayloadException("its message indexes select " + selected.name + ", but its fields are those of " + other.get().name
+                    + ". " + REMEDY);
+        }
+    }
+
+    /** Finds a message that has the payload's fields, and to which some client gives the payload's indexes. */
+    private Optional<Scope> fittingCandidate(ByteBuffer payload, int start) {
+        ByteBuffer in = payload.duplicate().position(start);
+        int count = index(in);
+        List<Scope> candidates = List.of(file);
+        for (int i = 0; i < count && !candidates.isEmpty(); i++) {
+            int index = index(in);
+            candidates = candidates.stream().flatMap(scope -> scope.candidates(index)).limit(MAX_CANDIDATES).toList();
+        }
+        return candidates.stream().filter(candidate -> candidate.fields != null && candidate.fields.fit(in)).findFirst();
     }
 
     private Scope follow(ByteBuffer payload, Numbering numbering) {
@@ -129,68 +177,29 @@ public final class MessageIndexes {
         return false;
     }
 
-    private static Scope scope(String name, boolean mapEntry, List<ByteBuffer> messages, int depth) {
+    private static Scope scope(String name, boolean mapEntry, MessageFields own, List<ByteBuffer> messages, int depth) {
         if (depth > SchemaLimits.MAX_DEPTH && !messages.isEmpty()) {
             throw new IllegalArgumentException("The Protobuf descriptor is nested more than " + SchemaLimits.MAX_DEPTH + " levels deep");
         }
+        boolean indexesVary = own != null || messages.stream().anyMatch(MessageIndexes::isMapEntry);
         List<Scope> nested = new ArrayList<>();
         for (ByteBuffer message : messages) {
-            boolean entry = fields(message, MESSAGE_OPTIONS).stream().flatMap(options -> fields(options, OPTION_MAP_ENTRY).stream())
-                    .anyMatch(value -> varint(value) != 0);
-            nested.add(scope((name.isEmpty() ? "" : name + ".") + text(message, MESSAGE_NAME), entry, fields(message, MESSAGE_NESTED), depth + 1));
+            String fullName = (name.isEmpty() ? "" : name + ".") + text(message, MESSAGE_NAME);
+            boolean entry = isMapEntry(message);
+            MessageFields messageFields = indexesVary && !entry ? new MessageFields(message) : null;
+            nested.add(scope(fullName, entry, messageFields, fields(message, MESSAGE_NESTED), depth + 1));
         }
-        return new Scope(name, mapEntry, nested, nested.stream().filter(message -> !message.mapEntry).toList());
+        return new Scope(name, mapEntry, nested, nested.stream().filter(message -> !message.mapEntry).toList(), own);
     }
 
-    private static String text(ByteBuffer message, int number) {
-        List<ByteBuffer> values = fields(message, number);
-        return values.isEmpty() ? "" : StandardCharsets.UTF_8.decode(values.get(values.size() - 1)).toString();
-    }
-
-    /** Returns the encoded values of one field. */
-    private static List<ByteBuffer> fields(ByteBuffer message, int number) {
-        List<ByteBuffer> values = new ArrayList<>();
-        ByteBuffer in = message.duplicate();
-        while (in.hasRemaining()) {
-            long tag = varint(in);
-            long length = switch ((int) (tag & 7)) {
-                case 0 -> varintLength(in.slice());
-                case 1 -> Long.BYTES;
-                case 2 -> varint(in);
-                case 5 -> Integer.BYTES;
-                default -> INVALID;
-            };
-            if (length < 0 || length > in.remaining()) {
-                throw new IllegalArgumentException("The schema is not a Protobuf descriptor");
-            }
-            if (tag >>> 3 == number) {
-                values.add(in.slice(in.position(), (int) length));
-            }
-            in.position(in.position() + (int) length);
-        }
-        return values;
-    }
-
-    private static int varintLength(ByteBuffer slice) {
-        varint(slice);
-        return slice.position();
+    private static boolean isMapEntry(ByteBuffer message) {
+        return fields(message, MESSAGE_OPTIONS).stream().flatMap(options -> fields(options, OPTION_MAP_ENTRY).stream())
+                .anyMatch(value -> varint(value) != 0);
     }
 
     /** Returns a negative number if the bytes are not an index. */
     private static int index(ByteBuffer in) {
         long zigzag = varint(in);
         return zigzag < 0 || zigzag > Integer.MAX_VALUE || (zigzag & 1) != 0 ? -1 : (int) (zigzag >> 1);
-    }
-
-    private static long varint(ByteBuffer in) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE && in.hasRemaining(); shift += 7) {
-            byte next = in.get();
-            value |= (long) (next & 0x7f) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        return INVALID;
     }
 }

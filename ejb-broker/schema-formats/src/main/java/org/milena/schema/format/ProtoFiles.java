@@ -80,6 +80,7 @@ final class ProtoFiles {
     private final ProtoText.Escapes escapes;
     private FileDescriptor meta;
     private long visibleNames;
+    private List<String> indexWarnings = List.of();
 
     /** A file that waits for its imports. It has either a syntax tree or a descriptor. */
     private record Unlinked(String name, ProtoFileElement source, FileDescriptorProto descriptor, Iterator<String> imports) {
@@ -109,14 +110,21 @@ final class ProtoFiles {
                     chain.push(read(imported, source(imported)));
                 }
             } else {
-                FileDescriptor result = link(file.name, file.source != null ? file.source : syntaxTree(file.name, toText(file.descriptor)));
+                ProtoFileElement tree = file.source != null ? file.source : syntaxTree(file.name, toText(file.descriptor));
+                FileDescriptor result = link(file.name, tree);
                 chain.pop();
                 if (chain.isEmpty()) {
+                    indexWarnings = ProtoIndexWarnings.of(tree, file.source == null);
                     return result;
                 }
                 linked.put(file.name, result);
             }
         }
+    }
+
+    /** The {@link ProtoIndexWarnings} of the file that {@link #parse} has returned. */
+    List<String> indexWarnings() {
+        return indexWarnings;
     }
 
     private Unlinked read(String name, String text) {

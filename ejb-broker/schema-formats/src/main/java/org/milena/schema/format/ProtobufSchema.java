@@ -30,9 +30,11 @@ final class ProtobufSchema implements ParsedSchema {
     private final String canonicalText;
     private final MessageIndexes indexes;
     private final Map<String, Descriptor> types = new HashMap<>();
+    private final List<String> indexWarnings;
 
-    private ProtobufSchema(FileDescriptor file, Allowance nameLength) {
+    private ProtobufSchema(FileDescriptor file, List<String> indexWarnings, Allowance nameLength) {
         this.file = file;
+        this.indexWarnings = indexWarnings;
         this.canonicalText = print(file.toProto(), false, nameLength);
         this.indexes = MessageIndexes.of(file.toProto().toByteArray());
         file.getMessageTypes().forEach(type -> types.put(type.getFullName(), type));
@@ -46,7 +48,9 @@ final class ProtobufSchema implements ParsedSchema {
     static ProtobufSchema parse(String text, List<Dependency> dependencies, Allowance nameLength, ProtoText.Escapes escapes)
             throws InvalidSchemaException {
         try {
-            return new ProtobufSchema(new ProtoFiles(dependencies, nameLength, escapes).parse(FILE_NAME, text), nameLength.renewed());
+            ProtoFiles files = new ProtoFiles(dependencies, nameLength, escapes);
+            FileDescriptor file = files.parse(FILE_NAME, text);
+            return new ProtobufSchema(file, files.indexWarnings(), nameLength.renewed());
         } catch (IOException | DescriptorValidationException | RuntimeException e) { // Wire reports syntax errors as IllegalStateException
             throw new InvalidSchemaException("Invalid Protobuf schema: " + SchemaLimits.shorten(e.getMessage()), e);
         }
@@ -124,7 +128,9 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public List<String> warningsSince(ParsedSchema earlier) {
-        return earlier instanceof ProtobufSchema other ? ProtoWarnings.between(other.file, file) : List.of();
+        List<String> warnings = new ArrayList<>(earlier instanceof ProtobufSchema other ? ProtoWarnings.between(other.file, file) : List.of());
+        warnings.addAll(indexWarnings);
+        return warnings;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.milena.schema.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.schema.format.TestSchemas.dependency;
 import static org.milena.schema.format.TestSchemas.hex;
@@ -9,9 +10,12 @@ import static org.milena.schema.format.TestSchemas.quoted;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
+import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,7 +59,64 @@ class ProtobufIdentityTest {
             assertThat(proto(stored).messageName(hex("040000"), 0)).isEqualTo("M.Line");
             assertThat(proto(stored).messageName(hex("040002"), 0)).isEqualTo("M.Line");
         }
-        assertThatThrownBy(() -> proto(MAP + TWO).messageName(hex("040004"), 0)).hasMessageContaining("select no message");
+        assertThatThrownBy(() -> proto(MAP + TWO).messageName(hex("040004"), 0))
+                .hasMessageContainingAll("select no message", "M.Refunded", "top level");
+    }
+
+    /** The indexes 040002 are Paid from a client that counts the map, and Refunded from one that does not. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            map   | int64 cents = 1;            | string to = 1;        | 0807                   | refused
+            map   | string by = 2;              | string to = 1;        | 120178                 | refused
+            map   | repeated fixed32 n = 1;     | int32 to = 1;         | 0a0401000000           | refused
+            map   | sint64 a = 1; double b = 2; | int32 to = 1;         | 0801110000000000000000 | refused
+            entry | int64 cents = 1;            | string to = 1;        | 0a0178                 | refused
+            map   | int64 cents = 1;            | string to = 1;        | 0a0178                 | M.Refunded
+            entry | int64 cents = 1;            | string to = 1;        | 0807                   | M.Paid
+            map   | int64 cents = 1;            | string to = 1;        | 0a01781807             | M.Refunded
+            map   | string by = 1;              | string to = 1;        | 0a0178                 | M.Refunded
+            map   | bytes by = 1;               | repeated int32 n = 1; | 0a0107                 | M.Refunded
+            map   | int64 cents = 1;            | string to = 1;        | ''                     | M.Refunded
+            """)
+    void aPayloadThatFitsOnlyASiblingIsRefused(String stored, String paid, String refunded, String fields, String expected) throws Exception {
+        ParsedSchema schema = proto((stored.equals("map") ? MAP : ENTRY) + "message Paid {" + paid + "} message Refunded {" + refunded + "} }");
+        byte[] payload = hex("040002" + fields);
+        MessageIndexes ofBeans = MessageIndexes.of(Base64.getDecoder().decode(schema.serializedText()));
+        List<ThrowingCallable> readers = List.of(() -> schema.decode(payload, 0), () -> schema.validate(ByteBuffer.wrap(payload)),
+                () -> ProtobufPayloads.read(schema, payload, 0), () -> ofBeans.read(ByteBuffer.wrap(payload)));
+        if (expected.equals("refused")) {
+            readers.forEach(reader -> assertThatThrownBy(reader).hasMessageContainingAll("M.Paid", "M.Refunded", "before maps"));
+        } else {
+            readers.forEach(reader -> assertThatCode(reader).doesNotThrowAnyException());
+            assertThat(schema.messageName(payload, 0)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void aMapAlsoShiftsTheMessagesInItsSiblings() throws Exception {
+        ParsedSchema schema = proto("message M { map<string, string> tags = 1; message A { message Paid { optional int32 n = 5; } }"
+                + " message B { message Refunded { extensions 5 to 6; } message Lost {} } message C { message Sent {} } }");
+        assertThat(schema.messageName(hex("06 00 02 00 2801"), 0)).as("an extension").isEqualTo("M.B.Refunded");
+        assertThat(schema.messageName(hex("06 00 04 00 3801"), 0)).as("a field that no candidate has").isEqualTo("M.C.Sent");
+        assertThatThrownBy(() -> schema.messageName(hex("06 00 04 00 3001"), 0)).hasMessageContainingAll("M.C.Sent", "M.B.Refunded");
+    }
+
+    @Test
+    void aMapBeforeSiblingsCausesAWarning() throws Exception {
+        for (String text : List.of(MAP + TWO, ENTRY + TWO, proto(ENTRY + TWO).serializedText())) {
+            assertThat(warnings(text)).singleElement().asString().contains("'M.Paid'", "'M.Refunded'", "MAP_BEFORE_NESTED_MESSAGES");
+        }
+        assertThat(warnings(PROTO3 + "package p; message O { message M { map<int32, bool> m = 1; " + TWO + " }")).singleElement().asString()
+                .contains("'p.O.M.Paid'");
+        String remedy = PROTO3 + "message M { message Paid {} message Refunded {} map<string, string> tags = 1; }";
+        for (String text : List.of(remedy, proto(remedy).serializedText(), MAP + ONE, ENTRY + ONE, PROTO3 + "message M { " + TWO)) {
+            assertThat(warnings(text)).isEmpty();
+        }
+    }
+
+    private static List<String> warnings(String text) throws Exception {
+        ParsedSchema schema = proto(text);
+        return schema.warningsSince(schema);
     }
 
     @Test

@@ -104,11 +104,16 @@ public final class Registry {
      * versions are included.
      *
      * @param subject the subject of the record's topic, which selects the context; may be null
-     * @return empty also if several contexts have the subject and the id, for different schemas
+     * @return empty also for an {@link #ambiguity}
      */
     public Optional<SchemaVersion> find(SchemaId id, String subject) {
         List<SchemaVersion> candidates = IdLookup.candidates(reader.state(), id, subject);
         return IdLookup.isAmbiguous(candidates) ? Optional.empty() : candidates.stream().findFirst();
+    }
+
+    /** Names two contexts' subjects that an id may stand for, and the remedy. In a message, the text follows the id. */
+    public Optional<String> ambiguity(SchemaId id, String subject) {
+        return IdLookup.ambiguity(IdLookup.candidates(reader.state(), id, subject), subject, version -> true);
     }
 
     /** The schema of an id in the default context. */

@@ -89,7 +89,8 @@ public final class RegistryValidator implements SchemaValidator {
         String topicSubject = use.context() == null ? readersSubject : ":" + use.context() + ":" + readersSubject;
         SchemaVersion version = registry.find(id, topicSubject).orElse(null);
         if (version == null) {
-            return Verdict.refused("the registry does not have" + (use.context() == null ? "" : " in the context " + use.context()));
+            return Verdict.refused(registry.ambiguity(id, topicSubject)
+                    .orElse("the registry does not have" + (use.context() == null ? "" : " in the context " + use.context())));
         }
         List<String> subjects = use.strategy() == Strategy.TOPIC_NAME ? List.of(topicSubject)
                 : registry.parsed(version.schema()).recordNames().stream().map(use::subject).toList();
@@ -101,7 +102,9 @@ public final class RegistryValidator implements SchemaValidator {
         if (findsOther(id, readersSubject, version)) {
             return Verdict.refused("readers would take for a schema of another context; make " + readersSubject + " an alias of " + topicSubject);
         }
-        return new Verdict(version.schema(), subject, deletions, null);
+        // Under the topic's own subject, an id stays valid whatever the users of further contexts register.
+        Optional<String> ambiguity = subject.equals(topicSubject) ? Optional.empty() : registry.ambiguity(id, readersSubject);
+        return ambiguity.map(Verdict::refused).orElse(new Verdict(version.schema(), subject, deletions, null));
     }
 
     private boolean findsOther(SchemaId id, String subject, SchemaVersion version) {

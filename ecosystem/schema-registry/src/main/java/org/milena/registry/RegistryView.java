@@ -155,10 +155,9 @@ public final class RegistryView {
                 throw RegistryError.FORBIDDEN.exception("Access to schema " + id + " is denied: it belongs to no subject that you may read");
             }
         }
-        if (IdLookup.isAmbiguous(versions)) {
-            throw RegistryError.INVALID_SUBJECT.exception("Several contexts have subject '" + subject + "' with different schemas of id " + id
-                    + ". Name the context in the registry's URL, or make the subject an alias");
-        }
+        IdLookup.ambiguity(versions, subject, version -> rights.mayRead(state, version)).ifPresent(problem -> {
+            throw RegistryError.INVALID_SUBJECT.exception("Schema id " + id + " " + problem);
+        });
         return readable.orElse(versions.get(0));
     }
 

@@ -120,6 +120,10 @@ class AccessTest {
         europe.register(":.eu:orders-key", avro("Key"));
         europe.ok("PUT /config/:.eu:", "{'compatibility':'NONE'}");
         europe.fails(40301, "GET /subjects/orders-value/versions");
+        int secret = admin.register("Secret", avro("Secret"));
+        admin.ok("PUT /mode/:.eu:bills-value", "{'mode':'IMPORT'}");
+        admin.register(":.eu:bills-value", avro("Bill").put("id", secret));
+        assertThat(europe.fails(42208, "GET /schemas/ids/" + secret + "?subject=bills-value")).contains(":.eu:bills-value").doesNotContain("Secret");
         ApiClient operator = user("otto", Role.OPERATOR);
         operator.fails(40301, "PUT /config/:.__GLOBAL:", "{'compatibility':'NONE'}");
         operator.fails(40301, "POST /unconfirmed-configs");

@@ -9,6 +9,7 @@ import static org.milena.registry.ApiClient.with;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,7 @@ class ConfluentFeaturesTest {
         assertThat(api.registry().isRegistered(SchemaId.of(1), "pay")).isFalse();
         assertThat(api.register(":.us:pay", avro("Dollar"))).isEqualTo(1);
 
-        api.fails(42208, "GET /schemas/ids/1?subject=pay");
+        assertThat(api.fails(42208, "GET /schemas/ids/1?subject=pay")).contains(":.eu:pay", ":.us:pay");
         assertThat(api.registry().find(SchemaId.of(1), "pay")).isEmpty();
         assertThat(api.ok("GET /contexts/us/schemas/ids/1")).contains("Dollar");
         assertThat(api.ok("GET /contexts/.eu/subjects")).isEqualTo("[':.eu:pay']");
@@ -129,6 +130,70 @@ class ConfluentFeaturesTest {
         for (String name : List.of(":.eu:", ":.eu", ":.:", ":.__GLOBAL:s", ":*:s", ":.eu::.us:s")) {
             api.fails(42208, "POST /subjects/" + name + "/versions", avro("A"));
         }
+    }
+
+    private static void importAs(int id, String subject, ObjectNode body) {
+        api.ok("PUT /mode/" + subject + "?force=true", "{'mode':'IMPORT'}");
+        api.register(subject, body.put("id", id));
+    }
+
+    @Test
+    void anIdThatARecordNameSubjectHasTooIsRefusedUntilAnAliasDecides() {
+        int sent = api.register("shop.Sent", avro("Sent"));
+        int paid = api.register("shop.Paid", avro("Paid"));
+        importAs(paid, ":.linked:payments-value", avro("Refunded"));
+        String request = "GET /schemas/ids/" + paid + "?subject=payments-value";
+
+        assertThat(api.fails(42208, request)).contains("shop.Paid", ":.linked:payments-value", "alias");
+        assertThat(api.ok("GET /schemas/ids/" + sent + "?subject=payments-value")).contains("Sent");
+        assertThat(api.ok(request.replace("/schemas", "/contexts/:.:/schemas"))).contains("Paid");
+        assertThat(api.ok(request.replace("/schemas", "/contexts/.linked/schemas"))).contains("Refunded");
+        api.ok("PUT /config/payments-value", "{'alias':'shop.Sent'}");
+        assertThat(api.ok(request)).contains("Paid");
+        api.ok("PUT /config/payments-value", "{'alias':':.linked:payments-value'}");
+        assertThat(api.ok(request)).contains("Refunded");
+
+        int hidden = api.register("moved-value", avro("Hidden"));
+        importAs(hidden, ":.linked:shop.Other", avro("Other"));
+        api.ok("PUT /config/moved-value", "{'alias':':.linked:payments-value'}");
+        assertThat(api.ok("GET /schemas/ids/" + hidden + "?subject=moved-value")).as("a version that the alias hides").contains("Hidden");
+    }
+
+    @Test
+    void anotherContextsSubjectIsUsedIfNoRecordOfTheTopicCanMeanTheDefaultContext() {
+        int part = api.register("boxes-part", avro("Label"));
+        int whole = api.register("parcels-value", ApiClient.referring(schema("['Label']"), "Label", "boxes-part", 1));
+        int equal = api.register("shop.Same", avro("Same"));
+        int other = api.register("scratch", avro("Draft"));
+        Map.of(part, "First", whole, "Second", equal, "Same", other, "Third").forEach((id, type) -> {
+            importAs(id, ":.mirror:boxes-value", avro(type));
+            assertThat(api.ok("GET /schemas/ids/" + id + "?subject=boxes-value")).contains(type);
+        });
+    }
+
+    @Test
+    void subjectsThatAreNamedAfterATypeOrTheTopicMakeAnIdAmbiguous() {
+        Map.of("shop.Item-v2", avro("shop.Item"), "crates", avro("Custom"),
+                "Order line", schema("{'title': 'Order line'}").put("schemaType", "JSON"),
+                "shop.Box.Lid", schema("package shop; message Box { message Lid {} }").put("schemaType", "PROTOBUF")).forEach((subject, body) -> {
+                    int id = api.register(subject.replace(" ", "%20"), body);
+                    importAs(id, ":.twin:crates-value", avro("Twin" + id));
+                    assertThat(api.fails(42208, "GET /schemas/ids/" + id + "?subject=crates-value")).contains(subject);
+                });
+    }
+
+    @Test
+    void anIdOfTheTopicsRecordTypeInAnotherContextIsNotReadAsTheDefaultContexts() {
+        int foreign = api.register("unrelated-value", avro("Unrelated"));
+        int own = api.register("trips-Ended", avro("Ended"));
+        importAs(foreign, ":.fleet:trips-Begun", avro("Begun"));
+        importAs(own, ":.fleet:trips-Paused", avro("Paused"));
+
+        assertThat(api.fails(42208, "GET /schemas/ids/" + foreign + "?subject=trips-value")).contains("unrelated-value", ":.fleet:trips-Begun");
+        assertThat(api.ok("GET /schemas/ids/" + own + "?subject=trips-value")).contains("Ended");
+        assertThat(api.ok("GET /schemas/ids/" + foreign + "?subject=copies-value")).contains("Unrelated");
+        api.ok("PUT /config/trips-value", "{'alias':':.fleet:trips-Paused'}");
+        assertThat(api.ok("GET /schemas/ids/" + foreign + "?subject=trips-value")).contains("Begun");
     }
 
     @Test

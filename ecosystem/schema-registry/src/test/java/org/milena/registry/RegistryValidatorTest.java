@@ -134,6 +134,16 @@ class RegistryValidatorTest {
     }
 
     @Test
+    void anIdThatReadersCannotAssignToAContextIsRefusedWithBothSubjects() throws Exception {
+        createEvents("confluent.value.subject.name.strategy", "io.confluent.kafka.serializers.subject.RecordNameStrategy");
+        SchemaId id = SchemaId.of(register("shop.Paid", SchemaType.AVRO, "{'type':'record','name':'shop.Paid','fields':[]}").id());
+        assertThat(register(":.linked:events-value", SchemaType.AVRO, "'int'").id()).isEqualTo(id.number());
+        assertThatThrownBy(() -> sendWithHeader("events", id)).hasMessageContainingAll("shop.Paid", ":.linked:events-value", "alias");
+        alias("events-value", "shop.Paid");
+        assertThat(sendWithHeader("events", id)).isZero();
+    }
+
+    @Test
     void anUnusedRegistryRefusesEveryIdAndCreatesNoTopic() {
         assertThatThrownBy(() -> send(1, "00")).hasCauseInstanceOf(InvalidRecordException.class).hasMessageContaining("the registry does not have");
         assertThat(broker.broker().schemaStorage().topic()).isEmpty();

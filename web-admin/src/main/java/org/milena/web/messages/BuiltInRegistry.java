@@ -43,12 +43,17 @@ final class BuiltInRegistry implements SchemaRegistry {
     @Override
     public RegisteredSchema schema(SchemaId id, String subject) {
         try {
-            SchemaVersion version = lookUp(id, subject)
-                    .orElseThrow(() -> new RegistryClientException(Kind.NOT_FOUND, "The schema registry has no schema " + id, null));
+            SchemaVersion version = lookUp(id, subject).orElseThrow(() -> unresolved(id, subject));
             return parsed(id.guid() == null || hasIdFor(subject, version) ? version.id() : 0, version);
         } catch (RegistryException e) {
             throw translated(e);
         }
+    }
+
+    private RegistryClientException unresolved(SchemaId id, String subject) {
+        return registry.get().ambiguity(id, subject)
+                .map(problem -> new RegistryClientException(Kind.REFUSED, "Schema id " + id + " " + problem, null))
+                .orElseGet(() -> new RegistryClientException(Kind.NOT_FOUND, "The schema registry has no schema " + id, null));
     }
 
     /** An id that only another subject has may just have been given to this subject, in another context. */

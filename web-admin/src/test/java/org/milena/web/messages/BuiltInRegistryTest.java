@@ -87,6 +87,15 @@ class BuiltInRegistryTest {
         assertThatThrownBy(() -> schemas.requireReadable(payment, "orders-value")).hasMessageContaining("another context");
     }
 
+    @Test
+    void anIdOfTwoContextsIsRefusedWithBothSubjects() {
+        int id = editor.register("shop.Paid", new Schema(SchemaType.PROTOBUF, "package shop; message Paid {}", List.of()), false).id();
+        editor.register(":.linked:orders-value", new Schema(SchemaType.AVRO, "\"string\"", List.of()), false);
+
+        assertThatThrownBy(() -> schema(id)).hasMessageContainingAll("shop.Paid", ":.linked:orders-value", "alias")
+                .isInstanceOfSatisfying(RegistryClientException.class, e -> assertThat(e.kind()).isEqualTo(Kind.REFUSED));
+    }
+
     private RegisteredSchema schema(int id) {
         return schemas.schema(SchemaId.of(id), "orders-value");
     }

@@ -2,6 +2,7 @@ package org.milena.sql.message;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -10,11 +11,13 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.milena.sql.message.StoredPlan.Field;
 import org.milena.sql.message.StoredPlan.Node;
 
 /**
- * Finds the faults of Flink's planner in a stored plan, which release 0.3 compiled without correcting them. It follows each update that is sent
- * without a retraction, together with the columns that the update leaves unchanged, to the first operator that would have needed the old row.
+ * Finds the faults of Flink's planner in a stored plan, which an earlier release compiled without correcting them. It follows each update
+ * that is sent without a retraction, together with the columns that the update leaves unchanged, to the first operator that would have
+ * needed the old row.
  */
 public final class PlanAudit {
     /** The code of every warning. */
@@ -26,7 +29,10 @@ public final class PlanAudit {
         WINDOWS("Its join can miss the top-N rows of all windows but the latest."),
         TIES("Its RANK, DENSE_RANK or LAG is wrong for rows that are equal in ORDER BY."),
         OFFSET("Its TO_TIMESTAMP or TO_TIMESTAMP_LTZ ignores the offset or time zone in the text."),
-        EXTREME("Its MIN or MAX can keep the value of a row that is gone.");
+        EXTREME("Its MIN or MAX can keep the value of a row that is gone."),
+        PROJECTION("Its LATERAL subquery returns the columns of UNNEST instead of the values that it selects."),
+        NULL_ROWS("Its UNNEST skips or misreads the elements that are NULL in an array of rows."),
+        LAG("Its LAG ignores IGNORE NULLS, or misses rows when its offset grows.");
 
         private final String effect;
 
@@ -79,7 +85,11 @@ public final class PlanAudit {
                     faults.add(Fault.WINDOWS);
                 }
             }
-            case "over-aggregate" -> checkTies(node);
+            case "over-aggregate" -> {
+                checkTies(node);
+                checkLag(node);
+            }
+            case "correlate" -> checkUnnest(node);
             default -> { }
         }
     }
@@ -102,6 +112,53 @@ public final class PlanAudit {
         if ((lag || functions.contains("$RANK$1") || functions.contains("$DENSE_RANK$1")) && !order.findValuesAsText("kind").contains("PROCTIME")) {
             faults.add(Fault.TIES);
         }
+    }
+
+    /** The constants of an OVER clause are numbered after its input's columns. */
+    private void checkLag(Node over) {
+        int columns = over.at("/overSpec/originalInputFields").asInt();
+        for (JsonNode call : over.at("/overSpec/groups/0/aggCalls")) {
+            boolean offsetIsColumn = call.path("argList").size() > 1 && call.at("/argList/1").asInt() < columns;
+            if (call.path("internalName").asText().equals("$LAG$1") && (call.path("ignoreNulls").asBoolean() || offsetIsColumn)) {
+                faults.add(Fault.LAG);
+            }
+        }
+    }
+
+    /** A new plan passes each array of rows through a function of ours, and has no projection but one that selects the first columns. */
+    private void checkUnnest(Node unnest) {
+        JsonNode argument = unnest.at("/functionCall/operands/0");
+        if (!unnest.at("/functionCall/internalName").asText().startsWith("$UNNEST_ROWS")
+                || argument.path("systemName").asText().equals("MILENA_NULL_ROWS_1")) {
+            return;
+        }
+        String type = typeOf(argument);
+        boolean ofRows = type.startsWith("ARRAY<ROW<");
+        if (ofRows && !type.matches(".* NOT NULL>( NOT NULL)?")) {
+            faults.add(Fault.NULL_ROWS);
+        }
+        List<Field> elements = StoredPlan.fields(unnest.at("/functionCall/type"));
+        List<Field> selected = unnest.columns().subList(unnest.inputs().get(0).width(), unnest.width());
+        if (selected.size() > elements.size() || IntStream.range(0, selected.size()).anyMatch(i -> isOtherValue(selected, elements, i, ofRows))) {
+            faults.add(Fault.PROJECTION);
+        }
+    }
+
+    private static String typeOf(JsonNode expression) {
+        if (!expression.path("kind").asText().equals("FIELD_ACCESS")) {
+            return expression.path("type").asText();
+        }
+        JsonNode row = expression.path("expr");
+        return StoredPlan.fields(row.has("type") ? row.get("type") : TextNode.valueOf(typeOf(row))).stream()
+                .filter(field -> field.name().equals(expression.path("name").asText())).map(Field::type).findFirst().orElse("");
+    }
+
+    /** An alias also changes a name, so a name counts only if it belongs to another field, or if fields are left out too. */
+    private static boolean isOtherValue(List<Field> selected, List<Field> elements, int position, boolean ofRows) {
+        Field column = selected.get(position);
+        boolean renamed = ofRows && !column.name().equals(elements.get(position).name());
+        boolean misplaced = selected.size() < elements.size() || elements.stream().anyMatch(field -> field.name().equals(column.name()));
+        return !column.nullableType().equals(elements.get(position).nullableType()) || renamed && misplaced;
     }
 
     /** Flink leaves the window out of this operator's key. */

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The operators of a plan that Flink has compiled to JSON, and how they are connected. */
 final class StoredPlan {
@@ -45,25 +47,54 @@ final class StoredPlan {
             return inputs.stream().anyMatch(input -> earlier.test(input) || input.follows(earlier));
         }
 
-        /** The number of output columns. Flink writes a row type as an object if it has a time attribute, and otherwise as SQL. */
+        /** The number of output columns. */
         int width() {
-            JsonNode row = json.path("outputType");
-            if (!row.isTextual()) {
-                return row.path("fields").size();
-            }
-            int depth = 0;
-            int columns = 0;
-            for (char symbol : row.asText().replaceAll("(?:`[^`]*+`)++", "#").toCharArray()) {
-                depth += symbol == '<' ? 1 : symbol == '>' ? -1 : 0;
-                columns += symbol == '#' && depth == 1 ? 1 : 0;
-            }
-            return columns;
+            return columns().size();
+        }
+
+        List<Field> columns() {
+            return fields(json.path("outputType"));
+        }
+    }
+
+    /** A field of a row. Its type is SQL, or empty if Flink wrote it as an object. */
+    record Field(String name, String type) {
+        String nullableType() {
+            return type.replace(" NOT NULL", "");
         }
     }
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final Pattern TYPE_TOKEN = Pattern.compile("(?:`[^`]*+`)++|'[^']*+'|[<>(),]");
 
     private StoredPlan() {
+    }
+
+    /** Flink writes a row type as an object if it has a time attribute, and otherwise as SQL. */
+    static List<Field> fields(JsonNode row) {
+        if (!row.isTextual()) {
+            return row.path("fields").valueStream().map(field -> new Field(field.path("name").asText(), field.path("fieldType").asText())).toList();
+        }
+        List<Field> fields = new ArrayList<>();
+        String text = row.asText();
+        Matcher token = TYPE_TOKEN.matcher(text);
+        int depth = 0;
+        String name = null;
+        int typeStart = 0;
+        while (token.find()) {
+            if (depth == 1 && token.group().startsWith("`")) {
+                name = token.group().substring(1, token.group().length() - 1).replace("``", "`");
+                typeStart = token.end();
+            } else if (depth == 1 && name != null && ",>".contains(token.group())) {
+                fields.add(new Field(name, text.substring(typeStart, token.start()).strip()));
+            }
+            if ("<(".contains(token.group())) {
+                depth++;
+            } else if (">)".contains(token.group())) {
+                depth--;
+            }
+        }
+        return fields;
     }
 
     static List<Node> nodes(String text) throws JsonProcessingException {

@@ -1,5 +1,6 @@
 package org.milena.sql.engine.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -60,6 +61,24 @@ public final class Plans {
 
     public static Stream<RelNode> nodes(RelNode root) {
         return Stream.concat(Stream.of(root), root.getInputs().stream().flatMap(Plans::nodes));
+    }
+
+    /** Returns the subqueries in the node's own expressions. */
+    public static List<RexSubQuery> subqueries(RelNode node) {
+        List<RexSubQuery> queries = new ArrayList<>();
+        node.accept(new RexShuttle() {
+            @Override
+            public RexNode visitSubQuery(RexSubQuery query) {
+                queries.add(query);
+                return super.visitSubQuery(query);
+            }
+        });
+        return queries;
+    }
+
+    public static Stream<RelNode> nodesWithSubqueries(RelNode root) {
+        return nodes(root)
+                .flatMap(node -> Stream.concat(Stream.of(node), subqueries(node).stream().flatMap(query -> nodesWithSubqueries(query.rel))));
     }
 
     public static FlinkRelBuilder builder(RelNode node) {

@@ -1,5 +1,6 @@
 package org.milena.sql.engine.rewrite;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.flink.table.planner.calcite.FlinkTypeFactory;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalOverAggregate;
+import org.apache.flink.table.planner.plan.utils.OverAggregateUtil;
 import org.milena.sql.engine.plan.Plans;
 import org.milena.sql.protocol.EngineException;
 import org.milena.sql.protocol.ErrorCode;
@@ -66,7 +68,9 @@ final class OverWindows {
     private static RelNode correctWindow(StreamPhysicalOverAggregate over) {
         Window.Group window = over.logicWindow().groups.get(0);
         List<Integer> order = window.orderKeys.getKeys();
-        if (order.size() != 1 || FlinkTypeFactory.isProctimeIndicatorType(over.getRowType().getFieldList().get(order.get(0)).getType())) {
+        OverRemedies.check(over, window);
+        window.aggCalls.stream().filter(call -> call.isA(SqlKind.LAG) && call.getOperands().size() > 1).forEach(call -> checkLag(over, call));
+        if (FlinkTypeFactory.isProctimeIndicatorType(over.getRowType().getFieldList().get(order.get(0)).getType())) {
             return over;
         }
         RelNode input = over.getInput();
@@ -94,6 +98,16 @@ final class OverWindows {
         RelDataType row = over.getRowType();
         RelDataType guarded = over.getCluster().getTypeFactory().builder().addAll(row.getFieldList()).add("$untied", SqlTypeName.BIGINT).build();
         return Plans.project(withCalls(over, calls, false, guarded), over.getCluster().getRexBuilder().identityProjects(row), row.getFieldNames());
+    }
+
+    /** Flink keeps only as many rows as the previous offset needed, and fails at the first row if the offset is negative. */
+    private static void checkLag(StreamPhysicalOverAggregate over, Window.RexWinAggCall lag) {
+        int constant = ((RexInputRef) lag.getOperands().get(1)).getIndex() - OverAggregateUtil.calcOriginalInputFields(over.logicWindow());
+        BigDecimal offset = constant < 0 ? null : over.logicWindow().constants.get(constant).getValueAs(BigDecimal.class);
+        if (offset == null || offset.signum() < 0) {
+            throw refusal("The offset of LAG must be a constant of at least 0. To vary it, write CASE n WHEN 1 THEN LAG(x, 1) OVER w "
+                    + "WHEN 2 THEN LAG(x, 2) OVER w END.");
+        }
     }
 
     private static void checkWithoutTime(Window.Group window, boolean retractsDuplicates) {

@@ -26,6 +26,7 @@ public record RewriteStep(PlanContext context) implements PlanStep {
     @Override
     public void configure(TableEnvironment environment) {
         environment.loadModule("ties", new TieFunctions());
+        environment.loadModule("null_rows", new NullRows());
         TableConfig config = environment.getConfig();
         // A job that ends need not wait for a last checkpoint. The others must go on taking them after the VALUES of EmptyTotals have finished.
         config.set(CheckpointingOptions.ENABLE_CHECKPOINTS_AFTER_TASKS_FINISH, !context.settings().bounded());
@@ -44,9 +45,12 @@ public record RewriteStep(PlanContext context) implements PlanStep {
         Rules.correct(optimizer);
         optimizer.addFirst("semi_joins",
                 (root, flink) -> Plans.rewriteSubqueries(root, query -> CorrelatedTotals.asScalar(CorrelatedLimits.rewrite(query))));
+        optimizer.addFirst("subquery_columns", (root, flink) -> SubqueryColumns.check(root));
+        optimizer.addFirst("unnest_shapes", (root, flink) -> UnnestShapes.check(root));
         optimizer.addBefore(FlinkStreamProgram.DECORRELATE(), "correlated_limits", (root, flink) -> CorrelatedLimits.rewrite(root));
         optimizer.addBefore(FlinkStreamProgram.DECORRELATE(), "correlated_totals", (root, flink) -> CorrelatedTotals.leftJoin(root));
         optimizer.addBefore(FlinkStreamProgram.DECORRELATE(), "correlated_nulls", (root, flink) -> CorrelatedNulls.rewrite(root));
+        optimizer.addBefore(FlinkStreamProgram.DEFAULT_REWRITE(), "null_rows", (root, flink) -> NullRows.fill(root));
         optimizer.addBefore(FlinkStreamProgram.LOGICAL_REWRITE(), "rank_bounds", (root, flink) -> OverWindows.checkBounds(root));
         if (context.settings().bounded()) {
             StatementClock clock = new StatementClock(Instant.now());

@@ -11,22 +11,33 @@ import org.apache.flink.table.planner.plan.optimize.program.FlinkChainedProgram;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkGroupProgram;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkRuleSetProgram;
 import org.apache.flink.table.planner.plan.rules.logical.CalcRankTransposeRule;
+import org.apache.flink.table.planner.plan.rules.logical.JoinTableFunctionScanToCorrelateRule;
 import org.apache.flink.table.planner.plan.rules.physical.stream.PushCalcPastChangelogNormalizeRule;
 import org.milena.sql.engine.operator.Fields;
 import scala.Tuple2;
 
 /** Replaces the optimizer's faulty rules, in every phase and at the same position. */
 final class Rules {
+    /** A rule of Flink's, and the one that takes its place. */
+    record Replacement(String name, RelOptRule original, RelOptRule corrected) {
+    }
+
+    static final List<Replacement> REPLACEMENTS = List.of(
+            new Replacement("filter_pushdown", PushCalcPastChangelogNormalizeRule.INSTANCE, new FilterPushdown()),
+            new Replacement("rank_pruning", CalcRankTransposeRule.INSTANCE, new RankPruning()),
+            new Replacement("union_pruning", CoreRules.PROJECT_SET_OP_TRANSPOSE, unionPruning()),
+            new Replacement("unnest_conditions", JoinTableFunctionScanToCorrelateRule.INSTANCE, new UnnestConditions()));
 
     private Rules() {
     }
 
     static void correct(FlinkChainedProgram<?> optimizer) {
+        REPLACEMENTS.forEach(rule -> replaceEverywhere(optimizer, rule.original(), rule.corrected()));
+    }
+
+    static void replaceEverywhere(FlinkChainedProgram<?> optimizer, RelOptRule original, RelOptRule replacement) {
         for (String name : optimizer.getProgramNames()) {
-            Object phase = optimizer.get(name).get();
-            replace(phase, PushCalcPastChangelogNormalizeRule.INSTANCE, new FilterPushdown());
-            replace(phase, CalcRankTransposeRule.INSTANCE, new RankPruning());
-            replace(phase, CoreRules.PROJECT_SET_OP_TRANSPOSE, unionPruning());
+            replace(optimizer.get(name).get(), original, replacement);
         }
     }
 

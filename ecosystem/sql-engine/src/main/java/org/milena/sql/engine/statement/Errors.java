@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -26,6 +27,8 @@ public final class Errors {
     private static final Pattern SYNTAX = Pattern.compile("at line (\\d+), column (\\d+)");
     private static final Pattern EXPECTED = Pattern.compile("(?m)^\\s+\"([^\"]+)\" \\.\\.\\.");
     private static final int MAX_ALTERNATIVES = 4;
+    /** The index of the token after INSERT INTO. */
+    private static final int RESULT_NAME = 2;
 
     private record Rewrite(Pattern pattern, String replacement) {
         Rewrite(String pattern, String replacement) {
@@ -62,6 +65,19 @@ public final class Errors {
                     + "Use WITH ('key.columns' = '$1', 'cleanup.policy' = 'compact')."),
             new Rewrite(".*Different number of columns.*", "The query and the table have different numbers of columns. The table's key is a "
                     + "column too. Name the columns: INSERT INTO t (a, b) SELECT ..."),
+            new Rewrite("(?:DENSE_)?RANK\\(\\) on streaming table is not supported.*", "A top-N can only filter ROW_NUMBER(), which does not keep "
+                    + "ties. To keep them, count the better rows: FROM orders a WHERE (SELECT COUNT(*) FROM orders b WHERE b.amount > a.amount) < 3. "
+                    + "For DENSE_RANK, write COUNT(DISTINCT b.amount)."),
+            new Rewrite(".*All aggregates must be computed on the same window.*",
+                    "The window functions of one SELECT must have the same OVER clause. Compute the others in a subquery."),
+            new Rewrite("OVER must be applied to aggregate function", "OVER must directly follow an aggregate function. Instead of FILTER, write "
+                    + "SUM(CASE WHEN condition THEN x END) OVER (...)."),
+            new Rewrite("Cannot specify IGNORE NULLS or RESPECT NULLS following '(FIRST_VALUE|LAST_VALUE)'",
+                    "$1 always skips NULL. Remove IGNORE NULLS or RESPECT NULLS."),
+            new Rewrite(".*Cannot add expression of different type to set.*UNNEST_ROWS.*",
+                    "An outer join needs names for the columns of UNNEST, as in LEFT JOIN UNNEST(o.lines) AS l (qty, cents) ON TRUE."),
+            new Rewrite("unexpected correlate variable.*", "Flink cannot plan this subquery's reference to the outer row. Write it as a join, or "
+                    + "compute the value in the outer SELECT."),
             new Rewrite("Illegal use of 'NULL'", "Give NULL a type, such as CAST(NULL AS STRING)."),
             new Rewrite("Cannot generate a valid execution plan.*", "Flink cannot run this combination of operations on a stream."));
 
@@ -74,6 +90,18 @@ public final class Errors {
     }
 
     static EngineException translate(Throwable failure, Tokens tokens) {
+        EngineException error = inPlainWords(failure, tokens);
+        if (!error.getMessage().startsWith("There is no table")) {
+            return error;
+        }
+        // Flink gives no position for the table that a statement writes.
+        int name = error.position() == null ? RESULT_NAME : tokens.indexAt(error.position().line(), error.position().column());
+        return UnquotedTopics.advice(tokens, name)
+                .map(advice -> new EngineException(error.code(), "There is no table of this name. " + advice, error.position(), failure))
+                .orElse(error);
+    }
+
+    private static EngineException inPlainWords(Throwable failure, Tokens tokens) {
         LOG.log(Level.DEBUG, "A statement was refused", failure);
         List<Throwable> chain = ExceptionUtils.getThrowableList(failure);
         for (Throwable cause : chain) {
@@ -162,7 +190,10 @@ public final class Errors {
         Token token = tokens.get(index);
         String spelling = tokens.spelling(token);
         String advice = expected(message);
-        if (token.is("-") && tokens.get(index - 1).isIdentifier() && tokens.get(index - 1).end() == token.start()) {
+        Optional<String> quoted = UnquotedTopics.advice(tokens, index);
+        if (quoted.isPresent()) {
+            advice = " " + quoted.get();
+        } else if (token.is("-") && tokens.get(index - 1).isIdentifier() && tokens.get(index - 1).end() == token.start()) {
             advice = " Put a name with a hyphen in backticks, such as `page-views`.";
         } else if (tokens.get(index - 2).is("WITH") && tokens.get(index - 1).is("(") || tokens.get(index - 1).is("=") && tokens.get(0).is("CREATE")
                 && IntStream.range(0, index).noneMatch(i -> tokens.get(i).is("AS"))) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.datastream.DataStream;
@@ -43,6 +44,9 @@ import org.milena.sql.engine.plan.PlanContext;
 import org.milena.sql.engine.plan.PlanStep;
 import org.milena.sql.engine.result.PersistentPlan;
 import org.milena.sql.engine.result.ResultStep;
+import org.milena.sql.engine.rewrite.IgnoredClauses;
+import org.milena.sql.engine.rewrite.NaturalJoins;
+import org.milena.sql.engine.rewrite.QualifyColumns;
 import org.milena.sql.engine.rewrite.RewriteStep;
 import org.milena.sql.engine.sink.JobIdentity;
 import org.milena.sql.engine.sink.ResultSink;
@@ -83,10 +87,17 @@ public final class Planner {
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Settings settings;
+    private final UnaryOperator<PlanStep> adaptation;
     private final Semaphore permits = new Semaphore(CONCURRENT_STATEMENTS, true);
 
     public Planner(Settings settings) {
+        this(settings, UnaryOperator.identity());
+    }
+
+    /** Passes each step through {@code adaptation}, so that a test can list the corrections of Flink or switch one off. */
+    public Planner(Settings settings, UnaryOperator<PlanStep> adaptation) {
         this.settings = settings;
+        this.adaptation = adaptation;
     }
 
     /** Plans any allowed statement without side effects. The result has no plan. */
@@ -163,10 +174,11 @@ public final class Planner {
             JobIdentity placeholder = new JobIdentity("plan", settings.transactionTimeoutMs(), -1);
             JobSettings job = persistent ? jobSettings(session, options.asLive(), placeholder) : jobSettings(session, options, null);
             PlanContext context = new PlanContext(job, topics.connection(), false, new LinkedHashSet<>());
-            StreamTableEnvironmentImpl environment = Environments.create(JobOptions.planning(settings), steps(context, last));
+            List<PlanStep> steps = steps(context, last);
+            StreamTableEnvironmentImpl environment = Environments.create(JobOptions.planning(settings), steps);
             AllowList.check(tokens, StatementParser.FUNCTIONS);
             TopicTables tables = TopicTables.install(environment, topics, job, tokens.text());
-            Operation operation = parse(environment, tokens);
+            Operation operation = parse(environment, tokens, steps);
             context.warnings().addAll(topics.warnings(tables.read()));
             return step.apply(new Parsed(environment, context, tables, operation));
         } catch (Exception | AssertionError | StackOverflowError e) {
@@ -176,8 +188,8 @@ public final class Planner {
         }
     }
 
-    private static Operation parse(StreamTableEnvironmentImpl environment, Tokens tokens) {
-        Operation operation = StatementParser.parse(environment, tokens.text());
+    private static Operation parse(StreamTableEnvironmentImpl environment, Tokens tokens, List<PlanStep> steps) {
+        Operation operation = StatementParser.parse(environment, tokens.text(), steps);
         if (operation instanceof QueryOperation || operation instanceof CreateTableASOperation
                 || operation.getClass() == SinkModifyOperation.class) {
             return operation;
@@ -224,7 +236,7 @@ public final class Planner {
         return plan;
     }
 
-    private static Restored restore(String json, Configuration options, PlanContext context) throws IOException {
+    private Restored restore(String json, Configuration options, PlanContext context) throws IOException {
         List<PlanStep> steps = steps(context);
         StreamTableEnvironmentImpl environment = Environments.create(options, steps);
         TopicTables.installForPlan(environment, context.connection(), context.settings());
@@ -252,9 +264,10 @@ public final class Planner {
         return parsed.tables().read().stream().sorted().toList();
     }
 
-    private static List<PlanStep> steps(PlanContext context, PlanStep... last) {
-        return Stream.concat(Stream.of(new RewriteStep(context), new TimeStep(context), new ExpressionStep(context), new ResultStep(context)),
-                Stream.of(last)).toList();
+    private List<PlanStep> steps(PlanContext context, PlanStep... last) {
+        Stream<PlanStep> checks = Stream.of(new IgnoredClauses(), new NaturalJoins(), new QualifyColumns());
+        Stream<PlanStep> changes = Stream.of(new RewriteStep(context), new TimeStep(context), new ExpressionStep(context), new ResultStep(context));
+        return Stream.concat(Stream.concat(checks, changes), Stream.of(last)).map(adaptation).toList();
     }
 
     /** {@code job} is null for a SELECT. */

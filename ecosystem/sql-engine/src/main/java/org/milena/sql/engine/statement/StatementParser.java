@@ -41,6 +41,7 @@ import org.apache.flink.table.planner.operations.converters.SqlNodeConverter.Con
 import org.apache.flink.table.planner.operations.converters.table.SqlCreateTableAsConverter;
 import org.apache.flink.table.planner.utils.ShortcutUtils;
 import org.apache.flink.table.types.logical.RowType;
+import org.milena.sql.engine.plan.PlanStep;
 import org.milena.sql.protocol.EngineException;
 import org.milena.sql.protocol.ErrorCode;
 
@@ -57,12 +58,26 @@ final class StatementParser {
     private StatementParser() {
     }
 
-    static Operation parse(StreamTableEnvironmentImpl environment, String statement) {
+    static Operation parse(StreamTableEnvironmentImpl environment, String statement, List<PlanStep> steps) {
         FlinkPlannerImpl planner = ((PlannerBase) environment.getPlanner()).createFlinkPlanner();
         ConvertContext context = new SqlNodeConvertContext(planner, environment.getCatalogManager());
         SqlNode node = planner.parser().parseSqlList(statement).get(0);
+        steps.forEach(step -> step.checkParsed(node));
+        Operation operation;
+        try {
+            operation = toOperation(node, context);
+        } catch (AssertionError | ClassCastException | IndexOutOfBoundsException e) {
+            // Flink validates and converts in one call. These come from the conversion, and a step may know the cause.
+            steps.forEach(step -> step.checkValidated(planner.getOrCreateSqlValidator()));
+            throw e;
+        }
+        steps.forEach(step -> step.checkValidated(planner.getOrCreateSqlValidator()));
+        return operation;
+    }
+
+    private static Operation toOperation(SqlNode node, ConvertContext context) {
         if (node instanceof SqlCreateTableAs create) {
-            planner.validate(create);
+            context.getFlinkPlanner().validate(create);
             return new CreateTableAs().convertSqlNode(create, context);
         } else if (node instanceof RichSqlInsert insert && insert.getTargetColumnList() != null && insert.getStaticPartitions().isEmpty()
                 && insert.getSource().getKind() != SqlKind.VALUES) {

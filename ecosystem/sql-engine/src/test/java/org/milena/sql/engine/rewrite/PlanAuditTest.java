@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,12 @@ class PlanAuditTest {
     @ValueSource(strings = {"right-top-one", "right-keyed-top-one", "right-top-counts", "right-join", "right-stream-join", "right-quoted-zone"})
     void acceptsASimilarPlanThatIsRight(String name) throws IOException {
         assertThat(PlanAudit.warnings(plan(name))).isEmpty();
+    }
+
+    @Test
+    void flagsBothFaultsOfAnUnnest() throws IOException {
+        assertThat(PlanAudit.warnings(plan("lateral"))).satisfiesExactly(first -> assertThat(first.message()).contains("Its LATERAL"),
+                second -> assertThat(second.message()).contains("Its UNNEST"));
     }
 
     static String plan(String name) throws IOException {

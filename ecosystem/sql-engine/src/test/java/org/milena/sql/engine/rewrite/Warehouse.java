@@ -14,6 +14,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.catalog.TestTopics;
+import org.milena.sql.message.Correction;
+import org.milena.sql.message.Correction.Column;
 import org.milena.sql.protocol.Json;
 import org.milena.sql.protocol.Session;
 
@@ -23,6 +25,14 @@ final class Warehouse implements AutoCloseable {
     static final String ROWS = """
             WITH offers (item, id, price) AS (VALUES ('x', 0, 30), ('x', 1, 20), ('x', 2, 40), ('x', 3, 10), ('y', 4, 20), (NULL, 5, 7)),
               stock (_key, qty) AS (VALUES ('x', 9), ('y', 2), ('z', 3)), minimum (_key, low) AS (VALUES ('x', 5), ('y', 5))
+            """;
+    /** Creates the table of {@link #withCarts} in PostgreSQL. */
+    static final String CARTS = """
+            CREATE TYPE entry AS (qty INT, cents INT);
+            CREATE TABLE carts (id INT, lines entry[], tags TEXT[], sizes INT[], prices JSON);
+            INSERT INTO carts VALUES (1, ARRAY[(2, 150), (3, 20)]::entry[], '{a,b}', '{1,2,2}', '{"a":10,"b":20}'),
+              (2, ARRAY[NULL, (NULL, 5), (4, 1)]::entry[], '{NULL,a}', '{NULL,3}', '{"c":null}'),
+              (3, '{}', '{}', '{}', '{}'), (4, NULL, NULL, NULL, NULL)
             """;
 
     private final EmbeddedBroker broker;
@@ -49,6 +59,17 @@ final class Warehouse implements AutoCloseable {
             String[] parts = change.split("=");
             topics.send(table, parts[0], parts.length == 1 ? null : "{'" + column + "':" + parts[1] + "}");
         }
+    }
+
+    /** Creates the stream {@code carts}, whose arrays and maps are full, empty, NULL or have NULL elements. Returns a session with its types. */
+    Session withCarts() {
+        topics.create("carts", 1, false);
+        Stream.of("{'id':1,'lines':[{'qty':2,'cents':150},{'qty':3,'cents':20}],'tags':['a','b'],'sizes':[1,2,2],'prices':{'a':10,'b':20}}",
+                "{'id':2,'lines':[null,{'cents':5},{'qty':4,'cents':1}],'tags':[null,'a'],'sizes':[null,3],'prices':{'c':null}}",
+                "{'id':3,'lines':[],'tags':[],'sizes':[],'prices':{}}", "{'id':4}").forEach(cart -> topics.send("carts", null, cart));
+        List<Column> columns = List.of(new Column("id", "INT"), new Column("lines", "ARRAY<ROW<qty INT, cents INT>>"),
+                new Column("tags", "ARRAY<STRING>"), new Column("sizes", "ARRAY<INT>"), new Column("prices", "MAP<STRING, INT>"));
+        return TestEngine.corrected(session(), "carts", new Correction(columns, null, null, null));
     }
 
     TestTopics topics() {

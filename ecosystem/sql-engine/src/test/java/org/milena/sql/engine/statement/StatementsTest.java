@@ -97,6 +97,28 @@ class StatementsTest {
         assertThat(error(statement)).hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT id FROM shop.orders                                   | shop.orders
+            SELECT o.id FROM orders o, shop.orders s                     | shop.orders
+            SELECT 1 FROM orders o JOIN eu.shop.public.orders ON TRUE    | eu.shop.public.orders
+            SELECT id FROM shop.order-2026.v1                            | shop.order-2026.v1
+            SELECT id FROM shop.2026                                     | shop.2026
+            SELECT 1 FROM TUMBLE(TABLE shop.orders, DESCRIPTOR(_timestamp), INTERVAL '1' DAY) | shop.orders
+            INSERT INTO shop.orders SELECT * FROM orders                 | shop.orders
+            """)
+    void quotesATopicWithADot(String statement, String topic) {
+        assertThat(error(statement)).hasMessageContaining("`" + topic + "`");
+    }
+
+    @Test
+    void acceptsTheQuotedTopic() throws Exception {
+        topics.create("shop.orders", 1);
+        topics.sendOrders("shop.orders", 0, 1);
+        assertThat(check("SELECT id FROM `shop.orders`").get("sources").toString()).isEqualTo("[\"shop.orders\"]");
+        assertThat(error("SELECT EXTRACT(DAY FROM o.value) FROM orders o")).hasMessageNotContaining("`o.value`");
+    }
+
     @Test
     void countsLinesAndColumnsThroughComments() {
         assertThat(error("-- first\r\nSELECT /* a\n b */ id,\n\tprice FROM orders;").position()).isEqualTo(new Position(4, 2, 4, 6));

@@ -47,6 +47,13 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${version.kafka}</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
+    <!-- SQLite's sqllogictest and its parser. The dependencies serve only its command line. -->
+    <dependency>
+      <groupId>net.hydromatic</groupId><artifactId>sql-logic-test</artifactId><version>${version.sqllogictest}</version><scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

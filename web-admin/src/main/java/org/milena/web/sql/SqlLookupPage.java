@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.milena.sql.message.LookupResult;
 import org.milena.sql.message.TableDescription.Kind;
+import org.milena.sql.message.Warning;
 import org.milena.sql.protocol.Json;
 import org.milena.web.page.InputException;
 import org.milena.web.service.ServiceClient;
@@ -31,6 +32,7 @@ public class SqlLookupPage {
     private List<String> tables = List.of();
     private List<Cell> key;
     private List<Cell> row;
+    private List<Warning> warnings = List.of();
     private String problem = "";
 
     public String getTable() {
@@ -61,6 +63,7 @@ public class SqlLookupPage {
         String parameters = key.stream().map(cell -> ServiceClient.encode(cell.name()) + "=" + ServiceClient.encode(cell.value()))
                 .collect(Collectors.joining("&"));
         LookupResult result = api.get(SqlApi.tablePath(getTable()) + "/row?" + parameters, LookupResult.class, SqlApi.ENGINE_TIMEOUT);
+        warnings = result.warnings() == null ? List.of() : result.warnings();
         return !result.found() ? List.of() : result.columns().stream()
                 .map(column -> new Cell(column.name(), column.type(), Rows.text(Json.MAPPER.valueToTree(result.row().get(column.name()))))).toList();
     }
@@ -77,6 +80,10 @@ public class SqlLookupPage {
     /** Null before a look-up, and empty if the key has no row. */
     public List<Cell> getRow() {
         return row;
+    }
+
+    public List<Warning> getWarnings() {
+        return warnings;
     }
 
     public String getProblem() {

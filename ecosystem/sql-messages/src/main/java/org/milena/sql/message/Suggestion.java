@@ -8,5 +8,5 @@ package org.milena.sql.message;
 public record Suggestion(Code code, String message, Correction correction) {
 
     /** What was detected. */
-    public enum Code { DEBEZIUM, CONNECT_JSON, CSV, JSON_KEY, DECIMALS, TIME_UNIT, EVENT_TIME }
+    public enum Code { DEBEZIUM, CONNECT_JSON, CSV, JSON_KEY, DECIMALS, TIME_UNIT, EVENT_TIME, MIXED_TYPES }
 }

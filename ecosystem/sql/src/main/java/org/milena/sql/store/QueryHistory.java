@@ -1,7 +1,9 @@
 package org.milena.sql.store;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.milena.sql.message.DroppedRecords;
 import org.milena.sql.message.Warning;
@@ -14,7 +16,7 @@ import org.milena.sql.protocol.JobStatus;
  * @param reachedCheckpoint the engine's position of the last checkpoint, or 0. Unlike the offset that the job commits, it never expires
  * @param totalDrops        exact across pauses. A crash loses the counts of the last seconds, and records that are read again count again
  * @param stateTtlMs        that of the last job's plan, or null
- * @param warnings          the last ones that a job has reported
+ * @param warnings          for each code, the last one that a job has reported
  */
 public record QueryHistory(long reachedCheckpoint, DroppedRecords totalDrops, Long stateTtlMs,
                            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Warning> warnings) {
@@ -38,8 +40,11 @@ public record QueryHistory(long reachedCheckpoint, DroppedRecords totalDrops, Lo
 
     /** Takes over the job's TTL and warnings, if it has any. */
     public QueryHistory updated(JobStatus job) {
+        Map<String, Warning> byCode = new LinkedHashMap<>();
+        warnings.forEach(warning -> byCode.put(warning.code(), warning));
+        job.warnings().forEach(warning -> byCode.put(warning.code(), warning));
         return new QueryHistory(reachedCheckpoint, totalDrops, job.stateTtlMs() == null ? stateTtlMs : job.stateTtlMs(),
-                job.warnings().isEmpty() ? warnings : job.warnings());
+                List.copyOf(byCode.values()));
     }
 
     /** A counter starts at 0 again when Flink restarts the job. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.milena.schema.wire.RecordPart;
 import org.milena.sql.engine.format.EventTime;
 import org.milena.sql.engine.format.FieldPaths;
+import org.milena.sql.engine.format.MixedField;
 import org.milena.sql.engine.format.Shape;
 import org.milena.sql.engine.format.Values;
 import org.milena.sql.message.Correction;
@@ -55,6 +56,15 @@ final class CorrectedTopic {
             values = topic.decoded(RecordPart.VALUE, value());
         }
         return values;
+    }
+
+    /** Returns the inferred fields that a few values have made text. The columns of CSV count although they are listed, as its suggestion does. */
+    List<MixedField> mixedFields() {
+        boolean chosen = correction.columns() != null && correction.valueFormat() != Correction.ValueFormat.CSV;
+        if (!table.inferred() || chosen || !value().hasFields()) {
+            return List.of();
+        }
+        return MixedField.in(value(), values()).stream().filter(mixed -> !mixed.name().equals(timeField())).toList();
     }
 
     /** Returns the name of the field that the correction makes the event time, or null. */

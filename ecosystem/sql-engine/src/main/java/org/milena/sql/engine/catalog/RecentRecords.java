@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -18,20 +20,29 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.milena.schema.wire.RecordPart;
 import org.milena.sql.engine.format.Shape.Sample;
 
-/** A sample of a topic's newest committed keys and values, oldest first and without nulls. */
-public record RecentRecords(List<Sample> keys, List<Sample> values) {
+/**
+ * A sample of a topic's newest committed keys and values, oldest first and without nulls.
+ *
+ * @param keyPartitions the partition of each key
+ */
+public record RecentRecords(List<Sample> keys, List<Integer> keyPartitions, List<Sample> values) {
 
-    static final RecentRecords NONE = new RecentRecords(List.of(), List.of());
+    static final RecentRecords NONE = new RecentRecords(List.of(), List.of(), List.of());
 
     private static final int MAX_RECORDS = 500;
     private static final int MAX_BYTES = 4 << 20;
     private static final int MAX_PARTITIONS = 20;
     private static final int WIDENING = 32;
+    private static final int OLDEST_PER_PARTITION = MAX_RECORDS / MAX_PARTITIONS;
+    private static final int OLDEST_BYTES_PER_PARTITION = 32 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Returns a consumer of committed records that belongs to no group and creates no topic. */
     public static Consumer<byte[], byte[]> consumer(Connection connection) {
-        Properties properties = connection.properties();
+        return consumer(connection.properties());
+    }
+
+    private static Consumer<byte[], byte[]> consumer(Properties properties) {
         properties.putAll(Map.of("isolation.level", "read_committed", "allow.auto.create.topics", "false", "auto.offset.reset", "earliest",
                 "fetch.max.wait.ms", "20", "fetch.max.bytes", Integer.toString(MAX_BYTES), "enable.metrics.push", "false"));
         return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -58,6 +69,29 @@ public record RecentRecords(List<Sample> keys, List<Sample> values) {
                 }
             }
         }
+    }
+
+    /** Returns a sample of the other end of the topic: the first records that each partition still has. */
+    static RecentRecords oldest(Connection connection, List<TopicPartition> all) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Properties properties = connection.properties();
+        properties.put("max.partition.fetch.bytes", Integer.toString(OLDEST_BYTES_PER_PARTITION));
+        List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
+        try (Consumer<byte[], byte[]> consumer = consumer(properties)) {
+            consumer.assign(all);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(all);
+            Set<TopicPartition> unread = all.stream().filter(each -> ends.get(each) > 0).limit(MAX_PARTITIONS).collect(Collectors.toSet());
+            while (!unread.isEmpty()) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new TimeoutException("its oldest records were not read within " + TIMEOUT.toSeconds() + " seconds");
+                }
+                consumer.assign(unread);
+                ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(50));
+                polled.partitions().forEach(partition -> polled.records(partition).stream().limit(OLDEST_PER_PARTITION).forEach(first::add));
+                unread.removeIf(partition -> polled.partitions().contains(partition) || consumer.position(partition) >= ends.get(partition));
+            }
+        }
+        return of(first);
     }
 
     /** Returns the values at offset 0 of the partitions, oldest first. */
@@ -98,10 +132,13 @@ public record RecentRecords(List<Sample> keys, List<Sample> values) {
     }
 
     private static RecentRecords of(List<ConsumerRecord<byte[], byte[]>> records) {
-        RecentRecords sample = new RecentRecords(new ArrayList<>(), new ArrayList<>());
+        RecentRecords sample = new RecentRecords(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         records.sort(Comparator.<ConsumerRecord<byte[], byte[]>>comparingLong(ConsumerRecord::timestamp).thenComparing(ConsumerRecord::partition));
         for (ConsumerRecord<byte[], byte[]> record : records) {
             add(sample.keys, record.key(), record.headers().lastHeader(RecordPart.KEY.headerName()));
+            if (record.key() != null) {
+                sample.keyPartitions.add(record.partition());
+            }
             add(sample.values, record.value(), record.headers().lastHeader(RecordPart.VALUE.headerName()));
         }
         return sample;

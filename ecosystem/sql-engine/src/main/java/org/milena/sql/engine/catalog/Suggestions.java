@@ -19,6 +19,7 @@ import org.milena.sql.engine.format.Encoding;
 import org.milena.sql.engine.format.EventTime;
 import org.milena.sql.engine.format.FieldPaths;
 import org.milena.sql.engine.format.Format;
+import org.milena.sql.engine.format.MixedField;
 import org.milena.sql.engine.format.Shape;
 import org.milena.sql.engine.format.Shape.Sample;
 import org.milena.sql.engine.format.Values;
@@ -85,6 +86,7 @@ final class Suggestions {
             }
             decimals();
             eventTimes();
+            mixedTypes();
         }
         return List.copyOf(found);
     }
@@ -151,10 +153,9 @@ final class Suggestions {
                 withFormat(base, base.valueFormat(), null).withChangelog(Changelog.DEBEZIUM));
     }
 
-    /** A first line of names is certainly a header only if some column is not text. */
     private void csv(Correction keyed, String delimiter) {
         Optional<CorrectedTopic> named = attempt(withFormat(keyed, ValueFormat.CSV, new Csv(delimiter, true)));
-        if (named.filter(table -> !table.value().type().getChildren().stream().allMatch(ColumnTypes.STRING::equals)).isEmpty()) {
+        if (named.filter(table -> CsvValues.isCertainHeader(table.value().columns(TopicTable.VALUE))).isEmpty()) {
             attempt(withFormat(keyed, ValueFormat.CSV, new Csv(delimiter, false)))
                     .ifPresent(table -> offerCsv(table, "The values look like CSV. Read their fields as numbered columns."));
         }
@@ -163,8 +164,25 @@ final class Suggestions {
 
     /** The columns are listed, because retention will delete the header. */
     private void offerCsv(CorrectedTopic table, String message) {
-        offer(Code.CSV, message, table.correction().withValue(ValueFormat.CSV, table.correction().csv(), table.value().columns(TopicTable.VALUE)
-                .stream().map(field -> new Correction.Column(field.getName(), ColumnTypes.name(field.getType()))).toList()));
+        offer(Code.CSV, message, table.correction().withValue(ValueFormat.CSV, table.correction().csv(), columnsOf(table.value())));
+    }
+
+    private static List<Correction.Column> columnsOf(Shape value) {
+        return value.columns(TopicTable.VALUE).stream().map(field -> new Correction.Column(field.getName(), ColumnTypes.name(field.getType())))
+                .toList();
+    }
+
+    private void mixedTypes() {
+        List<MixedField> mixed = current.mixedFields();
+        if (mixed.isEmpty()) {
+            return;
+        }
+        Shape usual = current.value();
+        for (MixedField each : mixed) {
+            usual = usual.withType(each.field(), each.usualType());
+        }
+        offer(Code.MIXED_TYPES, MixedField.describe(mixed) + " Read the usual types instead. A record with another value is then unreadable.",
+                stored.withValue(stored.valueFormat(), stored.csv(), columnsOf(usual)));
     }
 
     private void decimals() {

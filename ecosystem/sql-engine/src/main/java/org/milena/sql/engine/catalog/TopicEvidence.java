@@ -32,6 +32,7 @@ final class TopicEvidence {
     private final boolean compacted;
     private final Map<RecordPart, Optional<Registered>> schemas = new EnumMap<>(RecordPart.class);
     private RecentRecords recent;
+    private RecentRecords oldest;
     private List<Sample> firstValues;
     private boolean forbidden;
 
@@ -59,10 +60,14 @@ final class TopicEvidence {
 
     /** @param several whether the fields of several record types may be combined */
     Optional<Shape> registered(RecordPart part, boolean several) {
-        return Shape.registered(subject(part), schemas.computeIfAbsent(part, this::latest), samples(part), several);
+        return Shape.registered(subject(part), latest(part), samples(part), several);
     }
 
-    private Optional<Registered> latest(RecordPart part) {
+    Optional<Registered> latest(RecordPart part) {
+        return schemas.computeIfAbsent(part, this::fetchLatest);
+    }
+
+    private Optional<Registered> fetchLatest(RecordPart part) {
         try {
             return subject(part).latest();
         } catch (RegistryClientException e) {
@@ -72,6 +77,10 @@ final class TopicEvidence {
 
     /** Returns none to a user who may only write the topic, and who still gets its table. */
     List<Sample> samples(RecordPart part) {
+        return part == RecordPart.KEY ? recent().keys() : recent().values();
+    }
+
+    RecentRecords recent() {
         if (recent == null) {
             try {
                 recent = RecentRecords.read(connection, partitions());
@@ -80,7 +89,14 @@ final class TopicEvidence {
                 recent = RecentRecords.NONE;
             }
         }
-        return part == RecordPart.KEY ? recent.keys() : recent.values();
+        return recent;
+    }
+
+    RecentRecords oldest() {
+        if (oldest == null) {
+            oldest = recent().equals(RecentRecords.NONE) ? RecentRecords.NONE : RecentRecords.oldest(connection, partitions());
+        }
+        return oldest;
     }
 
     /** Returns the sampled values for a table whose columns depend on them. */
@@ -101,13 +117,17 @@ final class TopicEvidence {
 
     /** Returns the readable samples as maps, lists and scalars; none for raw content. */
     List<Object> decoded(RecordPart part, Shape shape) {
+        return decoded(part, shape, samples(part));
+    }
+
+    List<Object> decoded(RecordPart part, Shape shape, List<Sample> samples) {
         if (shape.format() == Format.RAW) {
             return List.of();
         }
         RowType row = new RowType(shape.columns(TopicTable.VALUE));
         ContentDecoder decoder = new ContentDecoder(shape.encoding(row.getFieldNames(), Map.of()),
                 new ContentDecoder.Target(row, List.of(), null, false), subject(part), part);
-        return samples(part).stream().flatMap(sample -> decoded(decoder, sample).stream()).toList();
+        return samples.stream().flatMap(sample -> decoded(decoder, sample).stream()).toList();
     }
 
     private static Optional<Object> decoded(ContentDecoder decoder, Sample sample) {

@@ -118,7 +118,7 @@ final class TopicShapes {
         CsvValues csv = new CsvValues(dialect);
         List<Sample> samples = topic.requiredValues();
         List<String> names = dialect.header() ? csv.names(topic.firstValues()).orElse(List.of())
-                : IntStream.rangeClosed(1, csv.width(samples)).mapToObj(position -> "column" + position).toList();
+                : IntStream.range(0, csv.width(samples)).mapToObj(CsvValues::numberedColumn).toList();
         if (names.isEmpty()) {
             throw topic.invalid((dialect.header() ? "no partition starts with a CSV header" : "the recent values have no common number of CSV fields")
                     + ". List the columns");

@@ -1,7 +1,10 @@
 package org.milena.sql.engine.catalog;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +39,13 @@ import org.milena.sql.message.Warning;
 public final class Topics implements AutoCloseable {
 
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
+    private static final int MAX_INSPECTED = 3;
 
     private final Connection connection;
     private final Map<String, Correction> corrections;
     private final Map<String, Optional<TopicTable>> tables = new HashMap<>();
-    /** Only the last topic is kept with its sample, which can have several megabytes. */
-    private CorrectedTopic inspected;
+    /** Only the last few topics are kept with their samples, which can have several megabytes. */
+    private final Deque<CorrectedTopic> inspected = new ArrayDeque<>();
     private Admin admin;
 
     /** @param corrections by topic */
@@ -95,10 +99,14 @@ public final class Topics implements AutoCloseable {
         inspect(topic).ifPresent(CorrectedTopic::check);
     }
 
-    /** Warns of a statement's sources whose columns are an envelope around the data, or whose first change events are gone. */
+    /** Warns of sources whose columns are an envelope around the data, whose first change events are gone, or that have {@link TableWarnings}. */
     public List<Warning> warnings(Collection<String> read) {
-        return read.stream().flatMap(topic -> table(topic).stream())
-                .flatMap(table -> (table.layout().changeEvents() ? deletedEvents(table) : Suggestions.warning(table)).stream()).toList();
+        List<Warning> warnings = new ArrayList<>();
+        for (TopicTable table : read.stream().flatMap(topic -> table(topic).stream()).toList()) {
+            (table.layout().changeEvents() ? deletedEvents(table) : Suggestions.warning(table)).ifPresent(warnings::add);
+            inspect(table.topic()).map(TableWarnings::of).ifPresent(warnings::addAll);
+        }
+        return warnings;
     }
 
     /** This is no reason to refuse the statement, because a later snapshot may have repeated every row. */
@@ -113,11 +121,16 @@ public final class Topics implements AutoCloseable {
     }
 
     private Optional<CorrectedTopic> inspect(String topic) {
-        if (inspected == null || !inspected.table().topic().equals(topic)) {
-            inspected = describe(topic).map(description -> new CorrectedTopic(new TopicEvidence(connection, description, isCompacted(topic)),
-                    corrections.getOrDefault(topic, Correction.NONE))).orElse(null);
+        Optional<CorrectedTopic> found = inspected.stream().filter(each -> each.table().topic().equals(topic)).findFirst();
+        if (found.isEmpty()) {
+            found = describe(topic).map(description -> new CorrectedTopic(new TopicEvidence(connection, description, isCompacted(topic)),
+                    corrections.getOrDefault(topic, Correction.NONE)));
+            found.ifPresent(inspected::addFirst);
         }
-        return Optional.ofNullable(inspected);
+        if (inspected.size() > MAX_INSPECTED) {
+            inspected.removeLast();
+        }
+        return found;
     }
 
     private boolean isCompacted(String topic) {

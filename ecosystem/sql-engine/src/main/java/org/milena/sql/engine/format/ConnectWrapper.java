@@ -33,6 +33,11 @@ public final class ConnectWrapper {
         return new Shape(Format.JSON, List.of(), false, type, new Reading(true, true, false, null, null));
     }
 
+    /** Returns the number of different schemas that the samples have. */
+    public static long countSchemas(List<Sample> samples) {
+        return wrappers(samples).stream().map(wrapper -> wrapper.get("schema")).distinct().count();
+    }
+
     private static List<Map<?, ?>> wrappers(List<Sample> samples) {
         return samples.stream().flatMap(sample -> Shape.jsonObject(sample.bytes()).stream()).filter(ConnectWrapper::isWrapper).toList();
     }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.flink.metrics.MetricGroup;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
@@ -52,7 +51,11 @@ public final class ContentDecoder {
     private final SchemaCache<PayloadReader> readers;
     private Map<RecordType, Registered> tableSchemas;
     private RegistryClientException lastForbidden;
-    private UnknownFields unknownFields;
+    /** Null unless the content has fields. */
+    private final UnknownFields unknownFields;
+    private RecordWarnings warnings;
+    /** How the schema of the last content differs from the table's. */
+    private FieldChanges changes = FieldChanges.NONE;
 
     /**
      * The rows to fill.
@@ -79,20 +82,20 @@ public final class ContentDecoder {
         this.types = Arrays.stream(positions).mapToObj(row::getTypeAt).toList();
         this.exact = new boolean[positions.length];
         for (int i = 0; i < exact.length; i++) {
-            exact[i] = (encoding.format().schemaType() != null || reading.wrapped()) && !encoding.columns().get(i).equals(target.timeColumn())
+            exact[i] = (encoding.format().schemaType() != null || reading.wrapped() || primaryKey)
+                    && !encoding.columns().get(i).equals(target.timeColumn())
                     && (encoding.exactTimes() || !TimePrecision.mayExceed(encoding.format(), types.get(i)));
         }
         encoding.withDetails(target.metadata()::contains).details()
                 .forEach((detail, column) -> details.put(detail, row.getFieldCount() + target.metadata().indexOf(column)));
         this.readers = new SchemaCache<>(subject.client(), (schema, name) -> prepare(schema), REMEMBER_FAILURES, System::nanoTime);
+        this.unknownFields = encoding.fields().isEmpty() ? null
+                : new UnknownFields(RowType.of(types.toArray(LogicalType[]::new), encoding.fields().toArray(String[]::new)));
     }
 
-    /** Makes the decoder report the fields of JSON without a registered schema that have no column. */
-    public void reportUnknownFields(String topic, MetricGroup metrics) {
-        if (encoding.format() == Format.JSON && csv == null && !encoding.fields().isEmpty()) {
-            RowType known = RowType.of(types.toArray(LogicalType[]::new), encoding.fields().toArray(String[]::new));
-            unknownFields = new UnknownFields(topic, known, metrics);
-        }
+    /** Makes the decoder report the columns that a schema has lost, and the fields of JSON values without a schema that have no column. */
+    public void reportTo(RecordWarnings recipient) {
+        warnings = recipient;
     }
 
     /**
@@ -114,14 +117,15 @@ public final class ContentDecoder {
         Content content = frame == null ? unframed(bytes) : framed(frame);
         Object value = reading.changeEvents() ? ChangeEvents.row(content.value(), encoding.fields()) : content.value();
         setColumns(value, row);
-        if (unknownFields != null) {
-            unknownFields.check(value);
+        if (warnings != null) {
+            report(value, content.changes());
         }
+        changes = content.changes();
         if (computedTime >= 0) {
             row.setField(computedTime, reading.time().read(content.value(), zone));
         }
         if (primaryKey) {
-            requireWholeKey(value, row);
+            requireWholeKey(value, frame);
         }
         setDetails(content, frame, row);
         if (value == null && csv != null) {
@@ -154,19 +158,37 @@ public final class ContentDecoder {
         }
     }
 
-    /** Keys that differ only in fields without a column would become one row. A plan of release 0.3, whose keys are NOT NULL, reads them. */
-    private void requireWholeKey(Object key, GenericRowData row) throws UnreadableException {
+    private void report(Object value, FieldChanges current) {
+        if (current != changes) {
+            current.renamedOrRemoved(reading.changeEvents()).forEach(name -> warnings.report(RecordWarnings.Kind.MISSING_FIELDS, name));
+        }
+        boolean sampled = part == RecordPart.VALUE && encoding.format() == Format.JSON && csv == null;
+        if (sampled && unknownFields != null && !warnings.isFull(RecordWarnings.Kind.UNKNOWN_FIELDS)) {
+            unknownFields.in(value).forEach(name -> warnings.report(RecordWarnings.Kind.UNKNOWN_FIELDS, name));
+        }
+    }
+
+    /** Keys that differ only in what the columns lack would become one row. */
+    private void requireWholeKey(Object key, SchemaFrame frame) throws UnreadableException {
         if (key == null) {
             throw new UnreadableException("it is null, but the table has one row for each key");
         }
-        boolean checked = encoding.reading() != null || types.get(0).isNullable();
-        if (checked && key instanceof Map<?, ?> fields && !encoding.fields().isEmpty()) {
-            for (Map.Entry<?, ?> field : fields.entrySet()) {
-                if (field.getValue() != null && !encoding.fields().contains(field.getKey().toString())) {
-                    throw new UnreadableException("it has the field " + Values.describe(field.getKey()) + ", which the table's primary key lacks");
-                }
-            }
+        // A plan of release 0.3, whose keys are NOT NULL, reads further fields of JSON without a schema.
+        boolean lenient = encoding.format() == Format.JSON && encoding.reading() == null && !types.get(0).isNullable();
+        Optional<String> lost = lenient || unknownFields == null ? Optional.empty() : unknownFields.in(key).stream().findFirst();
+        if (lost.isEmpty() && frame != null && changes.mayLoseValues()) {
+            lost = changes.lostField(reader(frame.id()).asWritten(frame));
         }
+        if (lost.isPresent()) {
+            throw new UnreadableException("it has a value" + (lost.get().isEmpty() ? "" : " in the field " + Values.describe(lost.get()))
+                    + ", which the table's primary key lacks");
+        }
+    }
+
+    /** Whether a column's value in the last content may stand for a field that its writer has not set. */
+    public boolean mayBeUnset(String column, Object value) {
+        boolean zero = value instanceof Number number ? number.doubleValue() == 0 : Boolean.FALSE.equals(value) || "".equals(value);
+        return zero && encoding.format() == Format.PROTOBUF || changes.missing(reading.changeEvents()).contains(column);
     }
 
     private void setDetails(Content content, SchemaFrame frame, GenericRowData row) throws UnreadableException {

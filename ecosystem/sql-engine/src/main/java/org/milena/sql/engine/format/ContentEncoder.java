@@ -116,13 +116,7 @@ public final class ContentEncoder {
             case AVRO -> generatedAvro == null ? framed(row, Style.AVRO)
                     : SchemaFrame.prefixed(writers.get(0).schema().id(), generatedAvro.payload(row));
             case PROTOBUF -> framed(row, Style.PROTOBUF);
-            case JSON_SCHEMA -> {
-                try {
-                    yield framed(row, Style.RECORD);
-                } catch (UnreadableException e) { // An optional property need not allow null.
-                    yield framed(row, Style.SPARSE_RECORD);
-                }
-            }
+            case JSON_SCHEMA -> framed(row, Style.RECORD);
         };
     }
 
@@ -160,10 +154,7 @@ public final class ContentEncoder {
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < getters.size(); i++) {
-            Object value = Values.toPlain(getters.get(i).getFieldOrNull(row), types.get(i), style);
-            if (value != null || style != Style.SPARSE_RECORD) {
-                fields.put(encoding.fields().get(i), value);
-            }
+            fields.put(encoding.fields().get(i), Values.toPlain(getters.get(i).getFieldOrNull(row), types.get(i), style));
         }
         return fields;
     }
@@ -180,7 +171,7 @@ public final class ContentEncoder {
             } else if (value != null) {
                 boolean json = types.get(i).is(LogicalTypeRoot.VARCHAR) && own.isAnyOf(LogicalTypeFamily.CONSTRUCTED, LogicalTypeFamily.TIMESTAMP);
                 fields.put(name, Values.toPlain(Values.field(Map.of(name, json ? Json.parsedOrText(value) : value), name, own, true), own, style));
-            } else if (own != null && style != Style.SPARSE_RECORD) {
+            } else if (own != null) {
                 fields.put(name, null);
             }
         }

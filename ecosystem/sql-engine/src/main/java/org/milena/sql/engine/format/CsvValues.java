@@ -31,6 +31,10 @@ public final class CsvValues {
     /** Where a number has a comma, as in 1.234,50, a point may group thousands. */
     private static final Pattern DECIMAL_COMMA = Pattern.compile("-?\\d[\\d.]*+,\\d++");
     private static final Pattern NAME = Pattern.compile("\\s*+[\\p{L}_].*");
+    /** A number, a time or a boolean, which no header has. A year can name a column. */
+    private static final Pattern VALUE = Pattern.compile("(?!\\d{4}$)[-+]?\\d[-+\\d.,:/ TZ]*+|(?i:true|false)");
+    /** The names that do not show that a line is a header: those of its empty fields, and years. */
+    private static final Pattern UNTELLING_NAME = Pattern.compile("column\\d++|\\d{4}(_\\d++)?");
 
     private final boolean header;
     private final CsvSchema schema;
@@ -78,7 +82,7 @@ public final class CsvValues {
         };
     }
 
-    private static Object scalar(String text) {
+    static Object scalar(String text) {
         if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
             return Boolean.valueOf(text);
         }
@@ -86,14 +90,51 @@ public final class CsvValues {
     }
 
     private static boolean isHeader(List<String> line, List<String> names) throws UnreadableException {
-        if (line.size() != names.size() || !line.stream().allMatch(field -> field != null && names.stream().anyMatch(field.strip()::equalsIgnoreCase))
-                || Set.copyOf(line).size() < line.size()) {
-            return false;
+        if (isHeaderInOrder(line, names)) {
+            return true;
         }
-        if (!IntStream.range(0, line.size()).allMatch(i -> line.get(i).strip().equalsIgnoreCase(names.get(i)))) {
+        if (line.size() == names.size() && line.stream().allMatch(field -> field != null && names.stream().anyMatch(field.strip()::equalsIgnoreCase))
+                && Set.copyOf(line).size() == line.size()) {
             throw new UnreadableException("it is a CSV header that has the table's columns in another order");
         }
-        return true;
+        return false;
+    }
+
+    private static boolean isHeaderInOrder(List<String> line, List<String> names) {
+        if (line.size() != names.size()) {
+            return false;
+        }
+        boolean named = false;
+        for (int i = 0; i < line.size(); i++) {
+            String field = stripped(line.get(i));
+            if (!columnName(field, i, false).equalsIgnoreCase(names.get(i)) && !columnName(field, i, true).equalsIgnoreCase(names.get(i))) {
+                return false;
+            }
+            named |= !field.isEmpty();
+        }
+        return named;
+    }
+
+    private static String stripped(String field) {
+        return field == null ? "" : field.strip();
+    }
+
+    /** Returns the name of a column without a header. The position counts from 0. */
+    public static String numberedColumn(int position) {
+        return "column" + (position + 1);
+    }
+
+    private static String columnName(String field, int position, boolean repeated) {
+        if (field.isEmpty()) {
+            return numberedColumn(position);
+        }
+        return repeated ? field + "_" + (position + 1) : field;
+    }
+
+    /** Whether the line that named these columns cannot be a row, because it has text above a column of another type. */
+    public static boolean isCertainHeader(List<RowType.RowField> columns) {
+        return columns.stream()
+                .anyMatch(column -> !column.getType().equals(ColumnTypes.STRING) && !UNTELLING_NAME.matcher(column.getName()).matches());
     }
 
     /** Stops after three lines, which are more than a header and a row. */
@@ -133,19 +174,20 @@ public final class CsvValues {
                 .filter(width -> 2 * width.getValue() > samples.size()).mapToInt(Map.Entry::getKey).findFirst().orElse(0);
     }
 
-    /** Returns the first line among the values that can be a header, because it consists of different names. */
+    /** Returns the names in the first line among the values that can be a header. An empty or repeated one gets its position. */
     public Optional<List<String>> names(List<Sample> firstValues) {
         return firstValues.stream().flatMap(sample -> sampledLines(sample).stream().limit(1))
-                .filter(line -> line.stream().allMatch(field -> field != null && NAME.matcher(field).matches()))
-                .map(line -> line.stream().map(String::strip).toList())
-                .filter(line -> Set.copyOf(line).size() == line.size() && line.stream().allMatch(name -> scalar(name) instanceof String)).findFirst();
+                .map(line -> line.stream().map(CsvValues::stripped).toList())
+                .filter(line -> line.stream().anyMatch(NAME.asMatchPredicate()) && line.stream().noneMatch(VALUE.asMatchPredicate()))
+                .map(line -> IntStream.range(0, line.size()).mapToObj(i -> columnName(line.get(i), i, line.indexOf(line.get(i)) < i)).toList())
+                .filter(names -> Set.copyOf(names).size() == names.size()).findFirst();
     }
 
     /** Infers the types of columns with these names. */
     public RowType infer(List<Sample> samples, List<String> names) {
         List<List<String>> rows = samples.stream().flatMap(sample -> sampledLines(sample).stream())
-                .map(line -> line.stream().map(field -> field == null ? "" : field.strip()).toList())
-                .filter(line -> line.size() == names.size() && !(header && line.equals(names))).toList();
+                .map(line -> line.stream().map(CsvValues::stripped).toList())
+                .filter(line -> line.size() == names.size() && !(header && isHeaderInOrder(line, names))).toList();
         boolean commas = rows.stream().flatMap(List::stream).anyMatch(DECIMAL_COMMA.asMatchPredicate());
         return new RowType(IntStream.range(0, names.size()).mapToObj(i -> new RowType.RowField(names.get(i), JsonInference.of(
                 rows.stream().map(row -> row.get(i)).filter(field -> !field.isEmpty())

@@ -69,7 +69,7 @@ final class JsonInference {
         return !(value instanceof BigDecimal number) || number.scale() == 0 && number.precision() <= DecimalType.MAX_PRECISION;
     }
 
-    private static boolean isTimestamp(Object value) {
+    static boolean isTimestamp(Object value) {
         try {
             return value instanceof String text && TIMESTAMP.matcher(text).matches() && Timestamps.read(text, 9, false) != null;
         } catch (DateTimeException e) {

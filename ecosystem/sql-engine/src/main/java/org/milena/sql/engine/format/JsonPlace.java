@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** The subschemas of a JSON Schema that can apply to one place in a value, with references and alternatives followed. It is used by one thread. */
@@ -26,6 +27,8 @@ final class JsonPlace {
     private final Map<String, JsonPlace> members = new HashMap<>();
     private JsonPlace others;
     private JsonPlace items;
+    private final List<Part> declared;
+    private Boolean acceptsNull;
 
     /** A subschema, and the document to which its references are relative. */
     private record Part(JsonNode schema, JsonNode document) {
@@ -33,6 +36,7 @@ final class JsonPlace {
 
     private JsonPlace(Map<String, JsonNode> documents, List<Part> declared) {
         this.documents = documents;
+        this.declared = declared.stream().filter(part -> !part.schema().isMissingNode()).toList();
         Set<JsonNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Deque<Part> open = new ArrayDeque<>(declared); !open.isEmpty(); ) {
             Part part = open.poll();
@@ -76,6 +80,43 @@ final class JsonPlace {
     /** Returns those of string, number, boolean, array and object that the schema names here. */
     Set<String> types() {
         return types;
+    }
+
+    /** Whether every subschema that is declared for this place accepts null. */
+    boolean acceptsNull() {
+        if (acceptsNull == null) {
+            Map<JsonNode, Boolean> decided = new IdentityHashMap<>();
+            acceptsNull = declared.stream().allMatch(part -> acceptsNull(part, decided));
+        }
+        return acceptsNull;
+    }
+
+    private boolean acceptsNull(Part part, Map<JsonNode, Boolean> decided) {
+        JsonNode schema = part.schema();
+        if (!schema.isObject()) {
+            return schema.asBoolean(true);
+        }
+        if (decided.putIfAbsent(schema, true) == null) { // A reference can lead back to its schema.
+            Predicate<JsonNode> accepts = each -> acceptsNull(new Part(each, part.document()), decided);
+            decided.put(schema, allowsValueNull(schema) && acceptsNull(target(part), decided)
+                    && schema.path("allOf").valueStream().allMatch(accepts)
+                    && (!schema.has("anyOf") || schema.get("anyOf").valueStream().anyMatch(accepts))
+                    && (!schema.has("oneOf") || schema.get("oneOf").valueStream().filter(accepts).count() == 1)
+                    && (!schema.has("not") || !accepts.test(schema.get("not"))));
+        }
+        return decided.get(schema);
+    }
+
+    private static boolean allowsValueNull(JsonNode schema) {
+        JsonNode type = schema.path("type");
+        boolean ofType = type.isArray() ? type.valueStream().anyMatch(name -> name.asText().equals("null")) : type.asText("null").equals("null");
+        return ofType && (!schema.has("const") || schema.get("const").isNull())
+                && (!schema.has("enum") || schema.get("enum").valueStream().anyMatch(JsonNode::isNull));
+    }
+
+    /** Whether some subschema lists the property as required. */
+    boolean requires(String name) {
+        return parts.stream().flatMap(part -> part.schema().path("required").valueStream()).anyMatch(each -> each.asText().equals(name));
     }
 
     JsonPlace member(String name) {

@@ -1,5 +1,6 @@
 package org.milena.sql.engine.format;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.Descriptors.Descriptor;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.avro.Schema;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
@@ -37,17 +39,22 @@ final class PayloadReader {
     private final ConnectJson connectJson;
     /** By Protobuf message; null unless the table has Connect's types. */
     private final Map<String, ConnectType> connectTypes;
+    private final FieldChanges jsonChanges;
     private JsonUnions jsonUnions;
 
     /** A decoded key or value. The type and the branches may be null if the query does not use them. */
-    record Content(Object value, String type, Map<String, String> branches) {
+    record Content(Object value, String type, Map<String, String> branches, FieldChanges changes) {
+
+        Content(Object value, String type, Map<String, String> branches) {
+            this(value, type, branches, FieldChanges.NONE);
+        }
     }
 
     /** @param name null for a union */
-    private record AvroTarget(String name, Set<String> aliases, AvroResolution resolution) {
+    private record AvroTarget(String name, Set<String> aliases, AvroResolution resolution, Supplier<FieldChanges> changes) {
     }
 
-    private record Messages(Descriptor writer, Descriptor reader) {
+    private record Messages(Descriptor writer, Descriptor reader, FieldChanges changes) {
     }
 
     /**
@@ -61,17 +68,19 @@ final class PayloadReader {
         table.putAll(schemas);
         table.values().removeIf(schema -> schema.parsed().type() != writer.parsed().type());
         connectTypes = Reading.orPlain(encoding.reading()).connectTypes() ? new HashMap<>() : null;
-        connectJson = writer.parsed().type() == SchemaType.JSON && connectTypes == null ? connectJson(writer, List.copyOf(table.values())) : null;
+        Registered jsonTable = writer.parsed().type() == SchemaType.JSON ? sameJsonType(writer, List.copyOf(table.values())) : null;
+        jsonChanges = jsonTable == null ? FieldChanges.NONE : FieldChanges.between(writer, jsonTable, null);
+        connectJson = jsonTable == null || connectTypes != null ? null
+                : ConnectJson.between(writer.parsed().canonicalText(), jsonTable.parsed().canonicalText()).orElse(null);
         if (writer.parsed().type() == SchemaType.AVRO) {
             table.values().forEach(reader -> avroTargets.add(new AvroTarget(reader.typeName(), reader.aliases(),
-                    new AvroResolution(writer.parsed(), reader.parsed()))));
+                    new AvroResolution(writer.parsed(), reader.parsed()), Suppliers.memoize(() -> FieldChanges.between(writer, reader, null))::get)));
         }
     }
 
-    private static ConnectJson connectJson(Registered writer, List<Registered> table) {
-        Registered reader = table.stream().filter(each -> table.size() == 1 || each.parsed().recordNames().equals(writer.parsed().recordNames()))
+    private static Registered sameJsonType(Registered writer, List<Registered> table) {
+        return table.stream().filter(each -> table.size() == 1 || each.parsed().recordNames().equals(writer.parsed().recordNames()))
                 .findFirst().orElse(writer);
-        return ConnectJson.between(writer.parsed().canonicalText(), reader.parsed().canonicalText()).orElse(null);
     }
 
     Content read(SchemaFrame frame, RecordPart part) throws InvalidPayloadException, UnreadableException {
@@ -80,8 +89,10 @@ final class PayloadReader {
             case PROTOBUF -> protobuf(frame.bytes(), frame.from(), part);
             case JSON -> json(frame.bytes(), frame.from());
         };
-        return connectTypes == null ? content
-                : new Content(connectTypes.computeIfAbsent(content.type(), this::connectType).convert(content.value()), null, null);
+        if (connectTypes == null) {
+            return content;
+        }
+        return new Content(connectTypes.computeIfAbsent(content.type(), this::connectType).convert(content.value()), null, null, content.changes());
     }
 
     /** Avro and Protobuf have been resolved to the names and units of the table's schema. */
@@ -112,7 +123,7 @@ final class PayloadReader {
             return otherAvro(bytes, from, part);
         }
         if (details.isEmpty()) {
-            return new Content(target.resolution().decode(bytes, from), null, null);
+            return new Content(target.resolution().decode(bytes, from), null, null, target.changes().get());
         }
         DecodedValue decoded = target.resolution().decodeWithBranches(bytes, from);
         String type = target.name() != null ? target.name() : decoded.branches().get("");
@@ -121,7 +132,7 @@ final class PayloadReader {
                 && !writer.aliases().contains(type) && !target.aliases().contains(written)) {
             type = written; // another namespace without an alias
         }
-        return new Content(decoded.value(), type, decoded.branches());
+        return new Content(decoded.value(), type, decoded.branches(), target.changes().get());
     }
 
     private static String simpleName(String fullName) {
@@ -158,11 +169,13 @@ final class PayloadReader {
                 requireAllTypes(name, known, part);
             }
             messages.put(name, table.entrySet().stream().filter(type -> name.equals(type.getKey().name()) && type.getValue() != writer).findFirst()
-                    .flatMap(type -> type.getValue().message(name)).map(reader -> new Messages(writer.message(name).orElseThrow(), reader)));
+                    .map(Map.Entry::getValue).flatMap(schema -> schema.message(name)
+                            .map(reader -> new Messages(writer.message(name).orElseThrow(), reader, FieldChanges.between(writer, schema, name)))));
         }
         Object value = writer.parsed().decode(bytes, from);
         Messages versions = messages.get(name).orElse(null);
-        return new Content(versions == null ? value : ProtobufResolution.resolve(value, versions.writer(), versions.reader()), name, Map.of());
+        return versions == null ? new Content(value, name, Map.of())
+                : new Content(ProtobufResolution.resolve(value, versions.writer(), versions.reader()), name, Map.of(), versions.changes());
     }
 
     Content json(byte[] bytes, int from) throws UnreadableException {
@@ -171,7 +184,7 @@ final class PayloadReader {
             jsonUnions = new JsonUnions(writer);
         }
         return new Content(value, details.contains(Detail.TYPE) ? jsonUnions.typeName(ByteBuffer.wrap(bytes).position(from)) : null,
-                details.contains(Detail.BRANCHES) ? jsonUnions.branches(value) : null);
+                details.contains(Detail.BRANCHES) ? jsonUnions.branches(value) : null, jsonChanges);
     }
 
     private Object jsonValue(byte[] bytes, int from) throws UnreadableException {

@@ -16,6 +16,7 @@ final class PayloadWriter {
     private final LogicalType type;
     private final AvroUnions avro;
     private final JsonUnions json;
+    private final JsonNulls nulls;
 
     /** @param name null for the schema's default */
     PayloadWriter(Registered schema, String name) {
@@ -24,6 +25,7 @@ final class PayloadWriter {
         this.type = TimePrecision.widest(Format.of(schema.parsed().type()), schema.sqlType(this.name));
         this.avro = schema.parsed().type() == SchemaType.AVRO ? new AvroUnions(SchemaModels.avro(schema.parsed())) : null;
         this.json = schema.parsed().type() == SchemaType.JSON ? new JsonUnions(schema) : null;
+        this.nulls = json == null ? null : new JsonNulls(JsonPlace.root(schema), type);
     }
 
     Registered schema() {
@@ -43,7 +45,8 @@ final class PayloadWriter {
     /** Leaves the choice of union branches to the schema's encoder. */
     byte[] writeAsGiven(Object value) throws UnreadableException {
         try {
-            return SchemaFrame.prefixed(schema.id(), schema.parsed().encode(Json.write(value), avro == null && json == null ? name : null));
+            return SchemaFrame.prefixed(schema.id(), json != null ? encodeJson(value)
+                    : schema.parsed().encode(Json.write(value), avro == null ? name : null));
         } catch (InvalidPayloadException e) {
             throw new UnreadableException(e.getMessage()).in("schema " + schema.id());
         }
@@ -56,7 +59,7 @@ final class PayloadWriter {
         }
         try {
             byte[] payload = avro != null ? schema.parsed().encode(Json.write(avro.restore(value, branches)), null, branches.byPointer())
-                    : schema.parsed().encode(Json.write(json == null ? value : json.restore(value, branches)), json == null ? name : null);
+                    : json != null ? encodeJson(json.restore(value, branches)) : schema.parsed().encode(Json.write(value), name);
             if (wanted != null) {
                 String written = json != null ? json.typeName(ByteBuffer.wrap(payload)) : name != null ? name : branches.named("");
                 if (!wanted.equals(written)) {
@@ -67,5 +70,23 @@ final class PayloadWriter {
         } catch (InvalidPayloadException e) {
             throw new UnreadableException(e.getMessage()).in("schema " + schema.id());
         }
+    }
+
+    /** Writes as many nulls as the schema accepts. */
+    private byte[] encodeJson(Object value) throws InvalidPayloadException, UnreadableException {
+        InvalidPayloadException first = null;
+        String refused = null;
+        for (JsonNulls.Kept kept : JsonNulls.Kept.values()) {
+            String text = Json.write(nulls.keep(kept, value));
+            try {
+                if (!text.equals(refused)) {
+                    return schema.parsed().encode(text, null);
+                }
+            } catch (InvalidPayloadException e) {
+                first = first == null ? e : first;
+                refused = text;
+            }
+        }
+        throw first;
     }
 }

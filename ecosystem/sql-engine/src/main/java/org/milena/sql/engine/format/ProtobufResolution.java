@@ -54,7 +54,7 @@ final class ProtobufResolution {
     }
 
     /** Returns null if the writer has no such field. */
-    private static FieldDescriptor source(Descriptor writer, FieldDescriptor to) {
+    static FieldDescriptor source(Descriptor writer, FieldDescriptor to) {
         FieldDescriptor numbered = writer.findFieldByNumber(to.getNumber());
         if (numbered != null && numbered.getName().equals(to.getName())) {
             return numbered;
@@ -92,7 +92,7 @@ final class ProtobufResolution {
         return converted.orElseThrow(() -> new UnreadableException("it was written as " + written + ", and has no exact value as " + wanted));
     }
 
-    private static Object absent(FieldDescriptor field) {
+    static Object absent(FieldDescriptor field) {
         if (field.isRepeated()) {
             return field.isMapField() ? Map.of() : List.of();
         }

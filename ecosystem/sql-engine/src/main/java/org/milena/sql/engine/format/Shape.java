@@ -101,6 +101,10 @@ public record Shape(Format format, List<RecordType> recordTypes, boolean unions,
                 .map(typed -> new Shape(format, recordTypes, false, typed.sql(), new Reading(false, true, false, null, null))).orElse(this);
     }
 
+    public boolean hasFields() {
+        return type instanceof RowType;
+    }
+
     public boolean hasConnectTypes() {
         return Reading.orPlain(reading).connectTypes();
     }
@@ -144,6 +148,11 @@ public record Shape(Format format, List<RecordType> recordTypes, boolean unions,
         });
         ofEvent.forEach(fields::putIfAbsent);
         return fields;
+    }
+
+    /** Whether one of the {@link #fields} is a column or a part of one. A change event has others. */
+    boolean isInColumn(Field field) {
+        return !Reading.orPlain(reading).changeEvents() || field.path().get(0).equals(ChangeEvents.AFTER);
     }
 
     /** @param wholeColumn the name of the column if the type is not a ROW */

@@ -25,6 +25,11 @@ public record Subject(RegistryClient client, String name) {
         return client == null ? Optional.empty() : client.byId(id, name).map(client::resolve).map(Registered::of);
     }
 
+    /** Also finds a version that is soft-deleted, since records can still name its schema. */
+    Optional<Registered> version(int version) {
+        return client.version(name, version, true).map(client::resolve).map(Registered::of);
+    }
+
     /** Registers a schema, unless the subject already has it. */
     public Registered register(SchemaType type, String text) {
         if (client == null) {

@@ -35,6 +35,7 @@ public final class Values {
 
     private static final int MAX_QUOTED_LENGTH = 100;
     private static final int MAX_NUMBER_LENGTH = 1000;
+    private static final int MAX_YEAR = 9999;
 
     /** The variations among the receivers of plain values. */
     enum Style {
@@ -42,8 +43,6 @@ public final class Values {
         DISPLAY,
         /** A TIMESTAMP is in UTC. */
         RECORD,
-        /** As {@link #RECORD}, without the fields that are NULL. */
-        SPARSE_RECORD,
         /** As {@link #RECORD}, with decimals as strings. */
         PROTOBUF,
         /** Timestamps that Avro's encoder does not accept as text are numbers. */
@@ -75,8 +74,7 @@ public final class Values {
                 case DOUBLE -> floatingPoint(value, false, exact);
                 case DECIMAL -> decimal(decimal(ConnectType.scaled(value)), (DecimalType) type);
                 case BINARY, VARBINARY -> value instanceof String text ? Base64.getDecoder().decode(text) : value instanceof byte[] ? value : null;
-                case DATE -> Math.toIntExact((value instanceof String text ? LocalDate.parse(text) : LocalDate.ofEpochDay(integer(value)))
-                        .toEpochDay());
+                case DATE -> day(value instanceof String text ? LocalDate.parse(text) : LocalDate.ofEpochDay(integer(value)));
                 case TIME_WITHOUT_TIME_ZONE -> value instanceof String text ? (Object) Timestamps.millisOfDay(text, exact) : null;
                 case TIMESTAMP_WITHOUT_TIME_ZONE, TIMESTAMP_WITH_LOCAL_TIME_ZONE ->
                         Timestamps.read(value, LogicalTypeChecks.getPrecision(type), exact);
@@ -100,6 +98,14 @@ public final class Values {
         }
         return value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes)
                 : value instanceof BigDecimal number ? number.toPlainString() : value.toString();
+    }
+
+    /** Flink's date arithmetic overflows far outside SQL's range, where Debezium puts PostgreSQL's infinite dates. */
+    private static int day(LocalDate date) throws UnreadableException {
+        if (date.getYear() < 0 || date.getYear() > MAX_YEAR) {
+            throw new UnreadableException("expected DATE, but found " + date + ", which is outside the years 0 to " + MAX_YEAR);
+        }
+        return (int) date.toEpochDay();
     }
 
     private static long integer(Object value) {
@@ -190,7 +196,7 @@ public final class Values {
         return new UnreadableException("expected " + ColumnTypes.name(type) + ", but found " + describe(value));
     }
 
-    static String describe(Object value) {
+    public static String describe(Object value) {
         return value instanceof Map ? "an object" : value instanceof List ? "an array" : value instanceof byte[] ? "bytes"
                 : value instanceof String text ? '"' + shorten(text) + '"' : shorten(String.valueOf(value));
     }
@@ -263,7 +269,7 @@ public final class Values {
         for (int i = 0; i < names.size(); i++) {
             if (!row.isNullAt(i)) {
                 fields.put(names.get(i), toPlain(RowData.createFieldGetter(types.get(i), i).getFieldOrNull(row), types.get(i), style));
-            } else if (style != Style.SPARSE_RECORD) {
+            } else {
                 fields.put(names.get(i), null);
             }
         }

@@ -21,6 +21,7 @@ import org.milena.sql.engine.statement.Connections;
 import org.milena.sql.message.Column;
 import org.milena.sql.message.Correction;
 import org.milena.sql.message.LookupResult;
+import org.milena.sql.message.Warning;
 import org.milena.sql.protocol.EngineException;
 import org.milena.sql.protocol.ErrorCode;
 import org.milena.sql.protocol.Session;
@@ -34,6 +35,7 @@ final class Reader implements AutoCloseable {
     private final Admin admin;
     private TopicTable table;
     private RecordDecoder decoder;
+    private List<Warning> warnings = List.of();
     private Uuid topicId;
     private Correction correction;
     private long readNanos;
@@ -69,6 +71,7 @@ final class Reader implements AutoCloseable {
             TopicTable read;
             try (Topics topics = Connections.topics(session)) {
                 read = topics.table(topic).orElseThrow(this::notFound);
+                warnings = read.upsert() ? topics.warnings(List.of(topic)) : List.of();
             }
             if (!read.upsert()) {
                 throw new EngineException(ErrorCode.BAD_REQUEST, "The topic " + topic + " is not compacted, so it has no row per key. Use SELECT "
@@ -97,13 +100,13 @@ final class Reader implements AutoCloseable {
         }
     }
 
-    private static LookupResult result(List<TopicTable.Column> columns, List<Object> values, long unreadableKeys) {
+    private LookupResult result(List<TopicTable.Column> columns, List<Object> values, long unreadableKeys) {
         Map<String, Object> row = values == null ? null : new LinkedHashMap<>();
         for (int i = 0; row != null && i < columns.size(); i++) {
             row.put(columns.get(i).name(), values.get(i));
         }
         return new LookupResult(values != null, columns.stream().map(column -> new Column(column.name(), ColumnTypes.name(column.type()))).toList(),
-                values, row, unreadableKeys == 0 ? null : unreadableKeys);
+                values, row, unreadableKeys == 0 ? null : unreadableKeys, warnings.isEmpty() ? null : warnings);
     }
 
     private EngineException notFound() {

@@ -14,6 +14,7 @@ import org.apache.flink.util.FileUtils;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.milena.schema.wire.RecordPart;
+import org.milena.sql.engine.source.RecordOrigin;
 import org.milena.sql.protocol.EngineException;
 import org.milena.sql.protocol.ErrorCode;
 import org.rocksdb.BlockBasedTableConfig;
@@ -28,12 +29,16 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The last record of each key and partition of one topic, in RocksDB, with about 12 MB of native memory. A key is in several partitions after the
- * topic has been expanded; the record with the latest timestamp then counts, which is why tombstones are stored too. Thread-safe.
+ * The last record of each key and partition of one topic, in RocksDB, with about 12 MB of native memory. A key can be in several partitions.
+ * Its {@link RecordOrigin} then decides which record counts, which is why tombstones are stored too. Thread-safe.
  */
 final class RecordStore implements AutoCloseable {
     /** A stored record. The value of a tombstone is null, and so is a schema header that the record lacks. */
     record Entry(int partition, long offset, long timestamp, byte[] key, byte[] keyHeader, byte[] value, byte[] valueHeader) {
+
+        RecordOrigin origin() {
+            return new RecordOrigin(partition, timestamp);
+        }
     }
 
     private static final long BUFFER_BYTES = 4 << 20;
@@ -98,7 +103,7 @@ final class RecordStore implements AutoCloseable {
                     break;
                 }
                 Entry entry = decode(ByteBuffer.wrap(key).getInt(prefix), entries.value());
-                if (filter.test(entry) && (latest == null || entry.timestamp() >= latest.timestamp())) {
+                if (filter.test(entry) && (latest == null || entry.origin().replaces(latest.origin()))) {
                     latest = entry;
                 }
             }

@@ -9,13 +9,16 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import org.milena.sql.engine.drop.DropAccumulators;
 import org.milena.sql.engine.flink.FlinkCluster;
 import org.milena.sql.engine.flink.JobOptions;
 import org.milena.sql.engine.flink.JobReport;
+import org.milena.sql.engine.format.RecordWarnings;
 import org.milena.sql.engine.statement.Errors;
 import org.milena.sql.engine.statement.Select;
 import org.milena.sql.message.DroppedRecords;
+import org.milena.sql.message.Warning;
 import org.milena.sql.protocol.EngineException;
 import org.milena.sql.protocol.ErrorCode;
 import org.milena.sql.protocol.Page;
@@ -65,7 +68,7 @@ public final class InteractiveQueries implements AutoCloseable {
             select.rows().getExecutionEnvironment().configure(DropAccumulators.addTo(JobOptions.interactive(settings, cluster, checkpoints)));
             cancelAbandonedJobs();
             String name = JOB_NAME + (System.currentTimeMillis() + settings.interactiveTimeoutMs() + Duration.ofMinutes(5).toMillis());
-            Query query = new Query(id, results, cluster.collect(select.rows(), name, results::add), checkpoints, mayDrop);
+            Query query = new Query(id, results, cluster.collect(select.rows(), name, results::add), checkpoints, mayDrop, select.warnings());
             queries.put(id, query);
             query.watcher.start();
             return select.started(id);
@@ -135,16 +138,18 @@ public final class InteractiveQueries implements AutoCloseable {
         private final FlinkCluster.RowJob job;
         private final Path checkpoints;
         private final boolean mayDrop;
+        private final List<Warning> warnings;
         private final Thread watcher = Threads.daemon("milena-sql-select", this::run);
         private final long started = System.nanoTime();
         private volatile long lastFetch = started;
 
-        Query(String id, Results results, FlinkCluster.RowJob job, Path checkpoints, boolean mayDrop) {
+        Query(String id, Results results, FlinkCluster.RowJob job, Path checkpoints, boolean mayDrop, List<Warning> warnings) {
             this.id = id;
             this.results = results;
             this.job = job;
             this.checkpoints = checkpoints;
             this.mayDrop = mayDrop;
+            this.warnings = warnings;
         }
 
         private void run() {
@@ -178,12 +183,24 @@ public final class InteractiveQueries implements AutoCloseable {
                     } else if (round % 5 == 0 && state.equals("RUNNING")) {
                         JobFailures.checkStateSize(report.lastCheckpoint(), settings);
                         if (mayDrop) {
-                            results.count(JobReport.dropsIn(report.metrics().figures()), true);
+                            JobReport.Metrics metrics = report.metrics();
+                            results.count(JobReport.dropsIn(metrics.figures()), true);
+                            requireColumns(RecordWarnings.of(metrics.ids()));
                         }
                     }
                 }
             } catch (EngineException e) {
                 results.fail(e);
+            }
+        }
+
+        /** A result has warnings only at its start, so a live query ends when it finds that a column is gone. */
+        private void requireColumns(List<Warning> found) {
+            Predicate<Warning> missing = warning -> warning.code().equals(RecordWarnings.Kind.MISSING_FIELDS.name());
+            if (warnings.stream().noneMatch(missing)) {
+                found.stream().filter(missing).findFirst().ifPresent(warning -> {
+                    throw new EngineException(ErrorCode.QUERY_FAILED, warning.message());
+                });
             }
         }
 

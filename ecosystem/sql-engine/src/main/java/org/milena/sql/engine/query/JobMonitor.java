@@ -8,7 +8,7 @@ import java.util.Map;
 import org.milena.sql.engine.flink.FlinkRest;
 import org.milena.sql.engine.flink.JobReport;
 import org.milena.sql.engine.flink.JobReport.Figure;
-import org.milena.sql.engine.format.UnknownFields;
+import org.milena.sql.engine.format.RecordWarnings;
 import org.milena.sql.engine.sink.CommittedCheckpoint;
 import org.milena.sql.engine.sink.JobIdentity;
 import org.milena.sql.message.DroppedRecords;
@@ -96,7 +96,7 @@ final class JobMonitor {
         }
         observeCheckpoint();
         JobReport.Metrics metrics = report.metrics();
-        warnings = UnknownFields.warning(metrics.ids()).stream().toList();
+        warnings = RecordWarnings.of(metrics.ids());
         figures.putAll(metrics.figures());
         drops = JobReport.dropsIn(figures);
         if (state.equals("FINISHED")) {

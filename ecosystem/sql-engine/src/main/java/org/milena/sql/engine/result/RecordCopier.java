@@ -15,6 +15,7 @@ import org.milena.sql.engine.delivery.Outgoing;
 import org.milena.sql.engine.delivery.RecordEncoder;
 import org.milena.sql.engine.delivery.Stamps;
 import org.milena.sql.engine.drop.FailedRows;
+import org.milena.sql.engine.format.RecordWarnings;
 import org.milena.sql.engine.format.UnreadableException;
 
 /** Turns the rows of a {@link RecordFilter} back into their records. One that does not match becomes a tombstone. */
@@ -29,6 +30,7 @@ final class RecordCopier implements RecordEncoder {
     private transient FailedRows failed;
     private transient SchemaCopy keys;
     private transient SchemaCopy values;
+    private transient RecordWarnings warnings;
 
     RecordCopier(String source, Layout layout, RowType type, FailedRows.Policy policy) {
         this.source = source;
@@ -40,6 +42,7 @@ final class RecordCopier implements RecordEncoder {
     @Override
     public void open(MetricGroup metrics) {
         failed = policy.open(metrics);
+        warnings = new RecordWarnings(source, metrics);
         keys = new SchemaCopy(policy.connection(), source, layout.topic(), RecordPart.KEY);
         values = new SchemaCopy(policy.connection(), source, layout.topic(), RecordPart.VALUE);
     }
@@ -61,6 +64,9 @@ final class RecordCopier implements RecordEncoder {
         Outgoing copy = new Outgoing(key, excluded ? null : value, headers.isEmpty() ? null : new GenericArrayData(headers.toArray()),
                 record.getLong(3));
         keys.follow(key, last.get(RecordPart.KEY.headerName()));
+        if (layout.upsert() && keys.hasSeveralVersions()) {
+            warnings.report(RecordWarnings.Kind.KEY_BYTES_CHANGED, "the key");
+        }
         values.follow(copy.value(), last.get(RecordPart.VALUE.headerName()));
         try {
             return RowEncoder.checked(copy, layout, RowEncoder.maxBytes(policy.connection()));

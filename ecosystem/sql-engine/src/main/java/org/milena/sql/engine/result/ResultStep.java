@@ -14,6 +14,7 @@ import org.milena.sql.engine.delivery.Stamps;
 import org.milena.sql.engine.operator.Factories;
 import org.milena.sql.engine.plan.PlanContext;
 import org.milena.sql.engine.plan.PlanStep;
+import org.milena.sql.engine.source.NewestRecords;
 import org.milena.sql.engine.source.ResultFeed;
 
 /** Makes the sources and operators of a job pass {@link Stamps} on, if it ends in a {@link DeliveryPipeline}. It must be the last step. */
@@ -21,6 +22,7 @@ public record ResultStep(PlanContext context) implements PlanStep {
 
     @Override
     public void beforeSubmit(List<Transformation<?>> job) {
+        job.forEach(NewestRecords::identify);
         for (Transformation<?> step : job) {
             if (Factories.operator(step) instanceof EncodeOperator encoder) {
                 stamp(step.getInputs().get(0).getTransitivePredecessors().stream().distinct().toList(), encoder.delivery());

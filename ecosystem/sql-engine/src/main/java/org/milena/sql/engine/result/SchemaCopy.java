@@ -30,6 +30,7 @@ final class SchemaCopy {
     private final Subject result;
     private final Set<SchemaId> seen = new HashSet<>();
     private int copiedVersion;
+    private int copiedVersions;
 
     SchemaCopy(Connection connection, String sourceTopic, String resultTopic, RecordPart part) {
         this.source = connection.subject(sourceTopic, part);
@@ -47,8 +48,13 @@ final class SchemaCopy {
             if (version > copiedVersion) {
                 client.version(source.name(), version, false).ifPresent(this::register);
                 copiedVersion = version;
+                copiedVersions++;
             }
         }
+    }
+
+    boolean hasSeveralVersions() {
+        return copiedVersions > 1 || copiedVersions == 1 && seen.size() > 1;
     }
 
     private void register(RegistryEntry schema) {

@@ -39,8 +39,8 @@ final class RecordRows {
         this.primaryKey = (layout.upsert() ? layout.key().columns() : List.<String>of()).stream().mapToInt(scan.stored()::getFieldIndex).toArray();
     }
 
-    void reportUnknownFields(MetricGroup metrics) {
-        decoder.reportUnknownFields(metrics);
+    void reportWarnings(MetricGroup metrics) {
+        decoder.reportWarnings(metrics);
     }
 
     /** Returns null for a record that is not meant as a row. */

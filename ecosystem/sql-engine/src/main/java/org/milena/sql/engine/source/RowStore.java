@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.apache.flink.core.memory.MemorySegmentFactory;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.binary.BinaryRowData;
@@ -28,6 +30,10 @@ final class RowStore implements AutoCloseable {
     private static final int OPEN_FILES = 64;
     /** A value starts with its record's partition and timestamp. That of a deleted row ends there. */
     private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES;
+    /** An open transaction can hide a key's older record, so the latest deletions are kept. */
+    private static final int KEPT_DELETIONS = 10_000;
+    /** Further deletions of one backlog stay on the disk. */
+    private static final int MAX_LISTED_DELETIONS = 50_000;
 
     private final RowDataSerializer keys;
     private final RowDataSerializer rows;
@@ -36,6 +42,8 @@ final class RowStore implements AutoCloseable {
     private final Options options;
     private final WriteOptions withoutLog;
     private final RocksDB db;
+    /** The keys of deleted rows, oldest first. */
+    private final Deque<byte[]> deletions = new ArrayDeque<>();
 
     RowStore(RowDataSerializer keys, RowDataSerializer rows) throws IOException, RocksDBException {
         this.keys = keys;
@@ -58,13 +66,12 @@ final class RowStore implements AutoCloseable {
     /**
      * Stores or deletes a row.
      *
-     * @param unordered whether a newer record of the key may have been read from another partition, as in a topic that was expanded. The later
-     *                  timestamp then counts
+     * @param unordered whether a newer record of the key may have been read from another partition
      */
-    void apply(RowData key, RowData row, int partition, long timestamp, boolean unordered) throws RocksDBException {
+    void apply(RowData key, RowData row, RecordOrigin origin, boolean unordered) throws RocksDBException {
         byte[] id = bytes(keys, key);
         byte[] previous = unordered ? db.get(id) : null;
-        if (previous != null && ByteBuffer.wrap(previous).getInt() != partition && ByteBuffer.wrap(previous).getLong(Integer.BYTES) > timestamp) {
+        if (previous != null && !origin.replaces(originOf(previous))) {
             return;
         }
         boolean deleted = row.getRowKind() == RowKind.DELETE;
@@ -72,7 +79,27 @@ final class RowStore implements AutoCloseable {
             db.delete(withoutLog, id);
         } else {
             byte[] content = deleted ? new byte[0] : bytes(rows, row);
-            db.put(withoutLog, id, ByteBuffer.allocate(HEADER_BYTES + content.length).putInt(partition).putLong(timestamp).put(content).array());
+            db.put(withoutLog, id, ByteBuffer.allocate(HEADER_BYTES + content.length).putInt(origin.partition()).putLong(origin.timestamp())
+                    .put(content).array());
+            if (deleted && deletions.size() < MAX_LISTED_DELETIONS) {
+                deletions.add(id);
+            }
+        }
+    }
+
+    private static RecordOrigin originOf(byte[] value) {
+        ByteBuffer header = ByteBuffer.wrap(value);
+        return new RecordOrigin(header.getInt(), header.getLong());
+    }
+
+    /** Frees the space of all but the latest deletions. The caller has read every partition to its end, so no older record is still to come. */
+    void forgetOldDeletions() throws RocksDBException {
+        while (deletions.size() > KEPT_DELETIONS) {
+            byte[] id = deletions.poll();
+            byte[] value = db.get(id);
+            if (value != null && value.length == HEADER_BYTES) {
+                db.delete(withoutLog, id);
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import org.apache.flink.kafka.shaded.org.apache.kafka.clients.consumer.KafkaCons
 import org.apache.flink.kafka.shaded.org.apache.kafka.common.TopicPartition;
 import org.apache.flink.kafka.shaded.org.apache.kafka.common.errors.TimeoutException;
 import org.apache.flink.kafka.shaded.org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.flink.metrics.MetricGroup;
 import org.apache.flink.runtime.execution.SuppressRestartsException;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.utils.ProjectedRowData;
@@ -39,7 +40,6 @@ final class TableCopy implements AutoCloseable {
     private final RowStore store;
     private final Properties client;
     private Consumer<byte[], byte[]> consumer;
-    private boolean loaded;
 
     /** @param keyColumns the positions of the primary key in the rows */
     TableCopy(Scan scan, RowType rowType, int[] keyColumns, long maxBytes, UnreadableRecords unreadable) throws IOException, RocksDBException {
@@ -72,8 +72,12 @@ final class TableCopy implements AutoCloseable {
             readTo(ends);
             identity.verify();
             unreadable.deadLetters().flush();
+            store.forgetOldDeletions();
         }
-        loaded = true;
+    }
+
+    void reportWarnings(MetricGroup metrics) {
+        rows.reportWarnings(metrics);
     }
 
     private void readTo(Map<TopicPartition, Long> ends) throws RocksDBException {
@@ -81,7 +85,7 @@ final class TableCopy implements AutoCloseable {
         long lag = lag(ends);
         while (lag > 0) {
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                apply(record, !loaded && ends.size() > 1);
+                apply(record, ends.size() > 1);
             }
             if (store.diskBytes() > maxBytes) {
                 throw new SuppressRestartsException(new TableProblem("The stream-table join's copy of " + topic + " exceeds the limit of " + maxBytes
@@ -105,7 +109,7 @@ final class TableCopy implements AutoCloseable {
         try {
             RowData row = rows.row(record);
             if (row != null) {
-                store.apply(key.replaceRow(row), row, record.partition(), record.timestamp(), unordered);
+                store.apply(key.replaceRow(row), row, new RecordOrigin(record.partition(), record.timestamp()), unordered);
             }
         } catch (UnreadableException e) {
             unreadable.reject(record, e.getMessage());

@@ -91,6 +91,9 @@ public final class TableLookup extends LookupFunction {
             Unreadable choice = first || scan.unreadable() == Unreadable.STOP ? scan.unreadable() : Unreadable.SKIP;
             copy = new TableCopy(scan, rowType, keyColumns, maxBytes,
                     new UnreadableRecords(choice, unreported, new DeadLetters(scan.connection(), scan.deadLetterTopic())));
+            if (first && live) {
+                copy.reportWarnings(context.getMetricGroup());
+            }
         }
 
         synchronized void start() {

@@ -59,14 +59,15 @@ public final class TableSource implements ScanTableSource, LookupTableSource, Su
 
     @Override
     public ScanRuntimeProvider getScanRuntimeProvider(ScanContext context) {
-        TypeInformation<RowData> type = context.createTypeInformation(produced);
+        RowType rowType = (RowType) produced.getLogicalType();
+        TypeInformation<RowData> type = layout.upsert() ? NewestRecords.withOrigin(rowType) : context.createTypeInformation(produced);
         TopicSource source = new TopicSource(scan(), settings);
         return new DataStreamScanProvider() {
             @Override
             public DataStream<RowData> produceDataStream(ProviderContext provider, StreamExecutionEnvironment environment) {
                 DataStreamSource<RowData> stream = environment.fromSource(source, WatermarkStrategy.noWatermarks(), asSummaryString(), type);
                 provider.generateUid("topic").ifPresent(stream::uid);
-                return stream;
+                return layout.upsert() ? NewestRecords.after(stream, rowType, layout) : stream;
             }
 
             @Override

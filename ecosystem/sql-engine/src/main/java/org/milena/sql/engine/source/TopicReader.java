@@ -16,7 +16,6 @@ import org.apache.flink.kafka.shaded.org.apache.kafka.clients.consumer.OffsetOut
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
-import org.apache.flink.types.RowKind;
 import org.apache.flink.util.ExceptionUtils;
 import org.apache.flink.util.IOUtils;
 import org.milena.sql.engine.drop.CurrentRecord;
@@ -127,24 +126,9 @@ final class TopicReader implements SourceReader<RowData, KafkaPartitionSplit> {
         if (row != null) {
             long stamp = progress.stamp(record.partition(), record.timestamp(), time);
             emitting.set(record);
-            if (row.getRowKind() == RowKind.DELETE && scan.layout().versioned()) {
-                output.collect(lastVersion(row), stamp);
-            }
-            output.collect(row, stamp);
+            output.collect(scan.layout().upsert() ? NewestRecords.withOrigin(row, record.partition(), record.timestamp()) : row, stamp);
             emitting.set(null);
         }
-    }
-
-    /**
-     * Flink replaces a deletion with the key's previous row, including that row's time, so a temporal join would date the deletion back. This
-     * empty version of the row precedes the deletion, and gives it the tombstone's time.
-     */
-    private static RowData lastVersion(GenericRowData deletion) {
-        GenericRowData version = new GenericRowData(RowKind.UPDATE_AFTER, deletion.getArity());
-        for (int i = 0; i < deletion.getArity(); i++) {
-            version.setField(i, deletion.getField(i));
-        }
-        return version;
     }
 
     @Override

@@ -82,7 +82,7 @@ final class TopicSource implements Source<RowData, KafkaPartitionSplit, KafkaSou
     public SourceReader<RowData, KafkaPartitionSplit> createReader(SourceReaderContext context) throws Exception {
         RecordRows rows = new RecordRows(scan);
         if (getBoundedness() != Boundedness.BOUNDED) {
-            rows.reportUnknownFields(context.metricGroup());
+            rows.reportWarnings(context.metricGroup());
         }
         return new TopicReader(kafka.createReader(context), scan, rows, DropCause.UNREADABLE.counter(context.metricGroup()),
                 new ReadProgress(feed, context, scan.connection(), scan.layout().topic()));

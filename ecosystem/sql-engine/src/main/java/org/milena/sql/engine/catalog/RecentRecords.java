@@ -13,12 +13,16 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.milena.schema.wire.RecordPart;
 import org.milena.sql.engine.format.Shape.Sample;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A sample of a topic's newest committed keys and values, oldest first and without nulls.
@@ -29,6 +33,7 @@ public record RecentRecords(List<Sample> keys, List<Integer> keyPartitions, List
 
     static final RecentRecords NONE = new RecentRecords(List.of(), List.of(), List.of());
 
+    private static final Logger LOG = LoggerFactory.getLogger(RecentRecords.class);
     private static final int MAX_RECORDS = 500;
     private static final int MAX_BYTES = 4 << 20;
     private static final int MAX_PARTITIONS = 20;
@@ -36,6 +41,7 @@ public record RecentRecords(List<Sample> keys, List<Integer> keyPartitions, List
     private static final int OLDEST_PER_PARTITION = MAX_RECORDS / MAX_PARTITIONS;
     private static final int OLDEST_BYTES_PER_PARTITION = 32 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration OLDEST_TIMEOUT = Duration.ofSeconds(15);
 
     /** Returns a consumer of committed records that belongs to no group and creates no topic. */
     public static Consumer<byte[], byte[]> consumer(Connection connection) {
@@ -71,9 +77,12 @@ public record RecentRecords(List<Sample> keys, List<Integer> keyPartitions, List
         }
     }
 
-    /** Returns a sample of the other end of the topic: the first records that each partition still has. */
+    /**
+     * Returns a sample of the other end of the topic: the first records that each partition still has. It leaves out those that cannot be read now,
+     * because they may be in a bucket that the statement does not need.
+     */
     static RecentRecords oldest(Connection connection, List<TopicPartition> all) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + OLDEST_TIMEOUT.toNanos();
         Properties properties = connection.properties();
         properties.put("max.partition.fetch.bytes", Integer.toString(OLDEST_BYTES_PER_PARTITION));
         List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
@@ -81,15 +90,16 @@ public record RecentRecords(List<Sample> keys, List<Integer> keyPartitions, List
             consumer.assign(all);
             Map<TopicPartition, Long> ends = consumer.endOffsets(all);
             Set<TopicPartition> unread = all.stream().filter(each -> ends.get(each) > 0).limit(MAX_PARTITIONS).collect(Collectors.toSet());
-            while (!unread.isEmpty()) {
-                if (System.nanoTime() - deadline > 0) {
-                    throw new TimeoutException("its oldest records were not read within " + TIMEOUT.toSeconds() + " seconds");
-                }
+            while (!unread.isEmpty() && System.nanoTime() - deadline < 0) {
                 consumer.assign(unread);
                 ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(50));
                 polled.partitions().forEach(partition -> polled.records(partition).stream().limit(OLDEST_PER_PARTITION).forEach(first::add));
                 unread.removeIf(partition -> polled.partitions().contains(partition) || consumer.position(partition) >= ends.get(partition));
             }
+        } catch (InterruptException e) {
+            throw e;
+        } catch (KafkaException e) {
+            LOG.debug("The oldest records of {} cannot be read, so a statement may lack its warnings about them", all, e);
         }
         return of(first);
     }

@@ -160,7 +160,7 @@ public final class ContentDecoder {
 
     private void report(Object value, FieldChanges current) {
         if (current != changes) {
-            current.renamedOrRemoved(reading.changeEvents()).forEach(name -> warnings.report(RecordWarnings.Kind.MISSING_FIELDS, name));
+            current.report(warnings, reading.changeEvents());
         }
         boolean sampled = part == RecordPart.VALUE && encoding.format() == Format.JSON && csv == null;
         if (sampled && unknownFields != null && !warnings.isFull(RecordWarnings.Kind.UNKNOWN_FIELDS)) {

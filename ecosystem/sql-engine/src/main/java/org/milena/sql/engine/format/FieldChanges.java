@@ -35,6 +35,7 @@ final class FieldChanges {
     /** The step of a path from an array or a map to its elements. */
     private static final String ELEMENTS = "*";
 
+    /** Whether the writer's schema was registered later. */
     private final boolean newer;
     /** The table's fields that the writer lacks. */
     private final List<List<String>> missing = new ArrayList<>();
@@ -202,9 +203,13 @@ final class FieldChanges {
         return names(ignored, changeEvents);
     }
 
-    /** Returns the {@link #missing} fields, unless the table's schema seems to have added them to the writer's. */
-    List<String> renamedOrRemoved(boolean changeEvents) {
-        return newer || !ignored(changeEvents).isEmpty() ? missing(changeEvents) : List.of();
+    /** Reports the {@link #missing} fields, unless the table's schema seems to have added them to the writer's. */
+    void report(RecordWarnings warnings, boolean changeEvents) {
+        boolean replaced = !ignored(changeEvents).isEmpty();
+        if (replaced || newer) {
+            RecordWarnings.Kind kind = replaced ? RecordWarnings.Kind.MISSING_FIELDS : RecordWarnings.Kind.REMOVED_FIELDS;
+            missing(changeEvents).forEach(name -> warnings.report(kind, name));
+        }
     }
 
     private static List<String> names(List<List<String>> paths, boolean changeEvents) {

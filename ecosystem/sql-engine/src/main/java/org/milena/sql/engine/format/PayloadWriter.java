@@ -1,6 +1,7 @@
 package org.milena.sql.engine.format;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.RowType;
 import org.milena.schema.InvalidPayloadException;
@@ -74,19 +75,17 @@ final class PayloadWriter {
 
     /** Writes as many nulls as the schema accepts. */
     private byte[] encodeJson(Object value) throws InvalidPayloadException, UnreadableException {
-        InvalidPayloadException first = null;
-        String refused = null;
-        for (JsonNulls.Kept kept : JsonNulls.Kept.values()) {
-            String text = Json.write(nulls.keep(kept, value));
-            try {
-                if (!text.equals(refused)) {
-                    return schema.parsed().encode(text, null);
+        try {
+            return schema.parsed().encode(Json.write(nulls.keep(JsonNulls.Kept.ACCEPTED, value)), null);
+        } catch (InvalidPayloadException refusal) {
+            for (JsonNulls.Kept fewer : List.of(JsonNulls.Kept.REQUIRED_OR_WITH_DEFAULT, JsonNulls.Kept.WITH_DEFAULT)) {
+                try {
+                    return schema.parsed().encode(Json.write(nulls.keep(fewer, value)), null);
+                } catch (InvalidPayloadException again) {
+                    refusal.addSuppressed(again);
                 }
-            } catch (InvalidPayloadException e) {
-                first = first == null ? e : first;
-                refused = text;
             }
+            throw refusal;
         }
-        throw first;
     }
 }

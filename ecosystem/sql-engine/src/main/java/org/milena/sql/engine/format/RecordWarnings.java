@@ -24,8 +24,9 @@ public final class RecordWarnings {
     public enum Kind {
         UNKNOWN_FIELDS("unknownField_",
                 "Records have fields for which the query has no columns: %s. If its result needs them, create the query again."),
-        MISSING_FIELDS("missingField_", "Records have a schema that lacks these columns, as after a field was renamed or removed: %s. "
+        MISSING_FIELDS("missingField_", "Records have a schema with other fields in place of these columns, as after a rename: %s. "
                 + "The query reads NULL or the default instead. If its result needs them, create the query again."),
+        REMOVED_FIELDS("removedField_", "Records have a schema without these columns: %s. The query reads NULL or the default instead."),
         KEY_BYTES_CHANGED("keyVersions_", "The schema of %s has several versions. Unchanged records are matched by the bytes of their keys, "
                 + "so the result can keep a row that was deleted or has stopped matching. Create the query without 'records' = 'unchanged'.");
 

@@ -194,7 +194,7 @@ public final class InteractiveQueries implements AutoCloseable {
             }
         }
 
-        /** A result has warnings only at its start, so a live query ends when it finds that a column is gone. */
+        /** A result has warnings only at its start, so a live query ends when it finds that a column was renamed. */
         private void requireColumns(List<Warning> found) {
             Predicate<Warning> missing = warning -> warning.code().equals(RecordWarnings.Kind.MISSING_FIELDS.name());
             if (warnings.stream().noneMatch(missing)) {

@@ -5,9 +5,13 @@ import static org.milena.sql.engine.catalog.SchemaTablesTest.record;
 import static org.milena.sql.engine.catalog.TestTopics.bytes;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.flink.metrics.Counter;
+import org.apache.flink.metrics.groups.UnregisteredMetricsGroup;
+import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.types.RowKind;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -23,6 +27,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.schema.SchemaType;
 import org.milena.schema.wire.RecordPart;
 import org.milena.sql.engine.format.ContentEncoder;
+import org.milena.sql.engine.format.RecordWarnings;
 import org.milena.sql.engine.format.UnreadableException;
 import org.milena.sql.engine.format.Values;
 import org.milena.sql.message.Correction;
@@ -148,6 +153,28 @@ class ChangedRecordsTest {
 
         kafka.register(topic + "-value", SchemaType.AVRO, record("R", "id 'int'", "amount 'int','aliases':['total']"));
         assertThat(warnings(Correction.NONE)).as("with the alias").isEmpty();
+    }
+
+    @Test
+    void aJobReportsARemovedColumnButNoAddedOne() throws UnreadableException {
+        kafka.create(topic, 1, false);
+        int older = kafka.register(topic + "-older", SchemaType.AVRO, record(topic, "a 'int'"));
+        kafka.register(topic + "-value", SchemaType.AVRO, record(topic, "a 'int'", "b 'int'"));
+        int newer = kafka.register(topic + "-newer", SchemaType.AVRO, record(topic, "b 'int'"));
+        TopicTable table = table(Correction.NONE);
+        List<String> metrics = new ArrayList<>();
+        RowDecoder decoder = new RowDecoder(table.layout(), TopicTable.rowType(table.storedColumns()), List.of(), kafka.connection());
+        decoder.reportWarnings(new UnregisteredMetricsGroup() {
+            @Override
+            public Counter counter(String name) {
+                metrics.add("Source." + name);
+                return super.counter(name);
+            }
+        });
+
+        decoder.decode(null, null, kafka.encode(older, "{'a':1}"), null, new GenericRowData(3));
+        decoder.decode(null, null, kafka.encode(newer, "{'b':1}"), null, new GenericRowData(3));
+        assertThat(RecordWarnings.of(metrics)).singleElement().asString().contains("REMOVED_FIELDS", "columns: a in " + topic + ".");
     }
 
     @Test

@@ -280,7 +280,7 @@ class CorrectedQueriesTest {
 
             engine.awaitStatus(copy, status -> status.path("warnings").findValuesAsText("code").contains("KEY_BYTES_CHANGED"));
             Wait.untilAsserted("the end of the live query", () -> assertThatThrownBy(() -> engine.call("fetch", Map.of("query", live)))
-                    .hasMessageContaining("renamed or removed: total in accounts"));
+                    .hasMessageContaining("after a rename: total in accounts"));
         } finally {
             engine.drop(copy);
         }

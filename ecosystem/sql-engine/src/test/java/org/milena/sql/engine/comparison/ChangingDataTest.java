@@ -81,10 +81,13 @@ class ChangingDataTest {
         IOUtils.closeAll(lookups, kafka, broker, postgreSql);
     }
 
-    /** The seeds have each format and each breaking change once. */
+    /** The seeds have each format and each breaking change once. The options make checkpoints cheap, which are most of the cost otherwise. */
     @Test
-    void fixedSeeds() throws Exception {
-        run(TestEngine.shared(), System.getProperty("seed") == null ? LongStream.of(0, 4, 8) : Seeds.many(1, 1));
+    void fixedSeeds(@TempDir Path dir) throws Exception {
+        try (TestEngine engine = TestEngine.start(dir, Map.of("flink", Map.of("state.backend.type", "hashmap", "pipeline.max-parallelism", "4",
+                "execution.checkpointing.min-pause", "400 ms", "metrics.fetcher.update-interval", "0 s"), "maxInteractive", 10))) {
+            run(engine, System.getProperty("seed") == null ? LongStream.of(0, 4, 8) : Seeds.many(1, 1));
+        }
     }
 
     @LongRun

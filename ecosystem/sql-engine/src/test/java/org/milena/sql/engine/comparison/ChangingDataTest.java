@@ -85,7 +85,7 @@ class ChangingDataTest {
     @Test
     void fixedSeeds(@TempDir Path dir) throws Exception {
         try (TestEngine engine = TestEngine.start(dir, Map.of("flink", Map.of("state.backend.type", "hashmap", "pipeline.max-parallelism", "4",
-                "execution.checkpointing.min-pause", "400 ms", "metrics.fetcher.update-interval", "0 s"), "maxInteractive", 10))) {
+                "execution.checkpointing.min-pause", "400 ms"), "maxInteractive", 10))) {
             run(engine, System.getProperty("seed") == null ? LongStream.of(0, 4, 8) : Seeds.many(1, 1));
         }
     }

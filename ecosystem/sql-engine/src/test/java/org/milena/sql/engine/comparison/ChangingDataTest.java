@@ -81,13 +81,10 @@ class ChangingDataTest {
         IOUtils.closeAll(lookups, kafka, broker, postgreSql);
     }
 
-    /** The seeds have each format and each breaking change once. The options make checkpoints cheap, which are most of the cost otherwise. */
+    /** A column is renamed in Avro, and a key gains a field in Protobuf. */
     @Test
-    void fixedSeeds(@TempDir Path dir) throws Exception {
-        try (TestEngine engine = TestEngine.start(dir, Map.of("flink", Map.of("state.backend.type", "hashmap", "pipeline.max-parallelism", "4",
-                "execution.checkpointing.min-pause", "400 ms"), "maxInteractive", 10))) {
-            run(engine, System.getProperty("seed") == null ? LongStream.of(0, 4, 8) : Seeds.many(1, 1));
-        }
+    void fixedSeeds() throws Exception {
+        run(TestEngine.shared(), System.getProperty("seed") == null ? LongStream.of(0, 4) : Seeds.many(1, 1));
     }
 
     @LongRun

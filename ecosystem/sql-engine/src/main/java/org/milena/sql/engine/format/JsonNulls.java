@@ -17,6 +17,8 @@ record JsonNulls(JsonPlace root, LogicalType type) {
     /** Which nulls are written, in the order to try. Keywords such as {@code oneOf} and {@code dependencies} can refuse a property's presence. */
     enum Kept {
         ACCEPTED,
+        /** For alternatives of which only some accept a null. */
+        ALL,
         REQUIRED_OR_WITH_DEFAULT,
         WITH_DEFAULT
     }
@@ -51,12 +53,12 @@ record JsonNulls(JsonPlace root, LogicalType type) {
 
     private static boolean isKept(Kept kept, JsonPlace object, String name) {
         JsonPlace property = object.member(name);
-        if (!property.acceptsNull()) {
+        if (kept != Kept.ALL && !property.acceptsNull()) {
             return false;
         }
         boolean hasDefault = !property.keyword("default").isMissingNode();
         return switch (kept) {
-            case ACCEPTED -> true;
+            case ACCEPTED, ALL -> true;
             case REQUIRED_OR_WITH_DEFAULT -> hasDefault || object.requires(name);
             case WITH_DEFAULT -> hasDefault;
         };

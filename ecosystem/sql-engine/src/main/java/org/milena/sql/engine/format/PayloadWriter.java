@@ -78,9 +78,9 @@ final class PayloadWriter {
         try {
             return schema.parsed().encode(Json.write(nulls.keep(JsonNulls.Kept.ACCEPTED, value)), null);
         } catch (InvalidPayloadException refusal) {
-            for (JsonNulls.Kept fewer : List.of(JsonNulls.Kept.REQUIRED_OR_WITH_DEFAULT, JsonNulls.Kept.WITH_DEFAULT)) {
+            for (JsonNulls.Kept other : List.of(JsonNulls.Kept.ALL, JsonNulls.Kept.REQUIRED_OR_WITH_DEFAULT, JsonNulls.Kept.WITH_DEFAULT)) {
                 try {
-                    return schema.parsed().encode(Json.write(nulls.keep(fewer, value)), null);
+                    return schema.parsed().encode(Json.write(nulls.keep(other, value)), null);
                 } catch (InvalidPayloadException again) {
                     refusal.addSuppressed(again);
                 }

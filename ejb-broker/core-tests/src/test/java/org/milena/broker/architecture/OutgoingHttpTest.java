@@ -22,7 +22,8 @@ class OutgoingHttpTest {
             "LocalRestClient.java", // sets up the client of Kafka's Connect runtime
             "ModuleConfigFiles.java", // opens the URL of a class loader's resource
             "RuntimeClassLoader.java", // serves the entries of its own jars as URLs
-            "ServerPhase.java"); // opens the URL of a local file
+            "ServerPhase.java", // opens the URL of a local file
+            "UrlParts.java"); // only parses URLs, with a handler that refuses to connect
 
     @Test
     void noOtherMainCodeOpensHttp() throws IOException {

@@ -17,6 +17,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.flink.table.planner.calcite.FlinkTypeFactory;
 import org.apache.flink.table.planner.functions.casting.CastRuleProvider;
@@ -26,24 +27,33 @@ import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.VarCharType;
 import org.milena.sql.engine.expression.function.CheckedCast;
 import org.milena.sql.engine.expression.function.Replacement;
+import org.milena.sql.engine.format.ColumnTypes;
 
 /** Replaces the scalar calls for which Flink can return a wrong value. Every expression keeps its type. */
 final class Calls extends RexShuttle {
 
     private static final Set<SqlKind> NEVER_FAILING = Set.of(SqlKind.AND, SqlKind.OR, SqlKind.NOT, SqlKind.IS_NULL, SqlKind.IS_NOT_NULL,
             SqlKind.SEARCH, SqlKind.CASE, SqlKind.LIKE);
-    private static final Set<String> IGNORING_INVALID_REGEX = Set.of("REGEXP", "REGEXP_EXTRACT", "REGEXP_REPLACE");
+    private static final Set<SqlKind> EQUALITIES = Set.of(SqlKind.EQUALS, SqlKind.NOT_EQUALS, SqlKind.IS_DISTINCT_FROM, SqlKind.IS_NOT_DISTINCT_FROM);
+    private static final Set<String> IGNORING_INVALID_REGEX = Set.of("REGEXP", "REGEXP_COUNT", "REGEXP_EXTRACT", "REGEXP_EXTRACT_ALL",
+            "REGEXP_REPLACE", "REGEXP_SUBSTR");
     private static final Set<Replacement> NULL_FOR_BAD_TEXT = EnumSet.of(Replacement.TO_TIMESTAMP, Replacement.TO_DATE, Replacement.UNIX_TIMESTAMP,
             Replacement.DATE_FORMAT, Replacement.CONVERT_TZ);
+
+    /** Flink cuts a BIGINT argument of these to an INT, or generates code that does not compile. */
+    private static final Set<String> COUNTING = Set.of("SUBSTRING", "SUBSTR", "LEFT", "RIGHT", "LOCATE", "INSTR", "SPLIT_INDEX", "REGEXP_EXTRACT",
+            "REGEXP_EXTRACT_ALL", "SHA2", "ELT");
 
     private final RelOptCluster cluster;
     private final RexBuilder builder;
     private final TimeCalls times;
+    private final FloatCalls floats;
     private final Set<Replacement> lenient = EnumSet.noneOf(Replacement.class);
 
     Calls(RelOptCluster cluster) {
         this.cluster = cluster;
         this.times = new TimeCalls(cluster);
+        this.floats = new FloatCalls(cluster);
         this.builder = cluster.getRexBuilder();
     }
 
@@ -69,6 +79,14 @@ final class Calls extends RexShuttle {
             return call;
         }
         String name = call.getOperator().getName().toUpperCase(Locale.ROOT);
+        if (call.isA(EQUALITIES) && areComposites(call.getOperands())) {
+            return compareComposites(call);
+        }
+        RexNode withTotalOrder = floats.correct(name, call);
+        if (withTotalOrder != null) {
+            return withTotalOrder;
+        }
+        call = withCheckedPositions(name, call);
         if (name.equals("COALESCE") || name.equals("IFNULL")) {
             return lazyCoalesce(call);
         } else if ((call.isA(SqlKind.SUM) || call.isA(SqlKind.SUM0)) && isInteger(call)) {
@@ -77,6 +95,14 @@ final class Calls extends RexShuttle {
             return builder.makeCall(call.getType(), Sums.operator(cluster, Sums.statistic(call.getOperator()), call.getType()), call.getOperands());
         } else if (IGNORING_INVALID_REGEX.contains(name)) {
             return ReplacementModule.onOperand(cluster, Replacement.REGEX, call, 1);
+        } else if (name.startsWith("IS JSON") || name.startsWith("IS NOT JSON") || name.endsWith("PARSE_JSON")) {
+            return ReplacementModule.onOperand(cluster, Replacement.WHOLE_JSON, call, 0);
+        } else if (name.equals("JSON_EXISTS") && isPathWithoutFilter(call.getOperands().get(1))) {
+            return ReplacementModule.onOperand(cluster, Replacement.WITHOUT_NULLS, call, 0);
+        } else if (name.equals("SPLIT")) {
+            return ReplacementModule.call(cluster, Replacement.SPLIT, call.getType(), call.getOperands());
+        } else if (name.equals("MAP_FROM_ARRAYS") || name.equals("MAP_UNION")) {
+            return ReplacementModule.call(cluster, Replacement.PLAIN_MAP, call.getType(), List.of(call));
         } else if (name.equals("JSON_VALUE") && SqlTypeUtil.isApproximateNumeric(call.getType())) {
             // Flink fails for a number without a fraction.
             RelDataType text = ShortcutUtils.unwrapTypeFactory(cluster).createFieldTypeFromLogicalType(VarCharType.STRING_TYPE);
@@ -113,6 +139,48 @@ final class Calls extends RexShuttle {
         return ReplacementModule.call(cluster, Replacement.CAST, literal.getType(), List.of(source));
     }
 
+    private static boolean isPathWithoutFilter(RexNode path) {
+        return path instanceof RexLiteral literal && !literal.isNull() && !literal.getValueAs(String.class).contains("?(");
+    }
+
+    private static boolean areComposites(List<RexNode> operands) {
+        return !type(operands.get(0)).getChildren().isEmpty()
+                && ColumnTypes.name(type(operands.get(0))).equals(ColumnTypes.name(type(operands.get(1))));
+    }
+
+    private RexNode compareComposites(RexCall comparison) {
+        List<RexNode> operands = comparison.getOperands().stream()
+                .map(operand -> FloatCalls.hasFloatingPoint(operand.getType()) ? floats.normalized(operand) : operand).toList();
+        RelDataType truth = cluster.getTypeFactory().createTypeWithNullability(comparison.getType(), true);
+        RexNode equal = ReplacementModule.call(cluster, Replacement.EQUAL, truth, operands);
+        if (comparison.isA(SqlKind.IS_DISTINCT_FROM) || comparison.isA(SqlKind.IS_NOT_DISTINCT_FROM)) {
+            List<RexNode> absent = operands.stream().map(operand -> builder.makeCall(SqlStdOperatorTable.IS_NULL, operand)).toList();
+            equal = builder.makeCall(SqlStdOperatorTable.OR, builder.makeCall(SqlStdOperatorTable.AND, absent),
+                    builder.makeCall(SqlStdOperatorTable.IS_TRUE, equal));
+        } else {
+            equal = ((RexCall) equal).clone(comparison.getType(), operands);
+        }
+        boolean isNegated = comparison.isA(SqlKind.NOT_EQUALS) || comparison.isA(SqlKind.IS_DISTINCT_FROM);
+        return isNegated ? builder.makeCall(SqlStdOperatorTable.NOT, equal) : equal;
+    }
+
+    private RexCall withCheckedPositions(String name, RexCall call) {
+        boolean isIndex = call.isA(SqlKind.ITEM) && SqlTypeUtil.isArray(call.getOperands().get(0).getType());
+        if (!COUNTING.contains(name) && !isIndex) {
+            return call;
+        }
+        List<RexNode> operands = new ArrayList<>(call.getOperands());
+        for (int i = 0; i < (name.equals("ELT") ? 1 : operands.size()); i++) {
+            RelDataType type = operands.get(i).getType();
+            if (type.getSqlTypeName() == SqlTypeName.BIGINT) {
+                RelDataType narrow = cluster.getTypeFactory().createTypeWithNullability(cluster.getTypeFactory().createSqlType(SqlTypeName.INTEGER),
+                        type.isNullable());
+                operands.set(i, ReplacementModule.call(cluster, Replacement.CAST, narrow, List.of(operands.get(i))));
+            }
+        }
+        return call.clone(call.getType(), operands);
+    }
+
     private static Replacement replacement(String name, RexCall call) {
         List<RexNode> operands = call.getOperands();
         boolean text = operands.stream().allMatch(operand -> SqlTypeUtil.isCharacter(operand.getType()));
@@ -123,7 +191,12 @@ final class Calls extends RexShuttle {
             case "*" -> when(canOverflow(call), Replacement.MULTIPLY);
             case "/" -> when(canOverflow(call), Replacement.DIVIDE);
             case "ABS" -> when(isInteger(call), Replacement.ABS);
-            case "ROUND" -> when(binary && isInteger(call) && isInteger(operands.get(1)), Replacement.ROUND);
+            case "ROUND", "TRUNCATE" -> when(SqlTypeUtil.isNumeric(call.getType()), Replacement.valueOf(name));
+            case "MOD", "%" -> when(SqlTypeUtil.isExactNumeric(call.getType()) && !operands.stream().allMatch(operand ->
+                    isInteger(operand) && operand.getType().getPrecision() <= call.getType().getPrecision()), Replacement.MOD);
+            case "CHR" -> Replacement.CHR;
+            case "REPLACE", "ENCODE", "IS_DECIMAL", "PARSE_URL", "JSON_QUOTE", "JSON_UNQUOTE", "REGEXP_INSTR" ->
+                    when(text, Replacement.valueOf(name));
             case "CAST" -> when(CheckedCast.replaces(type(operands.get(0)), type(call)), Replacement.CAST);
             case "TRY_CAST" -> when(CheckedCast.replaces(type(operands.get(0)), type(call)), Replacement.TRY_CAST);
             case "LIKE" -> when(text && mayContainUnderscore(operands.get(1)), Replacement.LIKE);

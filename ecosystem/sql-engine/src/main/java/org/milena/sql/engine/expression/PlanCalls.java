@@ -32,6 +32,7 @@ import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalL
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalMatch;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalValues;
 import org.apache.flink.table.planner.plan.utils.ChangelogPlanUtils;
+import org.apache.flink.table.planner.plan.utils.JoinUtil;
 import org.milena.sql.engine.operator.Fields;
 import org.milena.sql.engine.plan.Plans;
 import org.milena.sql.protocol.EngineException;
@@ -68,7 +69,17 @@ final class PlanCalls {
         } else if (node instanceof StreamPhysicalValues values) {
             values.getTuples().forEach(row -> row.forEach(this::checkRange));
         }
-        return node instanceof Join ? node.accept(calls) : node;
+        return node instanceof Join join ? correctJoin(join) : node;
+    }
+
+    /** The comparisons that are the join's key must keep their form. {@link FloatKeys} has corrected their columns. */
+    private RelNode correctJoin(Join join) {
+        List<RexNode> parts = RelOptUtil.conjunctions(join.getCondition());
+        List<RexNode> corrected = parts.stream().map(part ->
+                JoinUtil.createJoinInfo(join.getLeft(), join.getRight(), part, new ArrayList<>()).leftKeys.isEmpty() ? calls.apply(part) : part)
+                .toList();
+        return corrected.equals(parts) ? join : join.copy(join.getTraitSet(), RexUtil.composeConjunction(builder, corrected), join.getLeft(),
+                join.getRight(), join.getJoinType(), join.isSemiJoinDone());
     }
 
     private void checkRange(RexLiteral value) {

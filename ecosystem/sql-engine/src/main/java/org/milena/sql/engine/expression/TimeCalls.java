@@ -2,8 +2,7 @@ package org.milena.sql.engine.expression;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Set;
-import org.apache.calcite.avatica.util.TimeUnitRange;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -17,15 +16,8 @@ import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.flink.table.planner.functions.sql.FlinkSqlOperatorTable;
 import org.milena.sql.engine.expression.function.Replacement;
 
-/**
- * Corrects the calls that split a timestamp into a day and a time of day. Flink divides towards zero, which is a day off for times before 1970, and
- * for CEIL on the first day of a period. So these calls get an operand that is split already. It also corrects the casts that would
- * drop the fraction of a TIME.
- */
+/** Replaces the calls that take a time apart, and the casts that would drop the fraction of a TIME or be a day off before 1970. */
 final class TimeCalls {
-
-    private static final Set<TimeUnitRange> WITHIN_DAY = Set.of(TimeUnitRange.HOUR, TimeUnitRange.MINUTE, TimeUnitRange.SECOND,
-            TimeUnitRange.MILLISECOND, TimeUnitRange.MICROSECOND, TimeUnitRange.NANOSECOND);
 
     private static final int MILLIS = 3;
 
@@ -79,29 +71,33 @@ final class TimeCalls {
         return SqlTypeUtil.isCharacter(value.getType());
     }
 
-    RexCall correct(RexCall call) {
-        int position = call.isA(SqlKind.EXTRACT) ? 1 : 0;
-        RexNode time = call.getOperands().get(position);
-        Replacement part = isTimestamp(time) ? part(call) : null;
-        return part == null ? call : ReplacementModule.onOperand(cluster, part, call, position);
+    private static boolean isDateOrTime(RexNode value) {
+        return SqlTypeUtil.isDatetime(value.getType());
     }
 
-    private static Replacement part(RexCall call) {
-        if (call.isA(SqlKind.EXTRACT)) {
-            TimeUnitRange unit = unit(call, 0);
-            return unit == TimeUnitRange.EPOCH ? null : WITHIN_DAY.contains(unit) ? Replacement.TIME_OF_DAY : Replacement.FLOOR_DAY;
-        } else if (call.isA(SqlKind.FLOOR) || call.isA(SqlKind.CEIL)) {
-            TimeUnitRange unit = unit(call, 1);
-            return unit == TimeUnitRange.DAY || WITHIN_DAY.contains(unit) ? null
-                    : call.isA(SqlKind.FLOOR) ? Replacement.FLOOR_DAY : Replacement.CEIL_DAY;
-        } else if (isCast(call)) {
-            SqlTypeName target = call.getType().getSqlTypeName();
-            return target == SqlTypeName.DATE ? Replacement.FLOOR_DAY : target == SqlTypeName.TIME ? Replacement.TIME_OF_DAY : null;
+    RexNode correct(RexCall call) {
+        List<RexNode> operands = call.getOperands();
+        RexNode first = operands.get(0);
+        if (call.isA(SqlKind.EXTRACT) && isDateOrTime(operands.get(1))) {
+            return ofUnit(Replacement.EXTRACT, call, List.of(operands.get(1)), unit(first));
+        } else if ((call.isA(SqlKind.FLOOR) || call.isA(SqlKind.CEIL)) && isDateOrTime(first)) {
+            return ofUnit(call.isA(SqlKind.FLOOR) ? Replacement.FLOOR : Replacement.CEIL, call, List.of(first), unit(operands.get(1)));
+        } else if (call.isA(SqlKind.REINTERPRET) && first.isA(SqlKind.MINUS) && isDateOrTime(((RexCall) first).getOperands().get(1))) {
+            // This is how the planner writes TIMESTAMPDIFF.
+            return ofUnit(Replacement.ELAPSED, call, ((RexCall) first).getOperands(),
+                    first.getType().getSqlTypeName().isYearMonth() ? "MONTH" : "MILLISECOND");
+        } else if (isCast(call) && isTimestamp(first) && (isTime(call) || SqlTypeUtil.isDate(call.getType()))) {
+            return ReplacementModule.onOperand(cluster, isTime(call) ? Replacement.TIME_OF_DAY : Replacement.FLOOR_DAY, call, 0);
         }
-        return null;
+        return call;
     }
 
-    private static TimeUnitRange unit(RexCall call, int operand) {
-        return TimeUnitRange.valueOf(((RexLiteral) call.getOperands().get(operand)).getValueAs(Enum.class).name());
+    private RexNode ofUnit(Replacement function, RexCall call, List<RexNode> times, String unit) {
+        return ReplacementModule.call(cluster, function, call.getType(),
+                Stream.concat(times.stream(), Stream.of(cluster.getRexBuilder().makeLiteral(unit))).toList());
+    }
+
+    private static String unit(RexNode flag) {
+        return ((RexLiteral) flag).getValueAs(Enum.class).name();
     }
 }

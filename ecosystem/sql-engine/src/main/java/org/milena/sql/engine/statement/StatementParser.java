@@ -46,8 +46,8 @@ import org.milena.sql.protocol.EngineException;
 import org.milena.sql.protocol.ErrorCode;
 
 /**
- * Parses and validates a statement, and validates its query only once. Flink does so repeatedly for CREATE TABLE AS and for INSERT with a list of
- * columns. Validation rewrites the query, so the next round refuses some valid ones, such as a LATERAL subquery without an alias.
+ * Parses and validates a statement, and validates each copy of its query only once. Flink does so repeatedly for CREATE TABLE AS and for INSERT with
+ * a list of columns. Validation rewrites the query, so the next round refuses some valid ones, such as a LATERAL subquery without an alias.
  */
 final class StatementParser {
     /** The upper-case names of all functions that the planner can resolve. */
@@ -60,22 +60,36 @@ final class StatementParser {
 
     static Operation parse(StreamTableEnvironmentImpl environment, String statement, List<PlanStep> steps) {
         FlinkPlannerImpl planner = ((PlannerBase) environment.getPlanner()).createFlinkPlanner();
-        ConvertContext context = new SqlNodeConvertContext(planner, environment.getCatalogManager());
         SqlNode node = planner.parser().parseSqlList(statement).get(0);
         steps.forEach(step -> step.checkParsed(node));
+        SqlNode query = queryOf(node);
         Operation operation;
         try {
-            operation = toOperation(node, context);
+            operation = toOperation(environment, planner, node);
         } catch (AssertionError | ClassCastException | IndexOutOfBoundsException e) {
             // Flink validates and converts in one call. These come from the conversion, and a step may know the cause.
             steps.forEach(step -> step.checkValidated(planner.getOrCreateSqlValidator()));
             throw e;
         }
         steps.forEach(step -> step.checkValidated(planner.getOrCreateSqlValidator()));
-        return operation;
+        ImplicitConversions conversions = new ImplicitConversions(planner.getOrCreateSqlValidator(), query);
+        if (conversions.isEmpty()) {
+            return operation;
+        }
+        SqlNode fresh = planner.parser().parseSqlList(statement).get(0);
+        conversions.applyTo(queryOf(fresh));
+        return toOperation(environment, ((PlannerBase) environment.getPlanner()).createFlinkPlanner(), fresh);
     }
 
-    private static Operation toOperation(SqlNode node, ConvertContext context) {
+    private static SqlNode queryOf(SqlNode statement) {
+        if (statement instanceof SqlCreateTableAs create) {
+            return create.getAsQuery();
+        }
+        return statement instanceof RichSqlInsert insert ? insert.getSource() : statement;
+    }
+
+    private static Operation toOperation(StreamTableEnvironmentImpl environment, FlinkPlannerImpl planner, SqlNode node) {
+        ConvertContext context = new SqlNodeConvertContext(planner, environment.getCatalogManager());
         if (node instanceof SqlCreateTableAs create) {
             context.getFlinkPlanner().validate(create);
             return new CreateTableAs().convertSqlNode(create, context);

@@ -19,12 +19,13 @@ import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 import org.apache.flink.table.utils.DateTimeUtils;
 
-/** CAST and TRY_CAST to a narrower number, where Flink wraps around or returns NULL, and from text to an exact number or a time. */
+/** CAST and TRY_CAST to a narrower number, where Flink wraps around or returns NULL, and from text to a number or a time. */
 public final class CheckedCast extends ScalarReplacement {
     private static final long serialVersionUID = 1;
     private static final Pattern PLAIN = Pattern.compile("[+-]?(?:\\d++\\.?\\d*+|\\.\\d++)");
     /** The exponent and the length are limited, because rounding a huge number takes long. */
     private static final Pattern WITH_EXPONENT = Pattern.compile(PLAIN + "(?:[eE][+-]?\\d{1,3})?");
+    private static final Pattern FLOATING_POINT = Pattern.compile(PLAIN + "(?:[eE][+-]?\\d++)?|[+-]?(?:NaN|Infinity)");
     private static final int MAX_NUMBER_CHARS = 2000;
 
     private final LogicalType target;
@@ -42,7 +43,7 @@ public final class CheckedCast extends ScalarReplacement {
             return from.is(to.getTypeRoot()) && parts.size() == to.getChildren().size()
                     && IntStream.range(0, parts.size()).anyMatch(i -> replaces(parts.get(i), to.getChildren().get(i)));
         } else if (from.is(LogicalTypeFamily.CHARACTER_STRING)) {
-            return to.isAnyOf(LogicalTypeFamily.DATETIME, LogicalTypeFamily.EXACT_NUMERIC);
+            return to.isAnyOf(LogicalTypeFamily.DATETIME, LogicalTypeFamily.NUMERIC);
         } else if (!from.is(LogicalTypeFamily.NUMERIC) || !to.is(LogicalTypeFamily.EXACT_NUMERIC)) {
             return from.is(LogicalTypeRoot.DOUBLE) && to.is(LogicalTypeRoot.FLOAT);
         } else if (from.is(LogicalTypeFamily.APPROXIMATE_NUMERIC)) {
@@ -123,14 +124,18 @@ public final class CheckedCast extends ScalarReplacement {
                     DateTimeUtils.applyTimePrecisionTruncation(IsoTimes.millisOfDay(value.toString()), LogicalTypeChecks.getPrecision(to));
             case TIMESTAMP_WITHOUT_TIME_ZONE, TIMESTAMP_WITH_LOCAL_TIME_ZONE ->
                     IsoTimes.timestamp(IsoTimes.parse(value.toString(), ZoneOffset.UTC), to);
-            case FLOAT -> toFloat((Double) value, to);
+            case FLOAT, DOUBLE -> value instanceof Double number ? (Object) toFloat(number, to) : floatingPoint(value.toString().strip(), to);
             case DECIMAL -> Numbers.fit(decimal(value, to), to);
             default -> value instanceof Number number ? integer(number, to) : Numbers.fit(decimal(value, to), to);
         };
     }
 
+    static boolean isNumber(String text) {
+        return text.length() <= MAX_NUMBER_CHARS && WITH_EXPONENT.matcher(text.strip()).matches();
+    }
+
     /** Flink reads '5k' as the DECIMAL 5, and '.' as 0. */
-    private static BigDecimal decimal(Object value, LogicalType to) {
+    static BigDecimal decimal(Object value, LogicalType to) {
         if (!(value instanceof StringData)) {
             return Numbers.decimal(value);
         }
@@ -139,6 +144,18 @@ public final class CheckedCast extends ScalarReplacement {
             throw new NumberFormatException("'" + text + "' is not a valid " + to.copy(true).asSummaryString());
         }
         return new BigDecimal(text);
+    }
+
+    /** Java also reads '1d' and '0x1p4', and gives a number that is too large an infinity. */
+    private static Object floatingPoint(String text, LogicalType to) {
+        if (!FLOATING_POINT.matcher(text).matches()) {
+            throw new NumberFormatException("'" + text + "' is not a valid " + to.copy(true).asSummaryString());
+        }
+        double number = to.is(LogicalTypeRoot.FLOAT) ? Float.parseFloat(text) : Double.parseDouble(text);
+        if (Double.isInfinite(number) && !text.endsWith("Infinity")) {
+            throw Numbers.outOfRange(text, to);
+        }
+        return Numbers.floatingPoint(number, to);
     }
 
     private static Object integer(Number value, LogicalType to) {

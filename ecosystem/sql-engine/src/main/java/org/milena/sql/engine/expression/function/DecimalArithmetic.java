@@ -27,6 +27,7 @@ public final class DecimalArithmetic extends ScalarReplacement {
             case SUBTRACT -> a.subtract(b);
             case MULTIPLY -> a.multiply(b);
             case DIVIDE -> a.divide(b, DIVISION);
+            case MOD -> a.remainder(b);
             default -> throw new IllegalStateException(function.name());
         }, type);
     }

@@ -7,7 +7,6 @@ import org.apache.flink.table.api.DataTypes;
 import org.apache.flink.table.types.DataType;
 import org.apache.flink.table.types.inference.CallContext;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
-import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.types.Row;
 
 /**
@@ -123,9 +122,6 @@ public final class ExactMoments extends CheckedSum<Row> {
     }
 
     private Object floatingPoint(double value) {
-        if (type.is(LogicalTypeRoot.FLOAT)) {
-            return (float) value;
-        }
-        return value;
+        return Numbers.floatingPoint(value, type);
     }
 }

@@ -1,14 +1,10 @@
 package org.milena.sql.engine.expression.function;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import org.apache.flink.table.functions.SpecializedFunction.SpecializedContext;
 
 /** Integer arithmetic that fails where Flink's wraps around. */
 public final class IntegerArithmetic extends ScalarReplacement {
     private static final long serialVersionUID = 1;
-    /** Rounding to this many places before the point makes every BIGINT 0. */
-    private static final int MAX_PLACES = 20;
 
     IntegerArithmetic(Replacement function, SpecializedContext context) {
         super(function, context);
@@ -35,7 +31,6 @@ public final class IntegerArithmetic extends ScalarReplacement {
                 case MULTIPLY -> Math.multiplyExact(a, b);
                 case NEGATE, DIVIDE -> Math.negateExact(a);
                 case ABS -> Math.absExact(a);
-                case ROUND -> b >= 0 ? a : BigDecimal.valueOf(a).setScale((int) Math.max(b, -MAX_PLACES), RoundingMode.HALF_UP).longValueExact();
                 default -> throw new IllegalStateException(function.name());
             };
         } catch (ArithmeticException e) {

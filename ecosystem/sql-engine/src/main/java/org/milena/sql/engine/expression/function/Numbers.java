@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import org.apache.flink.table.data.DecimalData;
 import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.LogicalTypeRoot;
 
 /** Converts numbers to the internal form of a SQL type, and throws {@link ArithmeticException} if they do not fit. */
 final class Numbers {
@@ -50,6 +51,13 @@ final class Numbers {
             throw new ArithmeticException(number + " is not a finite number");
         }
         return BigDecimal.valueOf(((Number) number).doubleValue());
+    }
+
+    static Object floatingPoint(double value, LogicalType type) {
+        if (type.is(LogicalTypeRoot.FLOAT)) {
+            return (float) value;
+        }
+        return value;
     }
 
     static boolean isFloatingPoint(Object number) {

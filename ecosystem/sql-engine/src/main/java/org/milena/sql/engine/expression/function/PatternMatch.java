@@ -2,6 +2,7 @@ package org.milena.sql.engine.expression.function;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.data.binary.BinaryStringData;
@@ -12,6 +13,8 @@ import org.apache.flink.table.functions.SqlLikeUtils;
 public final class PatternMatch extends ScalarReplacement {
     private static final long serialVersionUID = 1;
     private static final int CACHED_PATTERNS = 64;
+    /** Flink's REGEXP finds the empty expression nowhere, and Java also inside an emoji. */
+    private static final StringData EMPTY_GROUP = StringData.fromString("(?![\\x{DC00}-\\x{DFFF}])");
 
     private record Source(String pattern, String escape) {
     }
@@ -30,7 +33,12 @@ public final class PatternMatch extends ScalarReplacement {
         if (text == null || pattern == null || escape == null) {
             return null;
         }
-        return cached(new Source(pattern.toString(), escape.toString())).matcher(text.toString()).matches();
+        String input = text.toString();
+        Matcher matcher = cached(new Source(pattern.toString(), escape.toString())).matcher(input);
+        if (function == Replacement.REGEXP_INSTR) { // Flink counts an emoji twice.
+            return matcher.find() ? input.codePointCount(0, matcher.start()) + 1 : 0;
+        }
+        return matcher.matches();
     }
 
     /** Returns a regular expression, or fails if it is invalid. */
@@ -38,7 +46,7 @@ public final class PatternMatch extends ScalarReplacement {
         if (regex != null) {
             cached(new Source(regex.toString(), ""));
         }
-        return regex;
+        return regex != null && regex.toString().isEmpty() ? EMPTY_GROUP : regex;
     }
 
     private Pattern cached(Source source) {
@@ -50,7 +58,7 @@ public final class PatternMatch extends ScalarReplacement {
 
     private Pattern compile(Source source) {
         String escape = source.escape().isEmpty() ? null : source.escape();
-        if (function == Replacement.REGEX) {
+        if (function == Replacement.REGEX || function == Replacement.REGEXP_INSTR) {
             return Pattern.compile(source.pattern());
         } else if (function == Replacement.LIKE) {
             return Pattern.compile(SqlLikeUtils.sqlToRegexLike(source.pattern(), escape), Pattern.DOTALL);

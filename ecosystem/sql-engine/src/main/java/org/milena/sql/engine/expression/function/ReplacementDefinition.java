@@ -11,10 +11,12 @@ import org.apache.flink.table.functions.SpecializedFunction;
 import org.apache.flink.table.functions.UserDefinedFunction;
 import org.apache.flink.table.types.DataType;
 import org.apache.flink.table.types.inference.ArgumentTypeStrategy;
+import org.apache.flink.table.types.inference.ConstantArgumentCount;
 import org.apache.flink.table.types.inference.InputTypeStrategies;
 import org.apache.flink.table.types.inference.InputTypeStrategy;
 import org.apache.flink.table.types.inference.TypeInference;
 import org.apache.flink.table.types.inference.TypeStrategies;
+import org.apache.flink.table.types.inference.TypeStrategy;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.utils.LogicalTypeMerging;
 
@@ -48,10 +50,20 @@ public final class ReplacementDefinition extends UserDefinedFunction implements 
             return parser(3, DataTypes.TIMESTAMP_LTZ(3));
         } else if (function == Replacement.PARSE_DATE) {
             return parser(2, DataTypes.DATE());
+        } else if (function == Replacement.NUMBER || function == Replacement.DIGITS) {
+            return conversion(1, TypeStrategies.explicit(function == Replacement.NUMBER ? DataTypes.of(ExactValues.NUMBER) : DataTypes.STRING()));
+        } else if (function == Replacement.EXACT) {
+            return conversion(2, TypeStrategies.argument(0));
         }
         return TypeInference.newBuilder().outputTypeStrategy(call -> {
             throw new ValidationException("The function " + function.storedName() + " is internal.");
         }).build();
+    }
+
+    /** The engine adds these to a statement before it is validated. */
+    private static TypeInference conversion(int arguments, TypeStrategy result) {
+        return TypeInference.newBuilder().inputTypeStrategy(InputTypeStrategies.wildcardWithCount(ConstantArgumentCount.of(arguments)))
+                .outputTypeStrategy(result).build();
     }
 
     private static TypeInference parser(int maxArguments, DataType result) {

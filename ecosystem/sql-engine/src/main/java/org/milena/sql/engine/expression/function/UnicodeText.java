@@ -1,10 +1,14 @@
 package org.milena.sql.engine.expression.function;
 
+import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.flink.table.data.GenericArrayData;
 import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.functions.SpecializedFunction.SpecializedContext;
 
-/** ASCII, INITCAP, LPAD, RPAD and OVERLAY on whole characters. Flink's split emoji, and take every letter outside ASCII for the end of a word. */
+/** Functions on whole characters. Flink's split emoji, cut a character to one byte, or take every letter outside ASCII for the end of a word. */
 public final class UnicodeText extends ScalarReplacement {
     private static final long serialVersionUID = 1;
 
@@ -13,19 +17,46 @@ public final class UnicodeText extends ScalarReplacement {
     }
 
     public Object eval(Object... arguments) {
-        if (Arrays.asList(arguments).contains(null)) {
+        if (function == Replacement.IS_DECIMAL) {
+            return arguments[0] != null && CheckedCast.isNumber(arguments[0].toString());
+        } else if (Arrays.asList(arguments).contains(null)) {
             return null;
         }
         String text = arguments[0].toString();
         if (function == Replacement.ASCII) {
             return text.isEmpty() ? 0 : text.codePointAt(0);
+        } else if (function == Replacement.ENCODE) {
+            return encode(text, Charset.forName(arguments[1].toString()));
+        } else if (function == Replacement.SPLIT) {
+            return new GenericArrayData(split(text, arguments[1].toString()).map(StringData::fromString).toArray());
         }
         return StringData.fromString(switch (function) {
             case INITCAP -> capitalize(text);
+            case CHR -> character(((Number) arguments[0]).longValue());
+            case REPLACE -> arguments[1].toString().isEmpty() ? text : text.replace(arguments[1].toString(), arguments[2].toString());
             case OVERLAY -> overlay(text, arguments[1].toString(), integer(arguments[2]),
                     arguments.length > 3 ? integer(arguments[3]) : length(arguments[1].toString()));
             default -> pad(text, integer(arguments[1]), arguments[2].toString());
         });
+    }
+
+    private static Stream<String> split(String text, String separator) {
+        return text.isEmpty() || separator.isEmpty() ? text.codePoints().mapToObj(Character::toString)
+                : Arrays.stream(text.split(Pattern.quote(separator), -1));
+    }
+
+    private static byte[] encode(String text, Charset charset) {
+        if (!charset.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException("the text has a character that " + charset + " lacks");
+        }
+        return text.getBytes(charset);
+    }
+
+    private static String character(long code) {
+        if (code > Character.MAX_CODE_POINT || Character.getType((int) Math.max(0, code)) == Character.SURROGATE) {
+            throw new IllegalArgumentException(code + " is no character");
+        }
+        return code < 0 ? "" : Character.toString((int) code);
     }
 
     private static String capitalize(String text) {

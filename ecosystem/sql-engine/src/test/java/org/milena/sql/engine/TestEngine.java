@@ -118,7 +118,12 @@ public final class TestEngine implements AutoCloseable {
     }
 
     public List<List<JsonNode>> select(Session session, String statement, Map<String, ?> options) {
-        String query = call("query", Map.of("session", session, "statement", statement, "options", options)).get("query").asText();
+        return rows(call("query", Map.of("session", session, "statement", statement, "options", options)));
+    }
+
+    /** Returns the final rows of a SELECT that has been started. */
+    public List<List<JsonNode>> rows(JsonNode started) {
+        String query = started.get("query").asText();
         List<List<JsonNode>> rows = new ArrayList<>();
         JsonNode page;
         do {

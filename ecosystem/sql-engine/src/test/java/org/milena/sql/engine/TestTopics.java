@@ -50,6 +50,11 @@ public final class TestTopics implements AutoCloseable {
         producer.send(new ProducerRecord<>(topic, null, timestamp, null, value)).get();
     }
 
+    public void send(String topic, List<String> values) {
+        values.forEach(value -> producer.send(new ProducerRecord<>(topic, value)));
+        producer.flush();
+    }
+
     /** Writes the orders from {@code from} to {@code to}, exclusive. Order n has the id n, the amount n % 7 and the customer "c" + n % 3. */
     public void sendOrders(String topic, int from, int to) {
         for (int id = from; id < to; id++) {

@@ -177,6 +177,7 @@ class TopicHandlersTest {
             assertThat(results.get(1).partitionResult().get(0).errorMessage()).isEqualTo("No such topic as no");
         }
         assertThat(elect(2, (byte) 0).replicaElectionResults()).as("only those that needed one").isEmpty();
+        api.broker.logs.logs.get(new TopicPartition("t", 1)).end = 1; // An empty log would begin anew.
         api.broker.admin.offline(List.of(new TopicPartition("t", 1))).join();
         assertThat(elect(2, (byte) 0).replicaElectionResults().get(0).partitionResult().get(0).errorCode())
                 .isEqualTo(Errors.PREFERRED_LEADER_NOT_AVAILABLE.code());

@@ -65,6 +65,7 @@ final class TieredStoragePages {
         page.navigate(console.url() + "/topic-settings?name=" + topic + "&setting=" + config);
         page.fill("[id='change:value']", value);
         page.click("[id='change:preview']");
+        page.waitForSelector("[id='change:save']"); // It follows the preview, which may arrive in parts.
         String preview = page.textContent("#effect");
         page.click("[id='change:save']");
         page.waitForSelector(".notice");

@@ -10,6 +10,8 @@ import java.util.Random;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
 import org.milena.broker.config.RemoteStorageKeys;
@@ -119,10 +121,45 @@ class LostObjectsTest {
         SimTieredTopic topic = original.restoredIn(backup);
         topic.awaitServing();
         assertThat(topic.log().localStartOffset()).isEqualTo(3);
-        topic.cluster().node(1).powerCut(new Random(1));
-        topic.cluster().node(1).start();
-        byte[] saved = topic.cluster().node(1).disk().readAll(topic.strayCopies(1).get(0).resolve("00000000000000000001.log"));
-        assertThat(LogEntry.of(MemoryRecords.readableRecords(ByteBuffer.wrap(saved)))).extracting(LogEntry::value).containsExactly("b");
+        assertThat(savedSecondSegment(topic, 1)).extracting(LogEntry::value).containsExactly("b");
+    }
+
+    /** After a power cut. */
+    private static List<LogEntry> savedSecondSegment(SimTieredTopic topic, int broker) throws IOException {
+        SimNode node = topic.cluster().node(broker);
+        node.powerCut(new Random(1));
+        node.start();
+        byte[] saved = node.disk().readAll(topic.strayCopies(broker).get(0).resolve("00000000000000000001.log"));
+        return LogEntry.of(MemoryRecords.readableRecords(ByteBuffer.wrap(saved)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFollowerSkipsOnlyWhenItHasFoundItsRecordsInTheBucketOrSavedThem(boolean isLost) throws IOException {
+        SimTieredTopic topic = new SimTieredTopic(SimTieredTopic.start(3, Map.of()), "t").create(SimTieredTopic.KEEP_LOCAL, List.of(1, 2));
+        for (String value : List.of("a", "b")) {
+            topic.write(value);
+            List.of(1, 2).forEach(topic::roll);
+            topic.await("the upload", () -> topic.manifest().endOffset() == topic.log().logEndOffset());
+        }
+        topic.cluster().node(2).kill();
+        topic.set("local.retention.ms", "1");
+        topic.archive("c");
+        if (isLost) {
+            topic.bucket().objects.remove(topic.manifest().segments().get(1).key());
+        }
+        topic.bucket().when(call -> call.caller().id == 2, Outcome.FAILS);
+        topic.cluster().node(2).start();
+        topic.advance(30_000);
+        assertThat(topic.log(2).localStartOffset()).isZero();
+
+        topic.bucket().recover();
+        topic.await("the follower", () -> topic.log(2).localStartOffset() == 3 && topic.cluster().isInSync());
+        if (isLost) {
+            assertThat(savedSecondSegment(topic, 2)).extracting(LogEntry::value).containsExactly("b");
+        } else {
+            assertThat(topic.strayCopies(2)).isEmpty();
+        }
     }
 
     @Test

@@ -199,6 +199,29 @@ class TieredUncleanElectionTest {
         assertThat(topic.displaced()).isEmpty();
     }
 
+    /** Broker 1 has no record left at the bucket's offsets, but what it has after them is of an earlier epoch. */
+    @Test
+    void theExpiryOfASupersededLogRemovesNoRemoteRecord() {
+        SimTieredTopic topic = onTwoOfThreeBrokers();
+        topic.set("local.retention.ms", "-2");
+        topic.cluster().node(2).kill();
+        topic.bucket().when(call -> true, Outcome.FAILS);
+        topic.write("x1", "x2", "x3");
+        topic.roll(1);
+        topic.write("x4");
+        topic.deleteRecords(3);
+        topic.cluster().node(1).kill();
+        topic.bucket().recover();
+        topic.cluster().node(2).start();
+        topic.awaitLeader(2);
+        topic.set("local.retention.ms", "1000");
+        topic.archive("y1", "y2");
+        topic.cluster().node(2).kill();
+        topic.cluster().node(1).start();
+        topic.archive("z");
+        assertThat(topic.consume()).containsExactly("y1", "y2", "z");
+    }
+
     /** The new leader joins the ISR in the same change that elects it. */
     @Test
     void theEndOfAReassignmentIsNoUncleanElection() {

@@ -314,6 +314,19 @@ public final class RemoteTier {
         return log.truncation().skipTo(start, expectedEnd);
     }
 
+    /**
+     * A follower's {@link #skipTo}. Its local records may be the last copy, so it first looks for their objects.
+     *
+     * @throws RemoteReadException until the bucket has answered
+     */
+    public boolean followTo(ReplicaStart start, long expectedEnd) {
+        long from = Math.max(log.localStartOffset(), start.logStartOffset());
+        if (from < expectedEnd && expectedEnd == log.logEndOffset() && log.config().remote().isEnabled()) {
+            history().keepLostRecords(from, expectedEnd);
+        }
+        return skipTo(start, expectedEnd);
+    }
+
     /** Copies the segments from this offset on to a directory beside the log's, durably. The log must take no appends meanwhile. */
     public Path copyToStrayDirectory(long offset) {
         try {

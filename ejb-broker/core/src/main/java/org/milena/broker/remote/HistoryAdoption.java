@@ -3,7 +3,6 @@ package org.milena.broker.remote;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerState;
@@ -48,10 +47,10 @@ final class HistoryAdoption {
             if (behind.agreedEnd() < behind.logEnd()) {
                 LOG.log(Level.WARNING, "The log of {0} loses its offsets {1,number,#} to {2,number,#}, because a later leader has uploaded other "
                         + "records", partition.topicPartition(), behind.agreedEnd(), behind.logEnd() - 1);
-                log.truncateTo(behind.agreedEnd());
+                truncateTo(behind.agreedEnd());
             }
             if (skips) {
-                lost.ifPresent(this::keepLocalCopy);
+                lost.ifPresent(segment -> remote.keepLocalCopy(segment.baseOffset())); // A leader that waits may not upload.
                 skipToEnd(producers.orElseGet(() -> new byte[0]));
             } else if (log.logEndOffset() >= manifest.endOffset()) {
                 log.activeProducers().stream().filter(this::spansTheEnd).forEach(producer -> end(producer, behind));
@@ -60,12 +59,12 @@ final class HistoryAdoption {
         }, partition::execute);
     }
 
-    /** A leader that waits may not upload, and the skip deletes its segments. */
-    private void keepLocalCopy(RemoteSegment lost) {
-        Path copy = remote.tier().copyToStrayDirectory(lost.baseOffset());
-        LOG.log(Level.ERROR, "The bucket has lost the object {0}, so consumers of {1} stop at offset {2,number,#}. The records that this broker had "
-                + "from there on are kept in {3}. Restore the object, or read them with kafka-dump-log", remote.manifests().key(lost.name()),
-                partition.topicPartition(), lost.baseOffset(), copy);
+    private void truncateTo(long offset) {
+        if (offset < log.logStartOffset()) {
+            log.restartAt(offset);
+        } else {
+            log.truncateTo(offset);
+        }
     }
 
     /** The log forgets its transactional producers. Their markers may be lost, but the objects have recorded the outcomes. */

@@ -102,6 +102,9 @@ final class HistoryComparison {
             return hasRecords(ownFrom, manifest.endOffset()) ? CompletableFuture.completedFuture(new Prevails(ownFrom))
                     : CompletableFuture.completedFuture(logEnd < manifest.endOffset() ? new Behind(logEnd, Set.of(), logEnd) : new Continues());
         }
+        if (hasExpiredInEarlierEpoch(commonEnd)) {
+            return CompletableFuture.completedFuture(diverged(manifest.logStartOffset()));
+        }
         long byEpochs = epochs.divergence(manifest.epochs(), commonEnd).orElse(commonEnd);
         boolean onlyAppends = byEpochs == commonEnd && ownFrom >= commonEnd && logEnd >= manifest.endOffset();
         boolean isCertain = !mayCollide || onlyAppends && isServing && !isClaimed;
@@ -111,6 +114,12 @@ final class HistoryComparison {
             }
             return logEnd < manifest.endOffset() ? CompletableFuture.completedFuture(new Behind(logEnd, Set.of(), logEnd)) : compareOutcomes();
         }, environment.disk());
+    }
+
+    /** Then the log has no record to compare. Epochs never decrease within one history, so what has expired in it was not what the bucket has. */
+    private boolean hasExpiredInEarlierEpoch(long commonEnd) {
+        return !manifest.segments().isEmpty() && log.logStartOffset() >= commonEnd
+                && epochs.entryAt(log.logStartOffset()).filter(first -> first.epoch() < manifest.epochs().latestEpoch()).isPresent();
     }
 
     /**

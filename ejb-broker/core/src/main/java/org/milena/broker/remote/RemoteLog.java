@@ -1,5 +1,8 @@
 package org.milena.broker.remote;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,6 +26,12 @@ import org.milena.broker.log.RemoteTier;
  */
 final class RemoteLog implements RemoteHistory {
 
+    private static final Logger LOG = System.getLogger(RemoteLog.class.getName());
+
+    /** What a look at the bucket has found for a range of offsets: it has the records below {@code foundEnd}. */
+    private record Inspection(long from, long end, long foundEnd) {
+    }
+
     private final RemoteEnvironment environment;
     private final PartitionLog log;
     private final RemoteTier tier;
@@ -33,6 +42,7 @@ final class RemoteLog implements RemoteHistory {
     private final ReadAhead readAhead;
     private final RemoteReader reader;
     private final AtomicReference<RetentionPermit> permit = new AtomicReference<>();
+    private final AtomicReference<Inspection> inspection = new AtomicReference<>();
     private volatile long verifiedEndOffset = -1;
     /** The number of times that this broker's role has changed, and that number when the manifest was last read. */
     private final AtomicLong role = new AtomicLong();
@@ -119,6 +129,30 @@ final class RemoteLog implements RemoteHistory {
         return segment == null ? CompletableFuture.completedFuture(null) : objects.read(segment, from, maxBytes)
                 .thenCompose(read -> read != null ? CompletableFuture.completedFuture(read)
                         : readDisplaced(displaced, segment.endOffset(), maxBytes));
+    }
+
+    /** Saves the local segments from an offset on whose object is lost, before a skip deletes them. Blocks on the disk. */
+    void keepLocalCopy(long offset) {
+        Path copy = tier.copyToStrayDirectory(offset);
+        LOG.log(Level.ERROR, "The bucket has lost the object with offset {0,number,#} of {1}, so consumers stop there. The records that this broker "
+                + "had from there on are kept in {2}. Restore the object, or read them with kafka-dump-log", offset, log.topicPartition(), copy);
+    }
+
+    /** Each inspection is used once, so that it is recent. */
+    @Override
+    public void keepLostRecords(long from, long end) {
+        Inspection last = inspection.getAndSet(null);
+        if (last == null || last.from() > from || last.end() != end) {
+            throw downloads.unavailable("inspection", () -> loadManifest().thenCompose(manifest -> inspect(manifest, from, end)));
+        }
+        if (last.foundEnd() < end) {
+            keepLocalCopy(Math.max(from, last.foundEnd()));
+        }
+    }
+
+    private CompletableFuture<Void> inspect(Manifest manifest, long from, long end) {
+        return objects.firstMissing(manifest, from, end).thenAccept(missing ->
+                inspection.set(new Inspection(from, end, missing.map(RemoteSegment::baseOffset).orElse(manifest.endOffset()))));
     }
 
     int activeReaders() {

@@ -402,7 +402,7 @@ public final class FollowedPartition implements ReadableReplica {
 
     /** Handles OFFSET_MOVED_TO_TIERED_STORAGE: the log continues where the leader's local records, or those that are not uploaded yet, begin. */
     void handleMovedToTieredStorage(Position requested, ReplicaStart start) {
-        if (!ended && tier.skipTo(start, requested.offset())) {
+        if (!ended && tier.followTo(start, requested.offset())) {
             highWatermark = Math.max(highWatermark, start.offset());
             LOG.log(Level.INFO, "Replica {0} continues at offset {1,number,#}, because the records from offset {2,number,#} up to there are in "
                     + "remote storage", topicPartition(), start.offset(), start.logStartOffset());

@@ -52,6 +52,11 @@ public final class JobLogins {
         return result.get("olderBrokers") instanceof List<?> brokers ? !brokers.isEmpty() : Stage.UNBOUND.name().equals(result.get("stage"));
     }
 
+    /** Whether no server of release 0.4 can join any more, which could not resume a query whose checkpoints have the origins of keys. */
+    public boolean allowsKeyOrigins() {
+        return Boolean.TRUE.equals(call("jobs", null).get("keyOrigins"));
+    }
+
     /** Revokes the job's logins. A later job of the same name gets different ones. */
     public void end(String job) {
         call("end-job", job);

@@ -78,8 +78,9 @@ class QueryLifeTest extends ServiceTestBase {
 
         ObjectNode definition = stored("query/" + id);
         assertThat(definition.has("plan")).isFalse();
-        write("status/" + id, stored("status/" + id).put("state", "FAILED").put("cause", "The request has no member 'plan'."));
-        write("query/old", definition.remove(List.of("withheldPlan", "authorAddress")).put("id", "old").put("name", "old").put("plan", """
+        write("status/" + id, stored("status/" + id).put("state", "FAILED").put("cause", "It has no plan.").without("readsExactPlans"));
+        assertThat(definition.has("withheldPlan")).isFalse();
+        write("query/old", definition.remove(List.of("exactPlan")).put("id", "old").put("name", "old").put("plan", """
                 {"nodes": [{"id": 1, "type": "stream-exec-rank_1", "rankStrategy": {"type": "Retract"}, "rankRange": {"start": 2}}], "edges": []}
                 """));
         TestServer upgraded = server();
@@ -88,6 +89,13 @@ class QueryLifeTest extends ServiceTestBase {
         assertThat(upgraded.awaitState("old", "running").at("/warnings/0/code").asText()).isEqualTo("FAULTY_PLAN");
         assertThat(upgraded.service.status().flagged()).map(ServiceStatus.Failure::name).containsExactly("old");
         assertThat(upgraded.call(ADMIN, "GET /status").json().get("flaggedQueries").asInt()).isOne();
+
+        upgraded.awaitRequest("start", 3);
+        ((RegisteredBrokers) broker.broker().topics().features()).update(new ClusterView(1, 1, 1, Feature.KEY_ORIGINS.level(), List.of()), Map.of());
+        Wait.untilAsserted("the old query has the checkpoints of this release", () -> assertThat(upgraded.requests("start"))
+                .filteredOn(request -> request.get("query").asText().equals("old")).map(request -> request.get("olderServers").asBoolean())
+                .startsWith(true).endsWith(false));
+        assertThat(start.get("olderServers").asBoolean()).isFalse();
     }
 
     private ObjectNode stored(String key) {

@@ -78,6 +78,8 @@ class RollingUpgradeTest {
                     new NewTopic(ServiceLoad.INPUT, 1, (short) NODES))).all());
             ServiceLoad services = new ServiceLoad(nodes);
             services.start();
+            services.copyTotals(1, "stored");
+            services.expect("stored");
             QueueUpgradeCheck queues = new QueueUpgradeCheck(nodes.bootstrap(), admin);
             queues.writeState();
             try (StreamsUpgradeCheck streams = new StreamsUpgradeCheck(nodes.bootstrap(), admin, dir.resolve("streams"))) {
@@ -96,6 +98,9 @@ class RollingUpgradeTest {
                         }
                         nodes.start(step.node());
                         services.awaitProgress(step.node());
+                        if (steps.indexOf(step) == 1) { // The previous release cannot run this query, so it may wait for the end of the upgrade.
+                            services.copyTotals(step.node(), "created");
+                        }
                         clients.awaitProgress();
                         assertTopicCanBeDeleted(admin, "deleted-" + steps.indexOf(step));
                         queues.assertGroupsContinue();
@@ -105,6 +110,7 @@ class RollingUpgradeTest {
                         System.out.println("RollingUpgradeTest: " + step + ", longest waits in ms " + clients.longestWaits());
                     }
                     Wait.until("this build's feature level", ServiceLoad.TIMEOUT, () -> nodes.countLogLines(raised) > 0);
+                    services.expect("created");
                     services.awaitProgress(1);
                     history.assertEachBrokerUploadsAndServes();
                     history.assertUploadsGoOn(TOPIC);

@@ -21,7 +21,7 @@ import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 import org.milena.tests.broker.Standalone;
 
-/** A connector that copies orders, and a persistent query that sums them. Each must process every order exactly once. */
+/** A connector that copies orders, a persistent query that sums them, and queries that copy the sums. Each must process every order exactly once. */
 final class ServiceLoad {
     static final String INPUT = "orders";
     /** Covers a failover and the start of the SQL engine on an overloaded machine. */
@@ -32,6 +32,7 @@ final class ServiceLoad {
 
     private final Nodes nodes;
     private final List<String> orders = new ArrayList<>();
+    private final List<String> tables = new ArrayList<>(List.of("totals"));
     private long total;
 
     ServiceLoad(Nodes nodes) {
@@ -52,6 +53,16 @@ final class ServiceLoad {
         awaitProgress(1);
     }
 
+    /** Has this server create a query that reads the compacted topic of the sums. {@link #expect} makes it count. */
+    void copyTotals(int node, String table) throws InterruptedException {
+        assertThat(send(node, "POST", SQL + "/statements", "{\"sql\": \"CREATE TABLE " + table + " AS SELECT customer, MAX(total) AS total, "
+                + "MAX(total * 1e0) AS rounded FROM totals GROUP BY customer\"}")).startsWith("201 ");
+    }
+
+    void expect(String table) {
+        tables.add(table);
+    }
+
     /** Adds an order, and waits for its copy and for the new sum, as this server reports it. */
     void awaitProgress(int node) throws Exception {
         produce();
@@ -66,7 +77,7 @@ final class ServiceLoad {
             }, () -> send(node, "GET", CONNECT + "/connectors/copy/status", ""));
         }
         assertThat(copies).isEqualTo(orders);
-        await(node, "GET", SQL + "/tables/totals/row?customer=Ada", "", "\"total\":" + total + "\\b");
+        tables.forEach(table -> await(node, "GET", SQL + "/tables/" + table + "/row?customer=Ada", "", "\"total\":" + total + "\\b"));
     }
 
     /** Each amount is another power of ten, so the digits of the sum tell how often each order was counted. */

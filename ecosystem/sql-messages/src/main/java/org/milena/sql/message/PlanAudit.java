@@ -56,8 +56,12 @@ public final class PlanAudit {
         } catch (JsonProcessingException e) {
             return List.of();
         }
-        return audit.faults.stream().map(fault -> new Warning(CODE, "An earlier release planned this query, and its result may be wrong. "
-                + fault.effect + " Drop the query, and run its statement again with a new or deleted result topic.")).toList();
+        return audit.faults.stream().map(fault -> warning(fault.effect)).toList();
+    }
+
+    static Warning warning(String effect) {
+        return new Warning(CODE, "An earlier release planned this query, and its result may be wrong. " + effect
+                + " Drop the query, and run its statement again with a new or deleted result topic.");
     }
 
     private void check(Node node) {
@@ -144,7 +148,7 @@ public final class PlanAudit {
         }
     }
 
-    private static String typeOf(JsonNode expression) {
+    static String typeOf(JsonNode expression) {
         if (!expression.path("kind").asText().equals("FIELD_ACCESS")) {
             return expression.path("type").asText();
         }

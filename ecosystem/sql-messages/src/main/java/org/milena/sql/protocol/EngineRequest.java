@@ -86,9 +86,10 @@ public sealed interface EngineRequest<R> {
      * @param acceptDuplicates whether to resume although the checkpoint is outdated
      * @param reachedCheckpoint the position (epoch and id in one number) of the newest checkpoint that the query is known to have
      * @param stateTtlMs replaces the state TTL of the plan, unless it is null
+     * @param olderServers whether a server of release 0.4 may resume from the job's checkpoints
      */
     record Start(String query, Session session, String plan, QueryOptions options, boolean resume, boolean acceptLoss, boolean acceptDuplicates,
-            long reachedCheckpoint, Long stateTtlMs) implements EngineRequest<Done> {
+            long reachedCheckpoint, Long stateTtlMs, boolean olderServers) implements EngineRequest<Done> {
     }
 
     /** Reports the persistent queries that were started and not paused, stopped or dropped. */

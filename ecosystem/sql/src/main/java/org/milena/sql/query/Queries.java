@@ -57,13 +57,12 @@ public final class Queries {
             QueryOptions options = statement.queryOptions().asLive().withDeadLetterTopic(deadLetters);
             String id = newId(name);
             QueryDefinition draft = new QueryDefinition(id, name, statement.sql(), caller.name(), caller.grant(), System.currentTimeMillis(),
-                    checked.sources(), sink, statement.onError().text(), deadLetters, options, null, null, caller.address(), null, null);
+                    checked.sources(), sink, statement.onError().text(), deadLetters, options, null, null, caller.address(), null, null, null);
             admit(before, draft);
             store.prepare();
-            boolean mixedCluster = !access.bindLogins(); // logins are bound once no broker of release 0.3 can join any more
             Session session = access.session(caller.grant(), id, before.tableCorrections());
             Planned compiled = engine.call(new EngineRequest.Compile(session, statement.sql(), options));
-            return add(draft.withPlan(compiled, store.topicIds(draft.topics()), mixedCluster));
+            return add(draft.withPlan(compiled, store.topicIds(draft.topics())));
         });
     }
 

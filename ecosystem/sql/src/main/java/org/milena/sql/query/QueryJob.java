@@ -54,6 +54,8 @@ final class QueryJob {
     private volatile long startedNanos;
     /** Whether the job was started with a login that ends with the query. */
     private volatile boolean boundLogin;
+    /** Whether the job was started with checkpoints that release 0.4 can restore. */
+    private boolean olderServers;
     /** The changed state TTL that the job was started with, or null. */
     private Long stateTtlMs;
     /** The job's counters, as far as the history includes them. */
@@ -228,6 +230,7 @@ final class QueryJob {
             return;
         }
         boundLogin = context.access().bindLogins();
+        olderServers = mayMoveToOlderServer();
         EngineProcess engine = context.engine().process();
         context.lease().bind(engine);
         boolean requested = status.state() == State.STARTING; // what a user has accepted does not apply to later restarts
@@ -238,7 +241,7 @@ final class QueryJob {
         counted = DroppedRecords.NONE;
         Start start = new Start(query.id(), session(), query.planToRun(), query.options(), status.started(),
                 requested && stored.target().acceptLoss(), requested && stored.target().acceptDuplicates(),
-                status.knownHistory().reachedCheckpoint(), stateTtlMs);
+                status.knownHistory().reachedCheckpoint(), stateTtlMs, olderServers);
         try {
             engine.call(start, Engine.TIMEOUT);
         } catch (SqlException e) {
@@ -253,11 +256,20 @@ final class QueryJob {
         process = engine;
     }
 
+    private boolean mayMoveToOlderServer() {
+        return query.hasOlderPlan() && !context.access().operations().jobLogins().allowsKeyOrigins();
+    }
+
     private void checkRightsAndTopics() {
         nextActionNanos = System.nanoTime() + RIGHTS_INTERVAL.toNanos();
         try {
-            if (authorHasRights() && topicsAreUnchanged() && !boundLogin && context.access().bindLogins()) {
+            if (!authorHasRights() || !topicsAreUnchanged()) {
+                return;
+            }
+            if (!boundLogin && context.access().bindLogins()) {
                 restart("The query switches to a login that ends with it.");
+            } else if (olderServers && !mayMoveToOlderServer()) {
+                restart("The query switches to the checkpoints of this release.");
             }
         } catch (BrokerUnavailableException e) {
             LOG.log(Level.DEBUG, "The author's rights are checked again later; the brokers enforce them meanwhile", e);

@@ -1,5 +1,6 @@
 package org.milena.sql.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.milena.sql.message.rest.QueryFigures;
 
 /**
@@ -15,6 +16,8 @@ import org.milena.sql.message.rest.QueryFigures;
  */
 public record QueryStatus(State state, long generation, String cause, String summary, String storage, boolean started, QueryFigures figures,
                           QueryHistory history) {
+
+    static final String READS_EXACT_PLANS = "readsExactPlans";
 
     /** How release 0.3, which stores no error code, reports a {@link QueryDefinition#withheldPlan()}. */
     private static final String NO_PLAN_IN_0_3 = "The request has no member 'plan'.";
@@ -39,9 +42,20 @@ public record QueryStatus(State state, long generation, String cause, String sum
         return history == null ? QueryHistory.startingWith(knownFigures()) : history;
     }
 
-    /** A query that release 0.3 could not start has not failed: the next upgraded server starts it without a request. */
-    QueryStatus withoutFailureOfOlderServer() {
-        return state == State.FAILED && NO_PLAN_IN_0_3.equals(cause) ? withState(State.RESTARTING, AWAITS_UPGRADE, AWAITS_UPGRADE) : this;
+    /** Earlier releases omit this member from each status that they write. */
+    @JsonProperty(value = READS_EXACT_PLANS, access = JsonProperty.Access.READ_ONLY)
+    boolean readsExactPlans() {
+        return true;
+    }
+
+    /**
+     * A query that an earlier release could not start has not failed: the next upgraded server starts it without a request.
+     *
+     * @param hadNoPlan whether it is known that the writer of this status could not read the query's plan
+     */
+    QueryStatus withoutFailureOfOlderServer(boolean hadNoPlan) {
+        boolean awaitsUpgrade = state == State.FAILED && (hadNoPlan || NO_PLAN_IN_0_3.equals(cause));
+        return awaitsUpgrade ? withState(State.RESTARTING, AWAITS_UPGRADE, AWAITS_UPGRADE) : this;
     }
 
     public QueryStatus withState(State newState, String newCause, String newSummary) {

@@ -54,7 +54,9 @@ public final class StoreState {
             }
             case STATUS -> {
                 replay(statuses, id, value, QueryStatus.class);
-                statuses.computeIfPresent(id, (ignored, status) -> status.withoutFailureOfOlderServer());
+                boolean hadNoPlan = value != null && definitions.containsKey(id) && definitions.get(id).exactPlan() != null
+                        && !Json.MAPPER.readTree(value).has(QueryStatus.READS_EXACT_PLANS);
+                statuses.computeIfPresent(id, (ignored, status) -> status.withoutFailureOfOlderServer(hadNoPlan));
             }
             case STATE_TTL -> replay(ttls, id, value, StateTtl.class);
             case CORRECTION -> replay(corrections, id, value, Correction.class);

@@ -36,7 +36,9 @@ public enum Feature {
     /** The controller marks a topic before it deletes it, and transaction coordinators prepare no XA branch in a marked topic. */
     DELETION_MARKS(6),
     /** A tiered partition's metadata says what its leader has to settle with the bucket, and a manifest keeps displaced objects. */
-    RECONCILIATION(6);
+    RECONCILIATION(6),
+    /** The checkpoints of a persistent query have the partition and timestamp of each key of an upsert table. */
+    KEY_ORIGINS(6);
 
     private final int level;
 

@@ -124,7 +124,7 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
     private Map<String, Object> jobs(Service service) {
         ServiceJobs jobs = logins.jobs();
         return Map.of("stage", jobs.stage(service).name(), "jobs", jobs.names(service),
-                "olderBrokers", topics.features().olderBrokers(Feature.JOB_LOGINS));
+                "olderBrokers", topics.features().olderBrokers(Feature.JOB_LOGINS), "keyOrigins", topics.features().isFinal(Feature.KEY_ORIGINS));
     }
 
     /** Changes nothing while a broker can join that would refuse bound logins and accept unbound ones. */

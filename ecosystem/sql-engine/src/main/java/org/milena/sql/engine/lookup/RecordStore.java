@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,11 +34,15 @@ import org.rocksdb.WriteOptions;
  * Its {@link RecordOrigin} then decides which record counts, which is why tombstones are stored too. Thread-safe.
  */
 final class RecordStore implements AutoCloseable {
-    /** A stored record. The value of a tombstone is null, and so is a schema header that the record lacks. */
-    record Entry(int partition, long offset, long timestamp, byte[] key, byte[] keyHeader, byte[] value, byte[] valueHeader) {
+    /**
+     * A stored record. The value of a tombstone is null, and so is a schema header that the record lacks.
+     *
+     * @param latest the highest timestamp that the key has had in the partition
+     */
+    record Entry(int partition, long offset, long timestamp, long latest, byte[] key, byte[] keyHeader, byte[] value, byte[] valueHeader) {
 
         RecordOrigin origin() {
-            return new RecordOrigin(partition, timestamp);
+            return new RecordOrigin(partition, latest);
         }
     }
 
@@ -49,6 +54,8 @@ final class RecordStore implements AutoCloseable {
     private final Options options;
     private final WriteOptions withoutLog;
     private final RocksDB db;
+    /** The highest timestamp of each partition. Only a record below it can be older than its key's previous one. */
+    private final Map<Integer, Long> newest = new HashMap<>();
     private boolean closed;
 
     RecordStore(Path directory) {
@@ -81,8 +88,13 @@ final class RecordStore implements AutoCloseable {
     synchronized void put(List<Map.Entry<byte[], ConsumerRecord<byte[], byte[]>>> records) {
         requireOpen();
         try (WriteBatch batch = new WriteBatch()) {
+            Map<ByteBuffer, Long> unwritten = new HashMap<>();
             for (Map.Entry<byte[], ConsumerRecord<byte[], byte[]>> entry : records) {
-                batch.put(storedKey(entry.getKey(), entry.getValue().partition()), encode(entry.getValue()));
+                ConsumerRecord<byte[], byte[]> record = entry.getValue();
+                byte[] key = storedKey(entry.getKey(), record.partition());
+                byte[] previous = newest.merge(record.partition(), record.timestamp(), Math::max) > record.timestamp() ? db.get(key) : null;
+                long latest = previous == null ? record.timestamp() : Math.max(record.timestamp(), decode(record.partition(), previous).latest());
+                batch.put(key, encode(record, unwritten.merge(ByteBuffer.wrap(key), latest, Math::max)));
             }
             db.write(withoutLog, batch);
         } catch (RocksDBException e) {
@@ -126,10 +138,10 @@ final class RecordStore implements AutoCloseable {
         return ByteBuffer.allocate(2 * Integer.BYTES + canonicalKey.length).putInt(canonicalKey.length).put(canonicalKey).putInt(partition).array();
     }
 
-    private static byte[] encode(ConsumerRecord<byte[], byte[]> record) {
+    private static byte[] encode(ConsumerRecord<byte[], byte[]> record, long latest) {
         byte[][] parts = {record.key(), schemaHeader(record, RecordPart.KEY), record.value(), schemaHeader(record, RecordPart.VALUE)};
         int size = Arrays.stream(parts).mapToInt(part -> Integer.BYTES + (part == null ? 0 : part.length)).sum();
-        ByteBuffer buffer = ByteBuffer.allocate(2 * Long.BYTES + size).putLong(record.offset()).putLong(record.timestamp());
+        ByteBuffer buffer = ByteBuffer.allocate(3 * Long.BYTES + size).putLong(record.offset()).putLong(record.timestamp()).putLong(latest);
         for (byte[] part : parts) {
             if (part == null) {
                 buffer.putInt(-1);
@@ -147,7 +159,8 @@ final class RecordStore implements AutoCloseable {
 
     private static Entry decode(int partition, byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        return new Entry(partition, buffer.getLong(), buffer.getLong(), sized(buffer), sized(buffer), sized(buffer), sized(buffer));
+        return new Entry(partition, buffer.getLong(), buffer.getLong(), buffer.getLong(), sized(buffer), sized(buffer), sized(buffer),
+                sized(buffer));
     }
 
     private static byte[] sized(ByteBuffer buffer) {

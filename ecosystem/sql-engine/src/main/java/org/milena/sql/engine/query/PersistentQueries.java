@@ -173,7 +173,7 @@ public final class PersistentQueries implements AutoCloseable {
         String plan = ttlMs == null ? request.plan() : PlanTtl.replace(request.plan(), ttlMs);
         options.set(ExecutionConfigOptions.IDLE_STATE_RETENTION, Duration.ofMillis(ttlMs != null ? ttlMs
                 : checkpoints.initialStateTtlMs(options.get(ExecutionConfigOptions.IDLE_STATE_RETENTION).toMillis())));
-        String job = planner.execute(request.session(), plan, request.options(), identity, options);
+        String job = planner.execute(request.session(), plan, request.options(), identity, request.olderServers(), options);
         entry.monitor = new JobMonitor(identity, PlanTtl.of(plan), job, cluster.rest(), checkpoints, settings);
         LOG.log(Level.INFO, "Started query " + query + " as job " + job + (snapshot == null ? "" : " from checkpoint " + snapshot.id()));
     }

@@ -38,7 +38,7 @@ import org.milena.sql.engine.operator.Factories;
  *
  * <p>The rule is that of {@link RecordOrigin}. A key's origin is kept for a day, also after a deletion. That is the default of
  * {@code delete.retention.ms}, within which any reader must get through a compacted topic. A query whose checkpoint lacks this operator starts it
- * without state.
+ * without state. Release 0.4 cannot restore that state, so none is kept while one of its servers may resume the query.
  */
 public final class NewestRecords extends RichFlatMapFunction<RowData, RowData> {
 
@@ -48,6 +48,7 @@ public final class NewestRecords extends RichFlatMapFunction<RowData, RowData> {
 
     private final RowType type;
     private final boolean versioned;
+    private final boolean stateless;
 
     private transient ValueState<long[]> newestOrigin;
     /** Null unless a temporal join reads the table. */
@@ -55,9 +56,10 @@ public final class NewestRecords extends RichFlatMapFunction<RowData, RowData> {
     private transient RowDataSerializer rows;
     private transient ProjectedRowData columns;
 
-    private NewestRecords(RowType type, boolean versioned) {
+    private NewestRecords(RowType type, boolean versioned, boolean stateless) {
         this.type = type;
         this.versioned = versioned;
+        this.stateless = stateless;
     }
 
     /** Returns the type of what the reader emits: a row, followed by its record's partition and timestamp. */
@@ -70,13 +72,19 @@ public final class NewestRecords extends RichFlatMapFunction<RowData, RowData> {
         return new JoinedRowData(row.getRowKind(), row, GenericRowData.of(partition, timestamp));
     }
 
-    /** Adds the operator to a source. A single subtask needs no shuffle, and stays in the reader's chain. */
-    static DataStream<RowData> after(DataStream<RowData> source, RowType type, Layout layout) {
+    /** Adds the operator to a source. */
+    static DataStream<RowData> after(DataStream<RowData> source, RowType type, Layout layout, boolean stateless) {
+        DataStream<RowData> input = stateless ? source : keyed(source, type, layout);
+        return input.flatMap(new NewestRecords(type, layout.versioned(), stateless), InternalTypeInfo.of(type))
+                .setParallelism(source.getParallelism());
+    }
+
+    /** A single subtask needs no shuffle, and stays in the reader's chain. */
+    private static DataStream<RowData> keyed(DataStream<RowData> source, RowType type, Layout layout) {
         RowDataKeySelector key = KeySelectorUtil.getRowDataSelector(NewestRecords.class.getClassLoader(),
                 layout.key().columns().stream().mapToInt(type::getFieldIndex).toArray(), withOrigin(type));
-        DataStream<RowData> keyed = source.getParallelism() == 1 ? DataStreamUtils.reinterpretAsKeyedStream(source, key, key.getProducedType())
+        return source.getParallelism() == 1 ? DataStreamUtils.reinterpretAsKeyedStream(source, key, key.getProducedType())
                 : source.keyBy(key, key.getProducedType());
-        return keyed.flatMap(new NewestRecords(type, layout.versioned()), InternalTypeInfo.of(type)).setParallelism(source.getParallelism());
     }
 
     /** Flink gives a scan's id and name to its last operator. This returns them to the source, whose offsets are stored under that id. */
@@ -85,7 +93,8 @@ public final class NewestRecords extends RichFlatMapFunction<RowData, RowData> {
         if (!isNewestRecords || step.getName().equals(NAME)) {
             return;
         }
-        Transformation<?> source = step.getInputs().get(0).getInputs().get(0);
+        Transformation<?> input = step.getInputs().get(0);
+        Transformation<?> source = input.getInputs().isEmpty() ? input : input.getInputs().get(0);
         source.setName(step.getName());
         source.setDescription(step.getDescription());
         step.setName(NAME);
@@ -99,10 +108,10 @@ public final class NewestRecords extends RichFlatMapFunction<RowData, RowData> {
     @Override
     public void open(OpenContext context) {
         columns = ProjectedRowData.from(IntStream.range(0, type.getFieldCount()).toArray());
-        newestOrigin = state("origin", LongPrimitiveArraySerializer.INSTANCE);
-        if (versioned) {
-            rows = new RowDataSerializer(type.getChildren().stream().map(column -> column.copy(true)).toArray(LogicalType[]::new));
-            newestRow = state("row", rows);
+        rows = new RowDataSerializer(type.getChildren().stream().map(column -> column.copy(true)).toArray(LogicalType[]::new));
+        if (!stateless) {
+            newestOrigin = state("origin", LongPrimitiveArraySerializer.INSTANCE);
+            newestRow = versioned ? state("row", rows) : null;
         }
     }
 
@@ -115,10 +124,15 @@ public final class NewestRecords extends RichFlatMapFunction<RowData, RowData> {
     @Override
     public void flatMap(RowData record, Collector<RowData> out) throws IOException {
         RowData row = columns.replaceRow(record);
+        if (stateless) {
+            emit(row, out);
+            return;
+        }
         RecordOrigin origin = new RecordOrigin(record.getInt(row.getArity()), record.getLong(row.getArity() + 1));
-        long[] known = newestOrigin.value();
-        if (known == null || origin.replaces(new RecordOrigin((int) known[0], known[1]))) {
-            newestOrigin.update(new long[] {origin.partition(), origin.timestamp()});
+        long[] stored = newestOrigin.value();
+        RecordOrigin known = stored == null ? null : new RecordOrigin((int) stored[0], stored[1]);
+        if (known == null || origin.replaces(known)) {
+            newestOrigin.update(new long[] {origin.partition(), origin.after(known).timestamp()});
             if (versioned) {
                 newestRow.update(rows.copy(row));
             }

@@ -71,7 +71,8 @@ final class RowStore implements AutoCloseable {
     void apply(RowData key, RowData row, RecordOrigin origin, boolean unordered) throws RocksDBException {
         byte[] id = bytes(keys, key);
         byte[] previous = unordered ? db.get(id) : null;
-        if (previous != null && !origin.replaces(originOf(previous))) {
+        RecordOrigin known = previous == null ? null : originOf(previous);
+        if (known != null && !origin.replaces(known)) {
             return;
         }
         boolean deleted = row.getRowKind() == RowKind.DELETE;
@@ -79,8 +80,8 @@ final class RowStore implements AutoCloseable {
             db.delete(withoutLog, id);
         } else {
             byte[] content = deleted ? new byte[0] : bytes(rows, row);
-            db.put(withoutLog, id, ByteBuffer.allocate(HEADER_BYTES + content.length).putInt(origin.partition()).putLong(origin.timestamp())
-                    .put(content).array());
+            db.put(withoutLog, id, ByteBuffer.allocate(HEADER_BYTES + content.length).putInt(origin.partition())
+                    .putLong(origin.after(known).timestamp()).put(content).array());
             if (deleted && deletions.size() < MAX_LISTED_DELETIONS) {
                 deletions.add(id);
             }

@@ -67,7 +67,7 @@ public final class TableSource implements ScanTableSource, LookupTableSource, Su
             public DataStream<RowData> produceDataStream(ProviderContext provider, StreamExecutionEnvironment environment) {
                 DataStreamSource<RowData> stream = environment.fromSource(source, WatermarkStrategy.noWatermarks(), asSummaryString(), type);
                 provider.generateUid("topic").ifPresent(stream::uid);
-                return layout.upsert() ? NewestRecords.after(stream, rowType, layout) : stream;
+                return layout.upsert() ? NewestRecords.after(stream, rowType, layout, settings.olderServers()) : stream;
             }
 
             @Override

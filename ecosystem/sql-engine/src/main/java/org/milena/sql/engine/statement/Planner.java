@@ -10,6 +10,7 @@ import java.util.Properties;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.flink.api.dag.Transformation;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
@@ -37,6 +38,7 @@ import org.milena.sql.engine.catalog.JobSettings;
 import org.milena.sql.engine.catalog.Topics;
 import org.milena.sql.engine.catalog.Unreadable;
 import org.milena.sql.engine.expression.ExpressionStep;
+import org.milena.sql.engine.expression.guard.GeneratedCode;
 import org.milena.sql.engine.flink.JobOptions;
 import org.milena.sql.engine.format.ColumnTypes;
 import org.milena.sql.engine.plan.Environments;
@@ -46,6 +48,7 @@ import org.milena.sql.engine.result.PersistentPlan;
 import org.milena.sql.engine.result.ResultStep;
 import org.milena.sql.engine.rewrite.IgnoredClauses;
 import org.milena.sql.engine.rewrite.NaturalJoins;
+import org.milena.sql.engine.rewrite.NestedNames;
 import org.milena.sql.engine.rewrite.QualifyColumns;
 import org.milena.sql.engine.rewrite.RewriteStep;
 import org.milena.sql.engine.sink.JobIdentity;
@@ -105,7 +108,7 @@ public final class Planner {
         return plan(session, statement, options, parsed -> {
             if (parsed.operation() instanceof QueryOperation) {
                 Select select = select(parsed, options);
-                select.rows().sinkTo(new DiscardingSink<>());
+                GeneratedCode.requireValid(List.of(select.rows().sinkTo(new DiscardingSink<>()).getTransformation()));
                 parsed.environment().execEnv().getStreamGraph().getJobGraph();
                 return new Planned(Kind.SELECT, select.columns(), sources(parsed), null, null, null, parsed.warnings());
             }
@@ -150,10 +153,11 @@ public final class Planner {
     }
 
     /** Submits a stored plan with the author's login, and returns the id of its job. */
-    public String execute(Session session, String plan, QueryOptions options, JobIdentity job, Configuration jobOptions) {
+    public String execute(Session session, String plan, QueryOptions options, JobIdentity job, boolean olderServers, Configuration jobOptions) {
         permits.acquireUninterruptibly();
         try {
-            PlanContext context = new PlanContext(jobSettings(session, options.asLive(), job), Connections.of(session), true, new LinkedHashSet<>());
+            JobSettings running = jobSettings(session, options.asLive(), job, olderServers);
+            PlanContext context = new PlanContext(running, Connections.of(session), true, new LinkedHashSet<>());
             Restored restored = restore(plan, jobOptions, context);
             return restored.environment().executePlan(restored.plan()).getJobClient().orElseThrow().getJobID().toHexString();
         } catch (IOException | RuntimeException e) {
@@ -172,7 +176,7 @@ public final class Planner {
         permits.acquireUninterruptibly();
         try (Topics topics = Connections.topics(session)) {
             JobIdentity placeholder = new JobIdentity("plan", settings.transactionTimeoutMs(), -1);
-            JobSettings job = persistent ? jobSettings(session, options.asLive(), placeholder) : jobSettings(session, options, null);
+            JobSettings job = persistent ? jobSettings(session, options.asLive(), placeholder, false) : jobSettings(session, options, null, false);
             PlanContext context = new PlanContext(job, topics.connection(), false, new LinkedHashSet<>());
             List<PlanStep> steps = steps(context, last);
             StreamTableEnvironmentImpl environment = Environments.create(JobOptions.planning(settings), steps);
@@ -232,7 +236,9 @@ public final class Planner {
         }
         Restored restored = restore(plan.json(), JobOptions.planning(settings),
                 new PlanContext(parsed.context().settings(), parsed.context().connection(), true, new LinkedHashSet<>()));
-        restored.environment().execEnv().generateStreamGraph(restored.environment().getPlanner().translatePlan(restored.plan())).getJobGraph();
+        List<Transformation<?>> sinks = restored.environment().getPlanner().translatePlan(restored.plan());
+        GeneratedCode.requireValid(sinks);
+        restored.environment().execEnv().generateStreamGraph(sinks).getJobGraph();
         return plan;
     }
 
@@ -265,18 +271,18 @@ public final class Planner {
     }
 
     private List<PlanStep> steps(PlanContext context, PlanStep... last) {
-        Stream<PlanStep> checks = Stream.of(new IgnoredClauses(), new NaturalJoins(), new QualifyColumns());
+        Stream<PlanStep> checks = Stream.of(new IgnoredClauses(), new NaturalJoins(), new NestedNames(), new QualifyColumns());
         Stream<PlanStep> changes = Stream.of(new RewriteStep(context), new TimeStep(context), new ExpressionStep(context), new ResultStep(context));
         return Stream.concat(Stream.concat(checks, changes), Stream.of(last)).map(adaptation).toList();
     }
 
     /** {@code job} is null for a SELECT. */
-    private JobSettings jobSettings(Session session, QueryOptions options, JobIdentity job) {
+    private JobSettings jobSettings(Session session, QueryOptions options, JobIdentity job, boolean olderServers) {
         Unreadable unreadable = options.deadLetterTopic() != null ? Unreadable.DEAD_LETTER
                 : options.skipUnreadable() ? Unreadable.SKIP : Unreadable.STOP;
         Properties client = Connections.relocated(session);
         return new JobSettings(!options.live(), options.fromLatest(), job == null ? null : job.group(), IDLE_TIMEOUT, unreadable,
                 options.deadLetterTopic(), job == null ? null : (topic, builder) -> new ResultSink<>(topic, builder, client, job),
-                options.closeWindowsAfterMs(), settings.maxStateBytes());
+                options.closeWindowsAfterMs(), settings.maxStateBytes(), olderServers);
     }
 }

@@ -247,6 +247,20 @@ class CorrectedQueriesTest {
 
     @Test
     @LongRun
+    void queriesAndLookUpsAgreeOnAKeyWhoseTimestampsGoBack() throws InterruptedException {
+        kafka.create("prices", 2, true);
+        for (int first = 0; first < 2; first++) {
+            kafka.send(new ProducerRecord<>("prices", first, 90_000L, bytes("c" + first), bytes("{'price':1}")));
+            kafka.send(new ProducerRecord<>("prices", first, 10_000L, bytes("c" + first), bytes("{'price':2}")));
+            kafka.send(new ProducerRecord<>("prices", 1 - first, 50_000L, bytes("c" + first), bytes("{'price':3}")));
+        }
+
+        assertThat(select(session(), "SELECT price FROM prices")).containsExactly("[2]", "[2]");
+        assertThat(lookUp(session(), "prices", "c0").row()).containsEntry("price", 2L);
+    }
+
+    @Test
+    @LongRun
     void aTemporalJoinHasTheVersionsOfAKeyThatHasMoved() {
         kafka.create("rates", 2, true);
         kafka.create("payments", 1, false);

@@ -121,7 +121,7 @@ class ResumeTest {
         try (TestEngine engine = engineIn(Files.move(root.resolve("b 2"), root.resolve("c")))) {
             assertThatThrownBy(() -> engine.start(query, true, false)).hasMessageContaining("link its old path to the new one");
             Files.createSymbolicLink(root.resolve("b 2"), root.resolve("c"));
-            engine.call(new Start(query.id(), query.session(), query.plan(), QueryOptions.DEFAULT, true, false, false, 0, 86_400_000L));
+            engine.call(new Start(query.id(), query.session(), query.plan(), QueryOptions.DEFAULT, true, false, false, 0, 86_400_000L, false));
             topics.sendOrders("moved", 0, 1);
             assertThat(topics.awaitId("counts", 3)).containsExactly(1, 2, 3);
             assertThat(engine.checkpointDirectory(query)).isDirectoryNotContaining("glob:**/savepoint-*");
@@ -178,7 +178,7 @@ class ResumeTest {
     }
 
     private static void resume(TestEngine.Query query, boolean acceptDuplicates, long reached, Long ttlMs) {
-        ENGINE.call(new Start(query.id(), query.session(), query.plan(), QueryOptions.DEFAULT, true, false, acceptDuplicates, reached, ttlMs));
+        ENGINE.call(new Start(query.id(), query.session(), query.plan(), QueryOptions.DEFAULT, true, false, acceptDuplicates, reached, ttlMs, false));
     }
 
     private static void assertOutdated(TestEngine.Query query, long reached) {

@@ -48,12 +48,16 @@ final class Calls extends RexShuttle {
     private final RexBuilder builder;
     private final TimeCalls times;
     private final FloatCalls floats;
+    private final OrderCalls comparisons;
+    private final ElementCalls elements;
     private final Set<Replacement> lenient = EnumSet.noneOf(Replacement.class);
 
     Calls(RelOptCluster cluster) {
         this.cluster = cluster;
         this.times = new TimeCalls(cluster);
         this.floats = new FloatCalls(cluster);
+        this.comparisons = new OrderCalls(cluster);
+        this.elements = new ElementCalls(cluster.getRexBuilder());
         this.builder = cluster.getRexBuilder();
     }
 
@@ -86,7 +90,11 @@ final class Calls extends RexShuttle {
         if (withTotalOrder != null) {
             return withTotalOrder;
         }
-        call = withCheckedPositions(name, call);
+        RexNode withExactBounds = comparisons.withExactBounds(call);
+        if (withExactBounds != null) {
+            return withExactBounds;
+        }
+        call = elements.correct(name, comparisons.withCodePointOrder(name, withCheckedPositions(name, call)));
         if (name.equals("COALESCE") || name.equals("IFNULL")) {
             return lazyCoalesce(call);
         } else if ((call.isA(SqlKind.SUM) || call.isA(SqlKind.SUM0)) && isInteger(call)) {
@@ -206,6 +214,7 @@ final class Calls extends RexShuttle {
             case "TO_TIMESTAMP" -> when(text, Replacement.TO_TIMESTAMP);
             case "TO_TIMESTAMP_LTZ" -> text ? Replacement.TO_TIMESTAMP_LTZ : when(binary && !isInteger(operands.get(0)), Replacement.FROM_EPOCH);
             case "UNIX_TIMESTAMP" -> when(text, Replacement.UNIX_TIMESTAMP);
+            case "FROM_UNIXTIME" -> when(isInteger(operands.get(0)), Replacement.FROM_UNIXTIME);
             case "TO_DATE" -> when(text, Replacement.TO_DATE);
             case "DATE_FORMAT" -> when(text, Replacement.DATE_FORMAT);
             case "CONVERT_TZ" -> when(text && operands.size() == 3, Replacement.CONVERT_TZ);

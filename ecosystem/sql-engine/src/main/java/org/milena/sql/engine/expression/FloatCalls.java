@@ -17,6 +17,8 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.util.RangeSets;
 import org.apache.calcite.util.Sarg;
+import org.apache.flink.calcite.shaded.com.google.common.collect.RangeSet;
+import org.apache.flink.calcite.shaded.com.google.common.collect.TreeRangeSet;
 import org.apache.flink.table.planner.calcite.FlinkTypeFactory;
 import org.milena.sql.engine.expression.function.Replacement;
 import org.milena.sql.engine.expression.function.SortKeys;
@@ -70,13 +72,19 @@ final class FloatCalls {
     private RexNode search(RexCall search) {
         RexLiteral literal = (RexLiteral) search.getOperands().get(1);
         Sarg<?> values = literal.getValueAs(Sarg.class);
-        RexNode keys = builder.makeSearchArgumentLiteral(keysOf(values), types.createSqlType(SqlTypeName.BIGINT));
+        // As in PostgreSQL, a list of literals takes the type of a FLOAT.
+        boolean isRounded = search.getOperands().get(0).getType().getSqlTypeName() == SqlTypeName.FLOAT
+                && (values.isPoints() || values.isComplementedPoints());
+        RexNode keys = builder.makeSearchArgumentLiteral(keysOf(values, isRounded), types.createSqlType(SqlTypeName.BIGINT));
         return builder.makeCall(search.getType(), SqlStdOperatorTable.SEARCH, List.of(key(search.getOperands().get(0)), keys));
     }
 
-    private static <C extends Comparable<C>> Sarg<BigDecimal> keysOf(Sarg<C> values) {
-        return Sarg.of(values.nullAs, RangeSets.<C, BigDecimal>copy(values.rangeSet,
-                value -> BigDecimal.valueOf(SortKeys.of(((Number) value).doubleValue()))));
+    private static <C extends Comparable<C>> Sarg<BigDecimal> keysOf(Sarg<C> values, boolean isRounded) {
+        boolean isComplement = isRounded && values.isComplementedPoints();
+        RangeSet<BigDecimal> keys = TreeRangeSet.create();
+        (isComplement ? values.rangeSet.complement() : values.rangeSet).asRanges().forEach(range -> keys.add(RangeSets.<C, BigDecimal>copy(range,
+                value -> BigDecimal.valueOf(SortKeys.of(isRounded ? ((Number) value).floatValue() : ((Number) value).doubleValue())))));
+        return Sarg.of(values.nullAs, isComplement ? keys.complement() : keys);
     }
 
     RexNode key(RexNode value) {

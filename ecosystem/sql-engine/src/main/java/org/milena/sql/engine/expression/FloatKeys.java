@@ -104,7 +104,7 @@ final class FloatKeys {
 
     RelNode correctKeys(RelNode node) {
         if (node instanceof Aggregate aggregate) {
-            Stream<Integer> distinct = aggregate.getAggCallList().stream().filter(call -> call.isDistinct() || isMultiset(call))
+            Stream<Integer> distinct = aggregate.getAggCallList().stream().filter(call -> call.isDistinct() || mayReturnNegativeZero(call))
                     .flatMap(call -> call.getArgList().stream());
             return extremesOfKeys((Aggregate) withNormalized(node, Stream.concat(aggregate.getGroupSet().asList().stream(), distinct).toList()));
         } else if (node instanceof Join join) {
@@ -122,8 +122,9 @@ final class FloatKeys {
         return node instanceof Match match ? withNormalized(node, match.getPartitionKeys().asList()) : node;
     }
 
-    private static boolean isMultiset(AggregateCall call) {
-        return call.getAggregation().getKind() == SqlKind.COLLECT;
+    /** Flink sends no update from one zero to the other, and would then retract a row that it has not sent. COLLECT also counts by bytes. */
+    private static boolean mayReturnNegativeZero(AggregateCall call) {
+        return FloatCalls.hasFloatingPoint(call.getType()) && !EXTREMES.contains(call.getAggregation().getKind());
     }
 
     private RelNode withNormalized(RelNode node, Collection<Integer> keys) {

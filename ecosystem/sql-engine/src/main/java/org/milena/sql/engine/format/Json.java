@@ -40,7 +40,7 @@ final class Json {
     private Json() {
     }
 
-    /** Returns null, or a Map, List, String, Boolean, Long or BigDecimal. */
+    /** Returns null, or a Map, List, String, Boolean, Long or BigDecimal; or a Double for -0.0, which no BigDecimal holds. */
     static Object read(byte[] bytes, int from) throws UnreadableException {
         try (JsonParser parser = MAPPER.getFactory().createParser(bytes, from, bytes.length - from)) {
             if (parser.nextToken() == null) {
@@ -88,7 +88,8 @@ final class Json {
                 return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? parser.getDecimalValue() : (Object) parser.getLongValue();
             }
             case VALUE_NUMBER_FLOAT -> {
-                return moderate(parser.getDecimalValue());
+                BigDecimal number = moderate(parser.getDecimalValue());
+                return number.signum() == 0 && parser.getText().startsWith("-") ? (Object) (-0.0) : number;
             }
             case VALUE_TRUE, VALUE_FALSE -> {
                 return parser.getBooleanValue();

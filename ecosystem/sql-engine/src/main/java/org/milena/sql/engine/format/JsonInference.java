@@ -66,7 +66,8 @@ final class JsonInference {
     }
 
     private static boolean isInteger(Object value) {
-        return !(value instanceof BigDecimal number) || number.scale() == 0 && number.precision() <= DecimalType.MAX_PRECISION;
+        return value instanceof BigDecimal number ? number.scale() == 0 && number.precision() <= DecimalType.MAX_PRECISION
+                : !(value instanceof Double);
     }
 
     static boolean isTimestamp(Object value) {

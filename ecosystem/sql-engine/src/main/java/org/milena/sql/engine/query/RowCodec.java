@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.data.conversion.DataStructureConverter;
 import org.apache.flink.table.data.conversion.DataStructureConverters;
 import org.apache.flink.table.types.DataType;
@@ -53,9 +54,16 @@ final class RowCodec {
         for (int i = 0; i < types.size(); i++) {
             values.add(Values.toJson(getters.get(i).getFieldOrNull(internal), types.get(i)));
         }
-        Object[] sortValues = order.stream().map(key -> getters.get(key.column()).getFieldOrNull(internal))
-                .map(value -> value instanceof byte[] bytes ? bytes.clone() : value).toArray();
+        Object[] sortValues = order.stream().map(key -> sortValue(getters.get(key.column()).getFieldOrNull(internal))).toArray();
         return new Encoded(new String(Json.bytes(values), StandardCharsets.UTF_8), sortValues);
+    }
+
+    /** Text is ordered by its code points, and the two zeros are equal. */
+    private static Object sortValue(Object value) {
+        if (value instanceof Double || value instanceof Float) {
+            return ((Number) value).doubleValue() + 0.0;
+        }
+        return value instanceof StringData text ? text.toBytes().clone() : value instanceof byte[] bytes ? bytes.clone() : value;
     }
 
     /** Returns the columns that the statement selects. */

@@ -27,7 +27,8 @@ final class OverRemedies {
     static void check(StreamPhysicalOverAggregate over, Window.Group window) {
         for (Window.RexWinAggCall call : window.aggCalls) {
             if (call.isA(SqlKind.LEAD)) {
-                throw refusal("LEAD is not supported. Use LAG in the opposite order of a number, as in LAG(amount) OVER (ORDER BY -id).");
+                throw refusal("LEAD is not supported. Use LAG in the opposite order of a number, as in LAG(amount) OVER (ORDER BY -id). "
+                        + "For an order by time, that number can be _offset within a partition.");
             } else if (call.isA(NEED_PARTITION_SIZE)) {
                 throw refusal(call.getOperator().getName() + " is not supported. Compute it from the number of all rows, and of those before "
                         + "each one: (SELECT COUNT(*) FROM orders b WHERE b.amount < a.amount).");

@@ -1,18 +1,22 @@
 package org.milena.sql.engine.statement;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -25,6 +29,7 @@ import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
+import org.apache.flink.table.types.logical.VarCharType;
 import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 import org.milena.sql.engine.expression.function.Replacement;
 
@@ -47,6 +52,8 @@ final class Conversions {
 
     private static final int NANOS = 9;
     private static final int FLOAT_DIGITS = 6;
+    private static final Set<SqlKind> SUMS = Set.of(SqlKind.PLUS, SqlKind.MINUS);
+    private static final Set<SqlKind> ROUNDING = Set.of(SqlKind.TIMES, SqlKind.DIVIDE, SqlKind.AVG);
 
     private Conversions() {
     }
@@ -131,6 +138,60 @@ final class Conversions {
         return text instanceof SqlCharStringLiteral literal && !more.matcher(literal.getValueAs(String.class)).find();
     }
 
+    /** Flink takes the first of FLOAT and DOUBLE for the wider one. */
+    static UnaryOperator<SqlNode> forFloats(Operand operand, List<Operand> all, RelDataType result) {
+        boolean narrows = result.getSqlTypeName() == SqlTypeName.FLOAT && has(all, each -> each.getSqlTypeName() == SqlTypeName.DOUBLE);
+        return narrows && SqlTypeUtil.isApproximateNumeric(operand.type()) ? cast(SqlTypeName.DOUBLE, -1, -1) : null;
+    }
+
+    /** Flink gives up the last decimal place of a sum, to make room for a carry. That of a product or quotient is rounded anyway. */
+    static UnaryOperator<SqlNode> forSum(SqlCall call, List<Operand> all, RelDataType result) {
+        if (!call.isA(SUMS) || !SqlTypeUtil.isDecimal(result) || all.size() != 2 || has(all, each -> !SqlTypeUtil.isExactNumeric(each))) {
+            return null;
+        }
+        int whole = all.stream().mapToInt(each -> wholeDigits(each.type())).max().orElseThrow();
+        int scale = all.stream().mapToInt(each -> each.type().getScale()).max().orElseThrow();
+        if (result.getScale() >= scale || whole + scale > DecimalType.MAX_PRECISION || isRounded(call)) {
+            return null;
+        }
+        Replacement exact = call.getKind() == SqlKind.PLUS ? Replacement.ADD : Replacement.SUBTRACT;
+        return node -> function(exact, node.getParserPosition(), ((SqlCall) node).getOperandList().toArray(SqlNode[]::new));
+    }
+
+    private static boolean isRounded(SqlNode number) {
+        return number instanceof SqlCall call && (call.isA(ROUNDING) || call.getOperandList().stream().anyMatch(Conversions::isRounded));
+    }
+
+    /** Flink cuts the text that a function adds to an array, or seeks in it, to the length of the array's elements. */
+    static UnaryOperator<SqlNode> forArrayOfText(Operand array) {
+        RelDataType element = array.type().getComponentType();
+        boolean isShort = SqlTypeUtil.isArray(array.type()) && SqlTypeUtil.isCharacter(element) && element.getPrecision() < VarCharType.MAX_LENGTH;
+        return isShort ? castToArray(new SqlBasicTypeNameSpec(SqlTypeName.VARCHAR, VarCharType.MAX_LENGTH, SqlParserPos.ZERO)) : null;
+    }
+
+    /** Two lists of values are compared pair by pair, so a NULL makes the result unknown. In a value of a row type, NULL equals NULL. */
+    static UnaryOperator<SqlNode> forRows(SqlCall comparison) {
+        boolean isEquality = comparison.getKind() == SqlKind.EQUALS || comparison.getKind() == SqlKind.NOT_EQUALS;
+        return isEquality && areRows(comparison) ? node -> byPairs((SqlCall) node) : null;
+    }
+
+    private static boolean areRows(SqlCall comparison) {
+        return comparison.getOperandList().stream().allMatch(operand -> operand.getKind() == SqlKind.ROW);
+    }
+
+    private static SqlNode byPairs(SqlCall comparison) {
+        if (!areRows(comparison)) {
+            return comparison;
+        }
+        SqlParserPos position = comparison.getParserPosition();
+        SqlCall left = comparison.operand(0);
+        SqlCall right = comparison.operand(1);
+        SqlOperator junction = comparison.getKind() == SqlKind.EQUALS ? SqlStdOperatorTable.AND : SqlStdOperatorTable.OR;
+        return IntStream.range(0, left.operandCount())
+                .mapToObj(i -> byPairs(comparison.getOperator().createCall(position, left.<SqlNode>operand(i), right.<SqlNode>operand(i))))
+                .reduce((first, second) -> junction.createCall(position, first, second)).orElseThrow();
+    }
+
     /** Fails the row if the operand does not keep its value in the type that Flink converts it to. */
     static UnaryOperator<SqlNode> toKeep(Operand operand, RelDataType target) {
         boolean isKnown = target.getSqlTypeName() != SqlTypeName.NULL && operand.type().getSqlTypeName() != SqlTypeName.NULL;
@@ -147,17 +208,23 @@ final class Conversions {
         if (!SqlTypeUtil.isArray(target) || !SqlTypeUtil.isAtomic(target.getComponentType())) {
             return checked;
         }
-        SqlTypeNameSpec element = SqlTypeUtil.convertTypeToSpec(target.getComponentType()).getTypeNameSpec();
+        UnaryOperator<SqlNode> cast = castToArray(SqlTypeUtil.convertTypeToSpec(target.getComponentType()).getTypeNameSpec());
+        return node -> cast.apply(checked == null ? node : checked.apply(node));
+    }
+
+    private static UnaryOperator<SqlNode> castToArray(SqlTypeNameSpec element) {
         return node -> {
             SqlParserPos position = node.getParserPosition();
             SqlTypeNameSpec array = new ExtendedSqlCollectionTypeNameSpec(element, true, SqlTypeName.ARRAY, false, position);
-            return SqlStdOperatorTable.CAST.createCall(position, checked == null ? node : checked.apply(node), new SqlDataTypeSpec(array, position));
+            return SqlStdOperatorTable.CAST.createCall(position, node, new SqlDataTypeSpec(array, position));
         };
     }
 
-    /** A floating-point type rounds, as in PostgreSQL. */
+    /** A floating-point type rounds an exact number, as in PostgreSQL. */
     private static boolean mayChange(LogicalType from, LogicalType to) {
-        if (to instanceof DecimalType decimal && from.is(LogicalTypeFamily.NUMERIC)) {
+        if (to.is(LogicalTypeRoot.FLOAT)) {
+            return from.is(LogicalTypeRoot.DOUBLE);
+        } else if (to instanceof DecimalType decimal && from.is(LogicalTypeFamily.NUMERIC)) {
             return from.is(LogicalTypeFamily.APPROXIMATE_NUMERIC) || LogicalTypeChecks.getScale(from) > decimal.getScale()
                     || LogicalTypeChecks.getPrecision(from) - LogicalTypeChecks.getScale(from) > decimal.getPrecision() - decimal.getScale();
         } else if (from.is(LogicalTypeFamily.TIMESTAMP)) {
@@ -179,7 +246,10 @@ final class Conversions {
     }
 
     private static SqlNode function(Replacement function, SqlNode... operands) {
-        SqlParserPos position = operands[0].getParserPosition();
+        return function(function, operands[0].getParserPosition(), operands);
+    }
+
+    private static SqlNode function(Replacement function, SqlParserPos position, SqlNode... operands) {
         return new SqlUnresolvedFunction(new SqlIdentifier(function.storedName(), position), null, null, null, null,
                 SqlFunctionCategory.USER_DEFINED_FUNCTION).createCall(position, operands);
     }

@@ -46,6 +46,8 @@ public final class Errors {
             new Rewrite("Column '(.*)' is ambiguous", "More than one table has a column $1. Put the table's name and a dot before it."),
             new Rewrite("Expression '(.*)' is not being grouped", "$1 must be in GROUP BY, or inside an aggregate function such as MAX."),
             new Rewrite("No match found for function signature (\\S+?)\\((.*)\\)", "There is no function $1 for the arguments ($2)."),
+            new Rewrite("Cannot apply '[-+]' to arguments of type '(<(?:DATE|TIMESTAMP).*?)'\\. Supported form.*", "The types do not fit in $1. "
+                    + "Write TIMESTAMPDIFF(DAY, earlier, later) for a difference, or TIMESTAMPADD(DAY, n, a) to add a number."),
             new Rewrite("Cannot apply '(.*?)' to arguments of type '(.*?)'\\. Supported form.*",
                     "The types do not fit in $2. Convert one with CAST."),
             new Rewrite(".*Sort on a non-time-attribute field is not supported.*", "ORDER BY needs a LIMIT here, because a stream has no end."),
@@ -78,6 +80,8 @@ public final class Errors {
                     "An outer join needs names for the columns of UNNEST, as in LEFT JOIN UNNEST(o.lines) AS l (qty, cents) ON TRUE."),
             new Rewrite("unexpected correlate variable.*", "Flink cannot plan this subquery's reference to the outer row. Write it as a join, or "
                     + "compute the value in the outer SELECT."),
+            new Rewrite("Invalid input arguments\\.", "The types of a function's arguments do not fit. Convert one with CAST, as in "
+                    + "ARRAY_CONTAINS(CAST(ARRAY['a', 'b'] AS ARRAY<STRING>), tag)."),
             new Rewrite("Illegal use of 'NULL'", "Give NULL a type, such as CAST(NULL AS STRING)."),
             new Rewrite("Cannot generate a valid execution plan.*", "Flink cannot run this combination of operations on a stream."));
 

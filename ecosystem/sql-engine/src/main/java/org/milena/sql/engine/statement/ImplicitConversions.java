@@ -9,8 +9,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -36,12 +39,26 @@ final class ImplicitConversions {
     private static final Set<SqlKind> ORDERING = Set.of(SqlKind.LESS_THAN, SqlKind.LESS_THAN_OR_EQUAL, SqlKind.GREATER_THAN,
             SqlKind.GREATER_THAN_OR_EQUAL, SqlKind.BETWEEN);
 
-    private final SqlValidator validator;
     /** By the position of the operand, which validation keeps. */
     private final Map<SqlParserPos, UnaryOperator<SqlNode>> changes = new HashMap<>();
+    /** The changes that give a result another type, on which the others depend. */
+    private final Map<SqlParserPos, UnaryOperator<SqlNode>> widenings = new HashMap<>();
+    private final Stars stars;
+    private SqlValidator validator;
 
-    ImplicitConversions(SqlValidator validator, SqlNode validated) {
-        this.validator = validator;
+    /** @param query is not validated yet */
+    ImplicitConversions(SqlNode query) {
+        stars = new Stars(query);
+    }
+
+    /**
+     * Finds the conversions that a statement needs. It may be a copy that has those of the previous call.
+     *
+     * @return false if the result is provisional, so that this has to be repeated with a copy that has them
+     */
+    boolean find(SqlValidator source, SqlNode validated) {
+        validator = source;
+        int before = widenings.size() + stars.requested();
         validated.accept(new SqlBasicVisitor<Void>() {
             @Override
             public Void visit(SqlCall call) {
@@ -49,34 +66,50 @@ final class ImplicitConversions {
                 return super.visit(call);
             }
         });
+        boolean isFinal = widenings.size() + stars.requested() == before;
+        if (!isFinal) {
+            changes.clear();
+        }
+        return isFinal;
     }
 
-    boolean isEmpty() {
-        return changes.isEmpty();
+    /** Whether the copy that {@link #find} has last seen lacks a conversion. */
+    boolean hasChanges() {
+        return !changes.isEmpty();
     }
 
     private void inspect(SqlCall call) {
         List<SqlNode> operands = call.getOperandList();
         RelDataType result = typeOf(call);
-        if (call.isA(SqlKind.BINARY_COMPARISON) || call.getKind() == SqlKind.BETWEEN) {
+        if (call instanceof SqlSelect select) {
+            stars.learn(select.getSelectList().stream().map(item -> withoutAddedCast(SqlUtil.stripAs(item))).toList());
+        } else if (call.isA(SqlKind.BINARY_COMPARISON) || call.getKind() == SqlKind.BETWEEN) {
             compare(operands, call.isA(ORDERING) ? Comparison.ORDER : Comparison.EQUALITY);
+            change(call, Conversions.forRows(call));
         } else if (call.getKind() == SqlKind.IN || call.getKind() == SqlKind.NOT_IN) {
             compareWithList(operands.get(0), operands.get(1));
         } else if (result == null) {
             return;
         } else if (call instanceof SqlCase choice) {
-            choice.getThenOperands().forEach(value -> keep(value, result));
-            keep(choice.getElseOperand(), result);
+            keepAll(Stream.concat(choice.getThenOperands().stream(), Stream.ofNullable(choice.getElseOperand())).toList(), result);
         } else if (CHOOSING.contains(call.getOperator().getName().toUpperCase(Locale.ROOT))) {
-            operands.forEach(value -> keep(value, result));
+            keepAll(operands, result);
+        } else if (call.isA(SqlKind.BINARY_ARITHMETIC)) {
+            widenFloats(operands, result);
+            widen(call, Conversions.forSum(call, operands.stream().map(this::operand).filter(Objects::nonNull).toList(), result));
+        } else if (call.getOperator().getName().toUpperCase(Locale.ROOT).startsWith("ARRAY_")) {
+            writtenOperands(operands).forEach(array -> change(array.node(), Conversions.forArrayOfText(array)));
         } else if (call.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
-            operands.forEach(value -> keep(value, result.getComponentType()));
+            keepAll(operands, result.getComponentType());
         } else if (call.getKind() == SqlKind.MAP_VALUE_CONSTRUCTOR) {
-            IntStream.range(0, operands.size()).forEach(i -> keep(operands.get(i), i % 2 == 0 ? result.getKeyType() : result.getValueType()));
+            keepAll(IntStream.range(0, operands.size() / 2).mapToObj(i -> operands.get(2 * i)).toList(), result.getKeyType());
+            keepAll(IntStream.range(0, operands.size() / 2).mapToObj(i -> operands.get(2 * i + 1)).toList(), result.getValueType());
         } else if (call.getKind() == SqlKind.CAST && !isWritten(call)) {
             keepArgument(operand(operands.get(0)), result);
         } else if (call.isA(SqlKind.SET_QUERY) || call.getKind() == SqlKind.VALUES) {
-            operands.forEach(rows -> keepColumns(rows, result));
+            List<List<SqlNode>> rows = operands.stream().flatMap(ImplicitConversions::columnsOf).toList();
+            result.getFieldList().forEach(field -> keepAll(rows.stream().filter(row -> row.size() > field.getIndex())
+                    .map(row -> SqlUtil.stripAs(row.get(field.getIndex()))).toList(), field.getType()));
         }
     }
 
@@ -102,22 +135,32 @@ final class ImplicitConversions {
         operands.forEach(operand -> change(operand.node(), Conversions.forComparison(operand, operands, comparison)));
     }
 
-    private void keepColumns(SqlNode rows, RelDataType result) {
+    /** The expressions of each SELECT or row in a set operation. */
+    private static Stream<List<SqlNode>> columnsOf(SqlNode rows) {
         if (rows.isA(SqlKind.SET_QUERY)) {
-            ((SqlCall) rows).getOperandList().forEach(inner -> keepColumns(inner, result));
-            return;
+            return ((SqlCall) rows).getOperandList().stream().flatMap(ImplicitConversions::columnsOf);
         }
-        List<SqlNode> columns = rows instanceof SqlSelect select ? select.getSelectList()
-                : rows.getKind() == SqlKind.ROW ? ((SqlCall) rows).getOperandList() : List.of();
-        IntStream.range(0, Math.min(columns.size(), result.getFieldCount()))
-                .forEach(i -> keep(SqlUtil.stripAs(columns.get(i)), result.getFieldList().get(i).getType()));
+        return Stream.ofNullable(rows instanceof SqlSelect select ? select.getSelectList()
+                : rows.getKind() == SqlKind.ROW ? ((SqlCall) rows).getOperandList() : null);
     }
 
-    private void keep(SqlNode value, RelDataType target) {
-        Operand operand = operand(value);
-        if (operand != null) {
-            change(value, Conversions.toKeep(operand, target));
-        }
+    /** For the values that get one common type. */
+    private void keepAll(List<SqlNode> values, RelDataType target) {
+        widenFloats(values, target);
+        values.stream().map(this::operand).filter(Objects::nonNull).forEach(value -> change(value.node(), Conversions.toKeep(value, target)));
+    }
+
+    private void widenFloats(List<SqlNode> values, RelDataType target) {
+        List<Operand> operands = writtenOperands(values);
+        operands.forEach(operand -> widen(operand.node(), Conversions.forFloats(operand, operands, target)));
+    }
+
+    private List<Operand> writtenOperands(List<SqlNode> nodes) {
+        return nodes.stream().map(ImplicitConversions::withoutAddedCast).map(this::operand).filter(Objects::nonNull).toList();
+    }
+
+    private static SqlNode withoutAddedCast(SqlNode node) {
+        return node instanceof SqlCall cast && cast.getKind() == SqlKind.CAST && !isWritten(cast) ? cast.operand(0) : node;
     }
 
     /** Flink has added a cast of this argument of a function. */
@@ -150,8 +193,14 @@ final class ImplicitConversions {
     }
 
     private void change(SqlNode operand, UnaryOperator<SqlNode> change) {
-        if (change != null && isWritten(operand)) {
+        if (change != null && isWritten(operand) && !stars.request(operand)) {
             changes.putIfAbsent(operand.getParserPosition(), change);
+        }
+    }
+
+    private void widen(SqlNode operand, UnaryOperator<SqlNode> change) {
+        if (change != null && isWritten(operand) && !stars.request(operand)) {
+            widenings.putIfAbsent(operand.getParserPosition(), change);
         }
     }
 
@@ -162,6 +211,11 @@ final class ImplicitConversions {
         if (node instanceof SqlNodeList list) {
             IntStream.range(0, list.size()).filter(i -> list.get(i) != null).forEach(i -> list.set(i, changed(list.get(i))));
         } else if (node instanceof SqlCall call) {
+            if (call instanceof SqlSelect select) {
+                SqlNodeList selected = select.getSelectList();
+                select.setSelectList(new SqlNodeList(selected.stream().flatMap(stars::expand).map(this::named).toList(),
+                        selected.getParserPosition()));
+            }
             List<SqlNode> operands = call.getOperandList();
             for (int i = 0; i < operands.size(); i++) {
                 SqlNode next = operands.get(i) == null ? null : changed(operands.get(i));
@@ -172,14 +226,23 @@ final class ImplicitConversions {
         }
     }
 
+    /** A selected column keeps its name when it is converted. */
+    private SqlNode named(SqlNode item) {
+        SqlParserPos position = item.getParserPosition();
+        return item instanceof SqlIdentifier column && (changes.containsKey(position) || widenings.containsKey(position))
+                ? new SqlBasicCall(SqlStdOperatorTable.AS, List.of(item, new SqlIdentifier(column.names.get(column.names.size() - 1),
+                        SqlParserPos.ZERO)), SqlParserPos.ZERO) : item;
+    }
+
     private SqlNode changed(SqlNode node) {
-        UnaryOperator<SqlNode> change = node instanceof SqlNodeList ? null : changes.get(node.getParserPosition());
         boolean isNullIf = node instanceof SqlCall call && call.getOperator().getName().equalsIgnoreCase("NULLIF") && call.operandCount() == 2;
         SqlNode result = isNullIf ? nullIf((SqlCall) node) : node;
         if (!isNullIf) {
             applyTo(node);
         }
-        return change == null ? result : change.apply(result);
+        SqlParserPos position = node.getParserPosition();
+        return node instanceof SqlNodeList ? node : changes.getOrDefault(position, UnaryOperator.identity())
+                .apply(widenings.getOrDefault(position, UnaryOperator.identity()).apply(result));
     }
 
     /** Only the comparison gets the converted operand, and the result keeps its type. */

@@ -20,6 +20,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.flink.sql.parser.ddl.SqlCreateTableAs;
 import org.apache.flink.sql.parser.dml.RichSqlInsert;
 import org.apache.flink.table.api.bridge.java.internal.StreamTableEnvironmentImpl;
@@ -55,6 +56,13 @@ final class StatementParser {
                     FlinkSqlOperatorTable.instance(false).getOperatorList().stream().filter(SqlFunction.class::isInstance).map(SqlOperator::getName))
             .map(name -> name.toUpperCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
 
+    /** A sum of DECIMAL(38, 18) needs one for each term. */
+    private static final int MAX_ROUNDS = 100;
+
+    /** A validated copy of the statement. */
+    private record Copy(Operation operation, SqlValidator validator, SqlNode query) {
+    }
+
     private StatementParser() {
     }
 
@@ -63,6 +71,7 @@ final class StatementParser {
         SqlNode node = planner.parser().parseSqlList(statement).get(0);
         steps.forEach(step -> step.checkParsed(node));
         SqlNode query = queryOf(node);
+        ImplicitConversions conversions = new ImplicitConversions(query);
         Operation operation;
         try {
             operation = toOperation(environment, planner, node);
@@ -72,13 +81,27 @@ final class StatementParser {
             throw e;
         }
         steps.forEach(step -> step.checkValidated(planner.getOrCreateSqlValidator()));
-        ImplicitConversions conversions = new ImplicitConversions(planner.getOrCreateSqlValidator(), query);
-        if (conversions.isEmpty()) {
-            return operation;
+        SqlValidator validator = planner.getOrCreateSqlValidator();
+        for (int round = 0; !conversions.find(validator, query); round++) {
+            if (round == MAX_ROUNDS) {
+                throw new EngineException(ErrorCode.LIMIT, "The statement needs more than " + MAX_ROUNDS + " conversions that depend on each other. "
+                        + "Give the operands of its longest expression one type with CAST, such as DOUBLE or DECIMAL(30, 18).");
+            }
+            Copy copy = convertedCopy(environment, statement, conversions);
+            validator = copy.validator();
+            query = copy.query();
+            operation = copy.operation();
         }
+        return conversions.hasChanges() ? convertedCopy(environment, statement, conversions).operation() : operation;
+    }
+
+    private static Copy convertedCopy(StreamTableEnvironmentImpl environment, String statement, ImplicitConversions conversions) {
+        FlinkPlannerImpl planner = ((PlannerBase) environment.getPlanner()).createFlinkPlanner();
         SqlNode fresh = planner.parser().parseSqlList(statement).get(0);
-        conversions.applyTo(queryOf(fresh));
-        return toOperation(environment, ((PlannerBase) environment.getPlanner()).createFlinkPlanner(), fresh);
+        SqlNode query = queryOf(fresh);
+        conversions.applyTo(query);
+        Operation operation = toOperation(environment, planner, fresh);
+        return new Copy(operation, planner.getOrCreateSqlValidator(), query);
     }
 
     private static SqlNode queryOf(SqlNode statement) {

@@ -13,6 +13,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.apache.flink.table.types.logical.DecimalType;
+import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.util.IOUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +34,7 @@ class GeneratedExpressionsTest {
     private static final int COMBINATIONS = Integer.getInteger("combinations", Seeds.isLongRun() ? 8 : 1);
     private static final int SIGNATURES_PER_CI_SAMPLE = 4;
     private static final Set<String> INVALID_OPERANDS = Set.of("(", "4294967297");
+    private static final Pattern CHOOSING = Pattern.compile("CASE WHEN a THEN b|COALESCE|IF|GREATEST|LEAST|ARRAY|MAP");
     private static final int EXAMPLES = 40;
     private static final int EXAMPLES_PER_FINDING = 3;
 
@@ -106,7 +109,10 @@ class GeneratedExpressionsTest {
         for (int i = 0; i < expected.size(); i++) {
             JsonNode actual = values.byExample().get(i);
             count(actual == null ? "failed rows" : "values");
-            if (!agree(expression, values, actual, expected.get(i)) && !(actual == null && mayFailEarly(expression, i))) {
+            List<JsonNode> row = expression.examples().get(i).rows().get(0);
+            boolean isExcused = actual == null ? mayFailEarly(expression, row) || exceedsCommonType(expression, row, values.type())
+                    : actual.isNull() && expected.get(i).isDataException() && row.get(0).isNull(); // It need not read the other operands.
+            if (!agree(expression, values, actual, expected.get(i)) && !isExcused) {
                 findings.add(expression.examples().get(i).rows() + " is " + (actual == null ? "an error" : actual) + ", not "
                         + (expected.get(i).value() != null ? expected.get(i).value() : expected.get(i).error()));
             }
@@ -125,10 +131,19 @@ class GeneratedExpressionsTest {
     }
 
     /** The engine checks a pattern, a position or a new element even if the first operand is NULL. */
-    private static boolean mayFailEarly(GeneratedExpression expression, int example) {
-        List<JsonNode> row = expression.examples().get(example).rows().get(0);
+    private static boolean mayFailEarly(GeneratedExpression expression, List<JsonNode> row) {
         boolean addsElement = expression.signature().expression().matches("ARRAY_(APP|PREP)END.*");
         return row.size() > 1 && row.get(0).isNull() && !row.get(1).isNull() && (addsElement || INVALID_OPERANDS.contains(row.get(1).asText()));
+    }
+
+    /** The manual lets a row fail if a number does not fit the common type of the operands, or the type of an array's elements. */
+    private static boolean exceedsCommonType(GeneratedExpression expression, List<JsonNode> row, LogicalType result) {
+        String form = expression.signature().expression();
+        LogicalType first = expression.operands().isEmpty() ? result : expression.operands().get(0).logicalType();
+        LogicalType common = form.startsWith("ARRAY_") ? first : result;
+        LogicalType number = common.getChildren().isEmpty() ? common : common.getChildren().get(common.getChildren().size() - 1);
+        return CHOOSING.matcher(form).lookingAt() && number instanceof DecimalType decimal && row.stream().anyMatch(value ->
+                Outcomes.exceeds(value, decimal) || value.isNumber() && value.decimalValue().stripTrailingZeros().scale() > decimal.getScale());
     }
 
     private void count(String outcome) {

@@ -50,7 +50,7 @@ final class QuickCheck {
         }
     }
 
-    /** Flink would print the code. */
+    /** As Check does, but Flink would print the code. */
     private void compile(GeneratedFunction<?> code) {
         try {
             SimpleCompiler compiler = new SimpleCompiler();

@@ -23,11 +23,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.TestTopics;
 import org.milena.sql.message.Correction;
 import org.milena.sql.protocol.EngineException;
 import org.milena.sql.protocol.Session;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 
@@ -91,6 +93,24 @@ class StatementValuesTest {
         }
         assertThat(TestEngine.shared().select(session, forms.get(0)).stream().map(row -> row.stream().map(Outcomes::canonical).toList()))
                 .isNotEmpty().containsExactlyInAnyOrderElementsOf(rowsOf(expected));
+    }
+
+    @LongRun
+    @ParameterizedTest
+    @ValueSource(strings = {"x * 0 NULLS LAST, id", "x DESC NULLS FIRST, id LIMIT 30", "CHR(CASE WHEN g = 0 THEN 65281 ELSE 128512 END), id"})
+    void hasPostgreSqlsOrder(String order) throws SQLException {
+        String query = "SELECT id FROM r ORDER BY " + order;
+        assertThat(TestEngine.shared().select(TestEngine.corrected(topics.session(), "r", COLUMNS), query)
+                .stream().map(row -> row.stream().map(Outcomes::canonical).toList())).containsExactlyElementsOf(rowsOf(query));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "CREATE TABLE never AS "})
+    void checkRefusesWhatDoesNotCompile(String result) {
+        Session session = TestEngine.corrected(topics.session(), "r", COLUMNS);
+        String statement = result + "SELECT MAP[id, 'x'][1.5] AS v FROM r";
+        assertThatThrownBy(() -> TestEngine.shared().call("check", Map.of("session", session, "statement", statement)))
+                .hasMessageContaining("Convert them with CAST");
     }
 
     private static List<List<String>> rowsOf(String query) throws SQLException {

@@ -14,9 +14,9 @@ public enum Replacement {
     CAST, TRY_CAST, DISTINCT_KEY, UNCHANGED, NUMBER, DIGITS, EXACT,
     SORT_KEY, FROM_SORT_KEY, NORMALIZED,
     LIKE, SIMILAR, REGEX, REGEXP_INSTR, ASCII, INITCAP, LPAD, RPAD, OVERLAY, REPLACE, SPLIT, CHR, ENCODE, IS_DECIMAL,
-    PARSE_URL, JSON_QUOTE, JSON_UNQUOTE, WHOLE_JSON, WITHOUT_NULLS, EQUAL, PLAIN_MAP,
+    PARSE_URL, JSON_QUOTE, JSON_UNQUOTE, WHOLE_JSON, WITHOUT_NULLS, EQUAL, PLAIN_MAP, UTF8,
     EXTRACT, FLOOR, CEIL, ELAPSED, FLOOR_DAY, CEIL_DAY, TIME_OF_DAY, TO_TIME, TRY_TO_TIME, TIME_TO_TEXT,
-    TO_TIMESTAMP, TO_TIMESTAMP_LTZ, UNIX_TIMESTAMP, TO_DATE, DATE_FORMAT, CONVERT_TZ, FROM_EPOCH,
+    TO_TIMESTAMP, TO_TIMESTAMP_LTZ, UNIX_TIMESTAMP, TO_DATE, DATE_FORMAT, CONVERT_TZ, FROM_EPOCH, FROM_UNIXTIME,
     PARSE_TIMESTAMP, PARSE_DATE,
     SUM, SUM0, AVG,
     STDDEV, STDDEV_POP, STDDEV_SAMP, VARIANCE, VAR_POP, VAR_SAMP;
@@ -57,8 +57,10 @@ public enum Replacement {
             case ASCII, INITCAP, LPAD, RPAD, OVERLAY, REPLACE, SPLIT, CHR, ENCODE, IS_DECIMAL -> new UnicodeText(this, context);
             case PARSE_URL -> new UrlParts(this, context);
             case JSON_QUOTE, JSON_UNQUOTE, WHOLE_JSON, WITHOUT_NULLS -> new JsonText(this, context);
+            case UTF8 -> new EncodedText(this, context);
             case EQUAL, PLAIN_MAP -> new Composites(this, context);
             case FLOOR_DAY, CEIL_DAY, TIME_OF_DAY -> new DayPart(this, context);
+            case FROM_UNIXTIME -> new TextOfEpoch(this, context);
             case FROM_EPOCH -> new TimeOfNumber(this, context);
             case SUM, SUM0, AVG -> decimal ? new DecimalSum(this, call)
                     : result.is(LogicalTypeFamily.APPROXIMATE_NUMERIC) ? new ExactMoments(this, call) : new IntegerSum(this, call);

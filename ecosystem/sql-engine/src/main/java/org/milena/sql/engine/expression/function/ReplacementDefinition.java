@@ -17,7 +17,9 @@ import org.apache.flink.table.types.inference.InputTypeStrategy;
 import org.apache.flink.table.types.inference.TypeInference;
 import org.apache.flink.table.types.inference.TypeStrategies;
 import org.apache.flink.table.types.inference.TypeStrategy;
+import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
+import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 import org.apache.flink.table.types.logical.utils.LogicalTypeMerging;
 
 /** The planner's view of a {@link Replacement}. One that a statement cannot call takes its types from the replaced call. */
@@ -54,6 +56,9 @@ public final class ReplacementDefinition extends UserDefinedFunction implements 
             return conversion(1, TypeStrategies.explicit(function == Replacement.NUMBER ? DataTypes.of(ExactValues.NUMBER) : DataTypes.STRING()));
         } else if (function == Replacement.EXACT) {
             return conversion(2, TypeStrategies.argument(0));
+        } else if (function == Replacement.ADD || function == Replacement.SUBTRACT) {
+            return conversion(2, call -> Optional.of(DataTypes.DECIMAL(DecimalType.MAX_PRECISION, call.getArgumentDataTypes().stream()
+                    .mapToInt(operand -> LogicalTypeChecks.getScale(operand.getLogicalType())).max().orElseThrow())));
         }
         return TypeInference.newBuilder().outputTypeStrategy(call -> {
             throw new ValidationException("The function " + function.storedName() + " is internal.");

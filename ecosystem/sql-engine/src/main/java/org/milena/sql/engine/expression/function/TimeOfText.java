@@ -16,10 +16,10 @@ import org.apache.flink.table.utils.DateTimeUtils;
 /** The functions that read a time from text. For text that is no time, Flink's return NULL, and those named PARSE fail the row. */
 public final class TimeOfText extends ScalarReplacement {
     private static final long serialVersionUID = 1;
-    private static final String DEFAULT_PATTERN = "yyyy-MM-dd HH:mm:ss";
     private static final int CACHED_PATTERNS = 64;
 
     private transient Map<String, TimePattern> patterns;
+    private transient TimeFormats formats;
 
     TimeOfText(Replacement function, SpecializedContext context) {
         super(function, context);
@@ -47,8 +47,7 @@ public final class TimeOfText extends ScalarReplacement {
                 case UNIX_TIMESTAMP -> readStart(text, pattern, ZoneOffset.UTC).toEpochSecond();
                 case TO_DATE, PARSE_DATE ->
                         pattern == null ? IsoTimes.epochDay(text) : (int) readStart(text, pattern, ZoneOffset.UTC).toLocalDate().toEpochDay();
-                case DATE_FORMAT -> StringData.fromString(DateTimeUtils.formatTimestampMillis(
-                        readStart(text, null, ZoneOffset.UTC).toInstant().toEpochMilli(), pattern, DateTimeUtils.UTC_ZONE));
+                case DATE_FORMAT -> formats().format(readStart(text, null, ZoneOffset.UTC).toInstant().toEpochMilli(), pattern);
                 default -> IsoTimes.timestamp(read(text, pattern, zone == null ? ZoneOffset.UTC : zone(zone)), type);
             };
         } catch (DateTimeException e) {
@@ -64,7 +63,7 @@ public final class TimeOfText extends ScalarReplacement {
     private StringData convert(String text, ZoneId from, ZoneId to) {
         try {
             LocalDateTime local = readStart(text, null, from).withLaterOffsetAtOverlap().withZoneSameInstant(to).toLocalDateTime();
-            return StringData.fromString(DateTimeUtils.formatTimestamp(TimestampData.fromLocalDateTime(local), DEFAULT_PATTERN));
+            return StringData.fromString(DateTimeUtils.formatTimestamp(TimestampData.fromLocalDateTime(local), TimeFormats.DEFAULT_PATTERN));
         } catch (DateTimeException e) {
             return null;
         }
@@ -92,8 +91,15 @@ public final class TimeOfText extends ScalarReplacement {
         try {
             return IsoTimes.parse(text, zone);
         } catch (DateTimeException e) {
-            return pattern(DEFAULT_PATTERN).parseStart(text, zone);
+            return pattern(TimeFormats.DEFAULT_PATTERN).parseStart(text, zone);
         }
+    }
+
+    private TimeFormats formats() {
+        if (formats == null) {
+            formats = new TimeFormats();
+        }
+        return formats;
     }
 
     private TimePattern pattern(String pattern) {

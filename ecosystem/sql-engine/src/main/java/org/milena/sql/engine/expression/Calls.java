@@ -95,7 +95,9 @@ final class Calls extends RexShuttle {
             return withExactBounds;
         }
         call = elements.correct(name, comparisons.withCodePointOrder(name, withCheckedPositions(name, call)));
-        if (name.equals("COALESCE") || name.equals("IFNULL")) {
+        if ((name.equals("GREATEST") || name.equals("LEAST")) && SqlTypeUtil.isDecimal(call.getType())) {
+            return withOperandsOfItsType(call);
+        } else if (name.equals("COALESCE") || name.equals("IFNULL")) {
             return lazyCoalesce(call);
         } else if ((call.isA(SqlKind.SUM) || call.isA(SqlKind.SUM0)) && isInteger(call)) {
             return sumOfMatch(call);
@@ -170,6 +172,14 @@ final class Calls extends RexShuttle {
         }
         boolean isNegated = comparison.isA(SqlKind.NOT_EQUALS) || comparison.isA(SqlKind.IS_DISTINCT_FROM);
         return isNegated ? builder.makeCall(SqlStdOperatorTable.NOT, equal) : equal;
+    }
+
+    /** Flink's own conversion of these operands fails at NULL. */
+    private RexCall withOperandsOfItsType(RexCall call) {
+        return call.clone(call.getType(), call.getOperands().stream().map(operand -> {
+            RelDataType type = cluster.getTypeFactory().createTypeWithNullability(call.getType(), operand.getType().isNullable());
+            return type.equals(operand.getType()) ? operand : ReplacementModule.call(cluster, Replacement.CAST, type, List.of(operand));
+        }).toList());
     }
 
     private RexCall withCheckedPositions(String name, RexCall call) {

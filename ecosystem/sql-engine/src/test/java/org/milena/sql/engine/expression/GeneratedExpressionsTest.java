@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.util.IOUtils;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +33,7 @@ class GeneratedExpressionsTest {
     private static final int COMBINATIONS = Integer.getInteger("combinations", Seeds.isLongRun() ? 8 : 1);
     private static final int SIGNATURES_PER_CI_SAMPLE = 4;
     private static final Set<String> INVALID_OPERANDS = Set.of("(", "4294967297");
+    private static final Set<String> INVALID_TIMES = Set.of("2026-02-30", "soon");
     private static final Pattern CHOOSING = Pattern.compile("CASE WHEN a THEN b|COALESCE|IF|GREATEST|LEAST|ARRAY|MAP");
     private static final int EXAMPLES = 40;
     private static final int EXAMPLES_PER_FINDING = 3;
@@ -111,7 +111,7 @@ class GeneratedExpressionsTest {
             count(actual == null ? "failed rows" : "values");
             List<JsonNode> row = expression.examples().get(i).rows().get(0);
             boolean isExcused = actual == null ? mayFailEarly(expression, row) || exceedsCommonType(expression, row, values.type())
-                    : actual.isNull() && expected.get(i).isDataException() && row.get(0).isNull(); // It need not read the other operands.
+                    : actual.isNull() && expected.get(i).value() == null && row.stream().anyMatch(JsonNode::isNull); // NULL decides first.
             if (!agree(expression, values, actual, expected.get(i)) && !isExcused) {
                 findings.add(expression.examples().get(i).rows() + " is " + (actual == null ? "an error" : actual) + ", not "
                         + (expected.get(i).value() != null ? expected.get(i).value() : expected.get(i).error()));
@@ -130,20 +130,20 @@ class GeneratedExpressionsTest {
                 || exceeds && differences.isLenient(expression) && actual.asText().endsWith("Infinity");
     }
 
-    /** The engine checks a pattern, a position or a new element even if the first operand is NULL. */
+    /** The engine checks a pattern, a position or a new element even if the first operand is NULL. A literal that is no time cannot become NULL. */
     private static boolean mayFailEarly(GeneratedExpression expression, List<JsonNode> row) {
         boolean addsElement = expression.signature().expression().matches("ARRAY_(APP|PREP)END.*");
-        return row.size() > 1 && row.get(0).isNull() && !row.get(1).isNull() && (addsElement || INVALID_OPERANDS.contains(row.get(1).asText()));
+        return row.size() > 1 && row.get(0).isNull() && !row.get(1).isNull() && (addsElement || INVALID_OPERANDS.contains(row.get(1).asText()))
+                || expression.literals().values().stream().anyMatch(literal -> INVALID_TIMES.contains(literal.asText()));
     }
 
-    /** The manual lets a row fail if a number does not fit the common type of the operands, or the type of an array's elements. */
+    /** The manual lets a row fail if a value does not fit the common type of the operands, or the type of an array's elements. */
     private static boolean exceedsCommonType(GeneratedExpression expression, List<JsonNode> row, LogicalType result) {
         String form = expression.signature().expression();
         LogicalType first = expression.operands().isEmpty() ? result : expression.operands().get(0).logicalType();
         LogicalType common = form.startsWith("ARRAY_") ? first : result;
-        LogicalType number = common.getChildren().isEmpty() ? common : common.getChildren().get(common.getChildren().size() - 1);
-        return CHOOSING.matcher(form).lookingAt() && number instanceof DecimalType decimal && row.stream().anyMatch(value ->
-                Outcomes.exceeds(value, decimal) || value.isNumber() && value.decimalValue().stripTrailingZeros().scale() > decimal.getScale());
+        LogicalType element = common.getChildren().isEmpty() ? common : common.getChildren().get(common.getChildren().size() - 1);
+        return CHOOSING.matcher(form).lookingAt() && row.stream().anyMatch(value -> Outcomes.losesDigits(value, element));
     }
 
     private void count(String outcome) {

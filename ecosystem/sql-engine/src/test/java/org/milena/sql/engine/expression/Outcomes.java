@@ -21,6 +21,7 @@ import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 import org.milena.sql.engine.expression.function.CheckedCast;
 import org.milena.sql.message.ColumnValueDeserializer;
 
@@ -143,6 +144,14 @@ final class Outcomes {
             return type.is(LogicalTypeFamily.EXACT_NUMERIC);
         }
         return expected.isNumber() && type.is(LogicalTypeFamily.NUMERIC) && !CheckedCast.fits(expected.decimalValue(), type);
+    }
+
+    /** Whether an operand is a number or a time that this type does not hold exactly. */
+    static boolean losesDigits(JsonNode value, LogicalType type) {
+        if (type instanceof DecimalType decimal) {
+            return exceeds(value, type) || value.isNumber() && value.decimalValue().stripTrailingZeros().scale() > decimal.getScale();
+        }
+        return type.is(LogicalTypeFamily.TIMESTAMP) && time(value).matches(".*\\.\\d{" + (LogicalTypeChecks.getPrecision(type) + 1) + ",}");
     }
 
     /** Whether this is how a lenient function says that there is no value. */

@@ -218,9 +218,12 @@ class LogDirMovesTest {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(ORDERS));
             consumer.seek(ORDERS, 0);
+            while (!committed.isDone()) {
+                consumer.poll(Duration.ofMillis(20)).forEach(record -> read.add(record.value()));
+            }
             Wait.until("all committed records are read", () -> {
                 consumer.poll(Duration.ofMillis(20)).forEach(record -> read.add(record.value()));
-                return committed.isDone() && read.size() >= committed.join().size();
+                return read.size() >= committed.join().size();
             });
         }
         return read;

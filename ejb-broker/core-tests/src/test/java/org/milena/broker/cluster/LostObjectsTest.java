@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
 import org.milena.broker.config.RemoteStorageKeys;
@@ -134,8 +134,8 @@ class LostObjectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aFollowerSkipsOnlyWhenItHasFoundItsRecordsInTheBucketOrSavedThem(boolean isLost) throws IOException {
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void aFollowerSkipsOnlyWhenItHasFoundItsRecordsInTheBucketOrSavedThem(boolean isLost, boolean staysAway) throws IOException {
         SimTieredTopic topic = new SimTieredTopic(SimTieredTopic.start(3, Map.of()), "t").create(SimTieredTopic.KEEP_LOCAL, List.of(1, 2));
         for (String value : List.of("a", "b")) {
             topic.write(value);
@@ -150,12 +150,14 @@ class LostObjectsTest {
         }
         topic.bucket().when(call -> call.caller().id == 2, Outcome.FAILS);
         topic.cluster().node(2).start();
-        topic.advance(30_000);
+        topic.advance(5_000);
         assertThat(topic.log(2).localStartOffset()).isZero();
 
-        topic.bucket().recover();
+        if (!staysAway) {
+            topic.bucket().recover();
+        }
         topic.await("the follower", () -> topic.log(2).localStartOffset() == 3 && topic.cluster().isInSync());
-        if (isLost) {
+        if (isLost || staysAway) {
             assertThat(savedSecondSegment(topic, 2)).extracting(LogEntry::value).containsExactly("b");
         } else {
             assertThat(topic.strayCopies(2)).isEmpty();

@@ -54,8 +54,8 @@ public interface RemoteHistory {
     /** Like {@link #endOffset}, but it never throws, and is -1 unless this broker leads and has found the remote records to match its log. */
     long verifiedEndOffset();
 
-    /** Finds the objects for this range of local records, and saves the segments whose objects are lost. It may then block on the disk. */
-    void keepLostRecords(long from, long end);
+    /** Finds the objects for this range of local records, and saves the segments for which that fails. It may then block on the disk. */
+    void keepUnconfirmedRecords(long from, long end);
 
     void permitRetention(RetentionPermit permit);
 }

@@ -317,12 +317,12 @@ public final class RemoteTier {
     /**
      * A follower's {@link #skipTo}. Its local records may be the last copy, so it first looks for their objects.
      *
-     * @throws RemoteReadException until the bucket has answered
+     * @throws RemoteReadException until the bucket has answered, or for some seconds
      */
     public boolean followTo(ReplicaStart start, long expectedEnd) {
         long from = Math.max(log.localStartOffset(), start.logStartOffset());
         if (from < expectedEnd && expectedEnd == log.logEndOffset() && log.config().remote().isEnabled()) {
-            history().keepLostRecords(from, expectedEnd);
+            history().keepUnconfirmedRecords(from, expectedEnd);
         }
         return skipTo(start, expectedEnd);
     }

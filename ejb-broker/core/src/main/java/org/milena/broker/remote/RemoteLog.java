@@ -27,6 +27,7 @@ import org.milena.broker.log.RemoteTier;
 final class RemoteLog implements RemoteHistory {
 
     private static final Logger LOG = System.getLogger(RemoteLog.class.getName());
+    private static final long INSPECTION_MS = 10_000;
 
     /** What a look at the bucket has found for a range of offsets: it has the records below {@code foundEnd}. */
     private record Inspection(long from, long end, long foundEnd) {
@@ -43,6 +44,8 @@ final class RemoteLog implements RemoteHistory {
     private final RemoteReader reader;
     private final AtomicReference<RetentionPermit> permit = new AtomicReference<>();
     private final AtomicReference<Inspection> inspection = new AtomicReference<>();
+    private long firstAskedMs;
+    private Long lastAskedMs;
     private volatile long verifiedEndOffset = -1;
     /** The number of times that this broker's role has changed, and that number when the manifest was last read. */
     private final AtomicLong role = new AtomicLong();
@@ -138,16 +141,31 @@ final class RemoteLog implements RemoteHistory {
                 + "had from there on are kept in {2}. Restore the object, or read them with kafka-dump-log", offset, log.topicPartition(), copy);
     }
 
-    /** Each inspection is used once, so that it is recent. */
+    /** Each inspection is used once, so that it is recent. Replication does not wait long for the bucket. */
     @Override
-    public void keepLostRecords(long from, long end) {
+    public void keepUnconfirmedRecords(long from, long end) {
         Inspection last = inspection.getAndSet(null);
-        if (last == null || last.from() > from || last.end() != end) {
+        if (last != null && last.from() <= from && last.end() == end) {
+            if (last.foundEnd() < end) {
+                keepLocalCopy(Math.max(from, last.foundEnd()));
+            }
+        } else if (hasWaitedForInspection()) {
+            Path copy = tier.copyToStrayDirectory(from);
+            LOG.log(Level.WARNING, "The bucket does not answer, so this follower of {0} keeps offsets {1,number,#} to {2,number,#} in {3} and skips "
+                    + "ahead. Delete that directory when consumers can read those records again", log.topicPartition(), from, end - 1, copy);
+        } else {
             throw downloads.unavailable("inspection", () -> loadManifest().thenCompose(manifest -> inspect(manifest, from, end)));
         }
-        if (last.foundEnd() < end) {
-            keepLocalCopy(Math.max(from, last.foundEnd()));
+    }
+
+    /** A pause between two calls begins the wait anew. */
+    private synchronized boolean hasWaitedForInspection() {
+        long nowMs = environment.clock().monotonicMillis();
+        if (lastAskedMs == null || nowMs - lastAskedMs >= INSPECTION_MS) {
+            firstAskedMs = nowMs;
         }
+        lastAskedMs = nowMs;
+        return nowMs - firstAskedMs >= INSPECTION_MS;
     }
 
     private CompletableFuture<Void> inspect(Manifest manifest, long from, long end) {

@@ -175,6 +175,24 @@ final class Conversions {
         return isEquality && areRows(comparison) ? node -> byPairs((SqlCall) node) : null;
     }
 
+    /** For IS DISTINCT FROM, Flink gives two arrays no common type, and takes a row of NULLs for NULL. */
+    static UnaryOperator<SqlNode> forDistinct(SqlCall comparison, List<Operand> all) {
+        boolean isDistinct = comparison.getKind() == SqlKind.IS_DISTINCT_FROM;
+        if (!isDistinct && comparison.getKind() != SqlKind.IS_NOT_DISTINCT_FROM || all.size() != 2 || has(all, SqlTypeUtil::isAtomic)
+                || all.stream().anyMatch(each -> each.node().getKind() == SqlKind.ROW)) {
+            return null;
+        }
+        return node -> {
+            SqlParserPos position = node.getParserPosition();
+            List<SqlNode> operands = ((SqlCall) node).getOperandList();
+            SqlNode absent = SqlStdOperatorTable.AND.createCall(position,
+                    operands.stream().map(each -> SqlStdOperatorTable.IS_NULL.createCall(position, SqlNode.clone(each))).toList());
+            SqlNode equal = SqlStdOperatorTable.OR.createCall(position, absent,
+                    SqlStdOperatorTable.IS_TRUE.createCall(position, SqlStdOperatorTable.EQUALS.createCall(position, operands)));
+            return isDistinct ? SqlStdOperatorTable.NOT.createCall(position, equal) : equal;
+        };
+    }
+
     private static boolean areRows(SqlCall comparison) {
         return comparison.getOperandList().stream().allMatch(operand -> operand.getKind() == SqlKind.ROW);
     }

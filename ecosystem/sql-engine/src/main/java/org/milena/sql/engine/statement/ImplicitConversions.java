@@ -86,6 +86,7 @@ final class ImplicitConversions {
         } else if (call.isA(SqlKind.BINARY_COMPARISON) || call.getKind() == SqlKind.BETWEEN) {
             compare(operands, call.isA(ORDERING) ? Comparison.ORDER : Comparison.EQUALITY);
             change(call, Conversions.forRows(call));
+            change(call, Conversions.forDistinct(call, writtenOperands(operands)));
         } else if (call.getKind() == SqlKind.IN || call.getKind() == SqlKind.NOT_IN) {
             compareWithList(operands.get(0), operands.get(1));
         } else if (result == null) {

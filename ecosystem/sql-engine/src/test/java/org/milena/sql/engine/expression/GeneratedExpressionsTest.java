@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.util.IOUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -143,7 +144,8 @@ class GeneratedExpressionsTest {
         LogicalType first = expression.operands().isEmpty() ? result : expression.operands().get(0).logicalType();
         LogicalType common = form.startsWith("ARRAY_") ? first : result;
         LogicalType element = common.getChildren().isEmpty() ? common : common.getChildren().get(common.getChildren().size() - 1);
-        return CHOOSING.matcher(form).lookingAt() && row.stream().anyMatch(value -> Outcomes.losesDigits(value, element));
+        boolean hasTypeOfLiteral = form.startsWith("ARRAY_") && element.is(LogicalTypeRoot.DECIMAL) && expression.literals().containsKey(0);
+        return hasTypeOfLiteral || CHOOSING.matcher(form).lookingAt() && row.stream().anyMatch(value -> Outcomes.losesDigits(value, element));
     }
 
     private void count(String outcome) {

@@ -24,7 +24,7 @@ final class ClusterHistory {
     private final Map<PartitionLog, Long> compared = new IdentityHashMap<>();
     /** The end offset of each log when it was first seen, and so at least that with which its broker has started. */
     private final Map<PartitionLog, Long> recoveredEnds = new IdentityHashMap<>();
-    private final Map<PartitionLog, Integer> followedEpochs = new IdentityHashMap<>();
+    private final Map<PartitionLog, Integer> epochsOfStepsBack = new IdentityHashMap<>();
     private final List<Runnable> deferredChecks = new ArrayList<>();
 
     ClusterHistory(SimCluster cluster, List<TopicPartition> topicPartitions) {
@@ -72,12 +72,12 @@ final class ClusterHistory {
         deferredChecks.clear();
     }
 
-    /** A tiered replica that cannot be elected fetches its last batch again, if that is in a transaction. */
+    /** A tiered replica that cannot be elected fetches its last batch again, once in an epoch, if that is in a transaction. */
     private void check(FollowedPartition follower) {
         PartitionLog log = follower.log();
-        boolean isNewEpoch = !Objects.equals(followedEpochs.put(log, follower.leaderEpoch()), follower.leaderEpoch());
-        if (isNewEpoch && !follower.isElectable() && log.config().remote().isEnabled()) {
-            compared.computeIfPresent(log, (same, offset) -> Math.min(offset, log.logEndOffset()));
+        if (log.logEndOffset() < compared.getOrDefault(log, 0L) && !follower.isElectable() && log.config().remote().isEnabled()
+                && !Objects.equals(epochsOfStepsBack.put(log, follower.leaderEpoch()), follower.leaderEpoch())) {
+            compared.put(log, log.logEndOffset());
         }
         compare(log, follower.leaderEpoch(), follower.highWatermark());
     }

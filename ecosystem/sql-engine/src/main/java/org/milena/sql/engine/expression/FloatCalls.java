@@ -83,8 +83,12 @@ final class FloatCalls {
         boolean isComplement = isRounded && values.isComplementedPoints();
         RangeSet<BigDecimal> keys = TreeRangeSet.create();
         (isComplement ? values.rangeSet.complement() : values.rangeSet).asRanges().forEach(range -> keys.add(RangeSets.<C, BigDecimal>copy(range,
-                value -> BigDecimal.valueOf(SortKeys.of(isRounded ? ((Number) value).floatValue() : ((Number) value).doubleValue())))));
+                value -> keyOf(((Number) value).doubleValue(), isRounded))));
         return Sarg.of(values.nullAs, isComplement ? keys.complement() : keys);
+    }
+
+    private static BigDecimal keyOf(double number, boolean isRounded) {
+        return BigDecimal.valueOf(SortKeys.of(isRounded ? (float) number : number));
     }
 
     RexNode key(RexNode value) {

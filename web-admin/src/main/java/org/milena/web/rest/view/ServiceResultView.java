@@ -10,14 +10,15 @@ public record ServiceResultView(Optional<Map<String, String>> properties, Option
                                 Optional<String> grant, Optional<List<String>> rights, Optional<String> origin, Optional<String> address,
                                 Optional<List<String>> allowed, Optional<String> error, Optional<String> message, Optional<Long> retryAfterMs,
                                 Optional<Boolean> certificateRequired, Optional<String> stage, Optional<List<Integer>> olderBrokers,
-                                Optional<List<String>> jobs) {
+                                Optional<Boolean> keyOrigins, Optional<List<String>> jobs) {
 
     public static ServiceResultView of(Map<String, Object> result) {
         return new ServiceResultView(member(result, "properties"), member(result, "username"), member(result, "password"),
                 member(result, "replicationFactor"), member(result, "clusterId"), member(result, "name"), member(result, "role"),
                 member(result, "grant"), member(result, "rights"), member(result, "origin"), member(result, "address"),
                 member(result, "allowed"), member(result, "error"), member(result, "message"), member(result, "retryAfterMs"),
-                member(result, "certificateRequired"), member(result, "stage"), member(result, "olderBrokers"), member(result, "jobs"));
+                member(result, "certificateRequired"), member(result, "stage"), member(result, "olderBrokers"), member(result, "keyOrigins"),
+                member(result, "jobs"));
     }
 
     @SuppressWarnings("unchecked")

@@ -308,6 +308,18 @@ class InboundIT {
     @Order(8)
     void aTopicThatTheBrokerRefusesIsToldWhenItsApplicationIsDeployed() throws Exception {
         server.undeploy("inbound.ear");
-        assertNotDeployed(misdeclared(), "Topic misdeclared cannot be created as declared: Unknown topic config name: retention");
+        String refusal = "Topic misdeclared cannot be created as declared: Unknown topic config name: retention";
+        try {
+            Servers.deploy(server, misdeclared());
+            // A deployment waits five seconds for the broker. After that, only the log reports the refusal.
+            server.awaitLog("The declared topic misdeclared cannot be created yet");
+            server.undeploy("misdeclared.ear");
+        } catch (DeploymentException e) {
+            assertThat(e).hasMessageContaining(AppServer.isWildFly() ? refusal : "server.log");
+            if (AppServer.isWildFly()) {
+                server.undeploy("misdeclared.ear");
+            }
+        }
+        server.awaitLog(refusal);
     }
 }

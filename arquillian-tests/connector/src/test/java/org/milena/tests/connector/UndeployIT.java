@@ -2,6 +2,7 @@ package org.milena.tests.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.EmptyAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Recovery;
+import org.milena.tests.server.Servers;
 
 /**
  * An application that has received and sent leaves nothing when it is undeployed: no thread, no class loader, nothing at the recovery manager, which
@@ -61,6 +66,12 @@ class UndeployIT {
         }
     }
 
+    /** An idle thread of WildFly's service pool can keep its last task, which has stopped the adapter, until it gets another one. */
+    private static void occupyServiceThread(AppServer server) throws IOException {
+        Servers.deploy(server, ShrinkWrap.create(WebArchive.class, "empty.war").addAsWebResource(EmptyAsset.INSTANCE, "index.html"));
+        server.undeploy("empty.war");
+    }
+
     /** Delivers a booking, and undeploys the application. */
     static void assertUndeploymentLeavesNothing(AccountsApplication accounts, String life) throws Exception {
         AppServer server = accounts.server;
@@ -68,7 +79,12 @@ class UndeployIT {
         // At least: threads of Payara's keep the class loader that it deployed with for up to a minute.
         assertThat(classes(server)).hasSizeGreaterThanOrEqualTo(2);
         accounts.undeploy();
-        server.await("the end of its class loaders in the " + life + " life", () -> classes(server).isEmpty());
+        server.await("the end of its class loaders in the " + life + " life", () -> {
+            if (AppServer.isWildFly()) {
+                occupyServiceThread(server);
+            }
+            return classes(server).isEmpty();
+        });
         assertThat(server.jcmd("Thread.print").lines()).noneMatch(line -> line.startsWith("\"milena-connector-"));
     }
 }

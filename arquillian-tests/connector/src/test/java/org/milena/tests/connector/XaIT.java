@@ -74,8 +74,11 @@ class XaIT {
     @Order(0)
     void anUndeployedApplicationLeavesNothing() throws Exception {
         Assumptions.assumeTrue(AppServer.isWildFly(), "Payara needs the configuration of UndeployIT");
-        UndeployIT.assertUndeploymentLeavesNothing(accounts, "first");
-        accounts.deploy(false);
+        try {
+            UndeployIT.assertUndeploymentLeavesNothing(accounts, "first");
+        } finally {
+            accounts.deploy(false); // Otherwise each later test would wait for the application.
+        }
     }
 
     static Stream<Arguments> pointsOfADelivery() {

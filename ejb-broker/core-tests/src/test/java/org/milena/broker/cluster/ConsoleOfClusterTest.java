@@ -69,10 +69,17 @@ class ConsoleOfClusterTest {
         return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 
+    /** A broker opens a partition before its metadata shows the topic. */
+    private void awaitThreePartitions() {
+        Wait.until("all partitions are open, and all brokers know the topic",
+                () -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3
+                        && brokers.stream().allMatch(broker -> broker.broker().metadata().image().topic("orders") != null));
+    }
+
     @Test
     void overviewsIncludeTheTopicsAndGroupsOfOtherBrokers() throws Exception {
         get(operations(1).topics().create(ANNA, new NewTopic("orders", 3, 1, Map.of("retention.ms", "60000"))));
-        Wait.until("all partitions are open", () -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3);
+        awaitThreePartitions();
         for (int partition = 0; partition < 3; partition++) {
             get(operations(2).records().send(ANNA, "orders", new NewRecord(partition, Instant.EPOCH, null, new byte[] {7}, List.of())));
         }
@@ -106,9 +113,7 @@ class ConsoleOfClusterTest {
         brokers.get(first - 1).broker().access().users().save(ANNA, new User("bob", Role.OPERATOR, List.of("orders"), List.of(), false));
         try (Logged audit = new Logged(AuditLog.CATEGORY)) {
             get(operations(first).topics().create(bob, new NewTopic("orders", 3, 1, Map.of())));
-            Wait.until("all partitions are open",
-                    () -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3
-                    && brokers.get(first - 1).broker().metadata().image().topic("orders") != null);
+            awaitThreePartitions();
             RecordOperations records = operations(first).records();
             for (int partition = 0; partition < 3; partition++) {
                 get(records.send(bob, "orders", new NewRecord(partition, null, null, new byte[] {7}, List.of())));

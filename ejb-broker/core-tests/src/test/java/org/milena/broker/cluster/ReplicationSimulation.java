@@ -237,12 +237,12 @@ final class ReplicationSimulation {
         if (queue != null) { // Otherwise only private requests make a broker flush, and the marker of an XA branch is not one.
             cluster.nodes.stream().filter(SimNode::isResponsive).forEach(node -> node.threads().execute(node::serveFlushes));
         }
+        if (tiering != null) {
+            tiering.check(); // First, because it tells the history which records have expired.
+        }
         history.check();
         staleLeaders.observe();
         changelog.observe();
-        if (tiering != null) {
-            tiering.check();
-        }
     }
 
     /** Requests a reassignment. A null {@code target} cancels the ongoing one. */

@@ -132,7 +132,11 @@ final class SimNode {
     }
 
     PartitionLog log(TopicPartition partition) {
-        return broker.logs().log(partition).orElseThrow();
+        return findLog(partition).orElseThrow();
+    }
+
+    Optional<PartitionLog> findLog(TopicPartition partition) {
+        return broker.logs().log(partition);
     }
 
     /** Whether the broker has a log of this partition, and not one of another topic with the same name. */

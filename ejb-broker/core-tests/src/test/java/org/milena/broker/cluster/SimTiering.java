@@ -132,7 +132,9 @@ final class SimTiering {
         }
         BUCKET.check(appendTimes.getOrDefault(partition, Map.of()).containsKey(start - 1), () -> next + " drops records that were never uploaded");
         long newestMs = appendTimes.get(partition).get(start - 1);
-        long remaining = next.segments().stream().mapToLong(Segment::recordBytes).sum() + localBytes(leader.log(partition), next.endOffset());
+        // A call can outlast the leader's log, whose size is then unknown.
+        long local = leader.findLog(partition).map(log -> localBytes(log, next.endOffset())).orElse(retentionBytes);
+        long remaining = next.segments().stream().mapToLong(Segment::recordBytes).sum() + local;
         BUCKET.check(retentionMs >= 0 && cluster.world.millis() - newestMs > retentionMs || retentionBytes >= 0 && remaining >= retentionBytes,
                 () -> "the records of " + partition + " below " + start + " expire at an age of " + (cluster.world.millis() - newestMs) + " ms, with "
                         + remaining + " bytes left");

@@ -96,6 +96,13 @@ class QueryLifeTest extends ServiceTestBase {
                 .filteredOn(request -> request.get("query").asText().equals("old")).map(request -> request.get("olderServers").asBoolean())
                 .startsWith(true).endsWith(false));
         assertThat(start.get("olderServers").asBoolean()).isFalse();
+
+        upgraded.close();
+        ((RegisteredBrokers) broker.broker().topics().features()).update(new ClusterView(1, 1, 1, Feature.JOB_LOGINS.level(), List.of()), Map.of());
+        TestServer withStaleBroker = server();
+        Wait.untilAsserted("the old query keeps its checkpoints", () -> assertThat(withStaleBroker.requests("start"))
+                .filteredOn(request -> request.get("query").asText().equals("old")).map(request -> request.get("olderServers").asBoolean())
+                .endsWith(false, false));
     }
 
     private ObjectNode stored(String key) {

@@ -231,6 +231,9 @@ final class QueryJob {
         }
         boundLogin = context.access().bindLogins();
         olderServers = mayMoveToOlderServer();
+        if (query.hasOlderPlan() && !olderServers) {
+            status = status.withFigures(status.figures(), status.knownHistory().withKeyOrigins());
+        }
         EngineProcess engine = context.engine().process();
         context.lease().bind(engine);
         boolean requested = status.state() == State.STARTING; // what a user has accepted does not apply to later restarts
@@ -256,8 +259,9 @@ final class QueryJob {
         process = engine;
     }
 
+    /** A broker that has just started may not know the feature level yet, so the query remembers it. */
     private boolean mayMoveToOlderServer() {
-        return query.hasOlderPlan() && !context.access().operations().jobLogins().allowsKeyOrigins();
+        return query.hasOlderPlan() && !status.knownHistory().keyOrigins() && !context.access().operations().jobLogins().allowsKeyOrigins();
     }
 
     private void checkRightsAndTopics() {

@@ -20,6 +20,7 @@ import org.milena.registry.model.Schema;
 import org.milena.registry.model.SchemaVersion;
 import org.milena.registry.model.SubjectNames;
 import org.milena.registry.store.RegistryState;
+import org.milena.schema.SchemaType;
 import org.milena.schema.format.CompatibilityLevel;
 import org.milena.schema.format.ParsedSchema;
 
@@ -125,6 +126,15 @@ final class Candidate {
         return confirmed.ruleSet() != null && !confirmed.isSame(schema.contract());
     }
 
+    /** Applies also to a file that has an id already, because the stored text does not show where its maps were declared. */
+    void requireUnambiguous() {
+        if (config.refusesAmbiguous() && schema.type() == SchemaType.PROTOBUF) {
+            parser.with(state, schema, ParsedSchema::ambiguities).stream().findFirst().ifPresent(problem -> {
+                throw SchemaParser.invalid(problem + " The config " + Config.REFUSE_AMBIGUOUS + " refuses such a file");
+            });
+        }
+    }
+
     /** Checks the versions that the level demands, and passes the parsed schema to a function that does not keep it. */
     <T> T check(BiFunction<ParsedSchema, Compatibility, T> result) {
         return check(state.versions(subject).descendingMap().values().stream().filter(version -> !version.deleted()).toList(), result);
@@ -146,6 +156,9 @@ final class Candidate {
     /** Stops at the first incompatible version. */
     private Compatibility compare(ParsedSchema parsed, List<SchemaVersion> earlier) {
         List<String> reasons = new ArrayList<>(config.validatesFields() ? ReservedFields.problems(parsed, schema.contract(), earlier) : List.of());
+        if (config.refusesAmbiguous()) {
+            reasons.addAll(parsed.ambiguities());
+        }
         Map<String, String> warnings = new LinkedHashMap<>();
         parsed.warningsSince(parsed).forEach(warning -> warnings.put(warning, warning)); // those that need no earlier version
         for (int i = 0; i < earlier.size() && reasons.isEmpty(); i++) {

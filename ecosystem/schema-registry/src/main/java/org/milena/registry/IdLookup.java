@@ -22,6 +22,7 @@ final class IdLookup {
     /**
      * Prefers the subject's own versions, then for an unqualified subject those of the same name in other contexts, then any in its context.
      * A topic's id is ambiguous if its producers may use the id in the default context and in another. An alias decides that.
+     * With {@code refuseAmbiguous}, they may use any context.
      *
      * @param requested a subject or a context as a client names it; may be null
      * @return soft-deleted versions too, the best match first. They may be {@link #isAmbiguous ambiguous}
@@ -35,10 +36,12 @@ final class IdLookup {
                 .map(matches -> all.stream().filter(version -> matches.test(version.subject())).toList())
                 .filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
         boolean inOwnSubject = named.stream().map(SchemaVersion::subject).anyMatch(each -> each.equals(target) || each.equals(subject));
-        List<SchemaVersion> rivals = id.guid() != null || inOwnSubject ? List.of()
-                : TopicSubject.of(name).map(topic -> rivals(state, topic, target, all, named)).orElse(List.of());
+        Optional<TopicSubject> guessedFor = id.guid() != null || inOwnSubject ? Optional.empty() : TopicSubject.of(name);
+        List<SchemaVersion> rivals = guessedFor.map(topic -> rivals(state, topic, target, all, named)).orElse(List.of());
         if (target.equals(subject)) {
-            return Stream.concat(inOrder(id, all, named, target), rivals.stream()).distinct().toList();
+            List<SchemaVersion> preferred = inOrder(id, all, named, target).toList();
+            boolean anyContext = guessedFor.isPresent() && !preferred.isEmpty() && state.settings().config(subject).refusesAmbiguous();
+            return Stream.of(preferred, rivals, anyContext ? all : List.<SchemaVersion>of()).flatMap(List::stream).distinct().toList();
         }
         List<SchemaVersion> chosen = rivals.stream().filter(version -> isInContextOf(target, version)).toList();
         return inOrder(id, all, chosen.isEmpty() ? named : chosen, target).distinct().toList();

@@ -86,6 +86,7 @@ final class Registration {
     /** The version that already fulfills the request. */
     Optional<SchemaVersion> existing() {
         if (request.id() == null) {
+            candidate.requireUnambiguous();
             return candidate.registered(normalize, request.version());
         }
         return state.versionsOf(sent.context(), request.id()).stream().filter(version -> version.subject().equals(subject) && !version.deleted())

@@ -197,6 +197,26 @@ class ConfluentFeaturesTest {
     }
 
     @Test
+    void refuseAmbiguousRefusesAnIdThatAnyOtherContextHasForAnotherSchema() {
+        int own = api.register("fares-value", avro("Fare"));
+        int foreign = api.register("tolls-value", avro("Toll"));
+        int single = api.register("fees-value", avro("Fee"));
+        importAs(own, ":.west:shop.Opened", avro("shop.Opened"));
+        importAs(foreign, ":.west:shop.Closed", avro("shop.Closed"));
+        String request = "GET /schemas/ids/" + foreign + "?subject=fares-value";
+        assertThat(api.ok(request)).as("as in release 0.4").contains("Toll");
+
+        api.ok("PUT /config/fares-value", "{'refuseAmbiguous':true}");
+        assertThat(api.fails(42208, request)).contains("tolls-value", ":.west:shop.Closed", "alias");
+        assertThat(api.registry().find(SchemaId.of(foreign), "fares-value")).isEmpty();
+        assertThat(api.ok("GET /schemas/ids/" + own + "?subject=fares-value")).contains("Fare");
+        assertThat(api.ok("GET /schemas/ids/" + single + "?subject=fares-value")).contains("Fee");
+        assertThat(api.ok(request.replace("/schemas", "/contexts/.west/schemas"))).contains("Closed");
+        api.ok("PUT /config/fares-value", "{'alias':':.west:shop.Opened'}");
+        assertThat(api.ok(request)).contains("Closed");
+    }
+
+    @Test
     void anAliasStandsForItsTargetButDeletesNothing() {
         api.ok("PUT /config/nickname", "{'alias':':.far:real'}");
         api.register("nickname", avro("Real"));

@@ -83,6 +83,20 @@ class ProtobufClientsTest {
     }
 
     @Test
+    void refuseAmbiguousRefusesSuchAFileEvenIfItHasAnId() {
+        ObjectNode mapFirst = proto("message S { map<string, string> tags = 1; message Paid {} message Refunded {} }");
+        ObjectNode mapLast = proto("message S { message Paid {} message Refunded {} map<string, string> tags = 1; }");
+        api.ok("PUT /config/strict", "{'refuseAmbiguous':true}");
+
+        assertThat(api.fails(42201, "POST /subjects/strict/versions", mapFirst)).contains("S.Paid", "S.Refunded", "refuseAmbiguous");
+        int id = api.register("strict", mapLast);
+        api.fails(42201, "POST /subjects/strict/versions", mapFirst);
+        assertThat(api.ok("POST /compatibility/subjects/strict/versions/latest", mapFirst)).contains("'is_compatible':false");
+        api.ok("PUT /config/strict", "{'refuseAmbiguous':false}");
+        assertThat(api.register("strict", mapFirst)).isEqualTo(id);
+    }
+
+    @Test
     void aSchemaIsFoundInOtherSpellings() throws Exception {
         int map = api.register("map", proto("message M { map<string, string> tags = 1; message Line {} }"));
         assertThat(post("java", "map", true, proto(ENTRY + "message Line {} }"))).isEqualTo(map);

@@ -132,6 +132,14 @@ class StorageTest {
     }
 
     @Test
+    void refuseAmbiguousWaitsUntilNoBrokerIgnoresIt() {
+        ((RegisteredBrokers) broker.broker().topics().features())
+                .update(new ClusterView(1, 1, 1, Feature.AMBIGUOUS_SCHEMAS.level() - 1, List.of()), Map.of());
+
+        assertThat(api.fails(42205, "PUT /config/s", "{'refuseAmbiguous':true}")).contains("rolling upgrade");
+    }
+
+    @Test
     void compactionNeitherRevivesDeletedSchemasNorFreesTheirIds() {
         createForeignTopic(Map.of("{'keytype':'SCHEMA','subject':'s','version':1,'magic':1,'seq':0,'node':3}", "{'id':1,'schema':'\\'int\\''}"));
         api.ok("POST /takeover");

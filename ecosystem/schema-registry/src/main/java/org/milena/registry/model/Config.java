@@ -14,6 +14,7 @@ public final class Config {
 
     public static final String LEVEL = "compatibilityLevel";
     public static final String ALIAS = "alias";
+    public static final String REFUSE_AMBIGUOUS = "refuseAmbiguous";
     /** The members that release 0.3 applies. It drops all others when it rewrites a config. */
     public static final Set<String> BASIC_MEMBERS = Set.of(LEVEL, "normalize");
     public static final Config EMPTY = new Config(SchemaJson.object());
@@ -64,6 +65,11 @@ public final class Config {
 
     public boolean validatesRules() {
         return members.path("validateRules").asBoolean(true);
+    }
+
+    /** Whether files and ids are refused if a correct record and a misread one have the same bytes. */
+    public boolean refusesAmbiguous() {
+        return members.path(REFUSE_AMBIGUOUS).asBoolean(false);
     }
 
     public Contract defaults() {

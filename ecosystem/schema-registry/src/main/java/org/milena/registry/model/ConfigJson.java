@@ -11,7 +11,7 @@ import org.milena.schema.format.CompatibilityPolicy;
 /** Reads and checks the members of a config. Every member that it accepts has an effect. */
 public final class ConfigJson {
 
-    private static final Set<String> CHECKS = Set.of("validateFields", "validateNewSchemas", "validateRules");
+    private static final Set<String> CHECKS = Set.of("validateFields", "validateNewSchemas", "validateRules", Config.REFUSE_AMBIGUOUS);
     private static final Set<String> NAMES = Set.of(Config.ALIAS, "compatibilityGroup");
 
     private ConfigJson() {
@@ -71,7 +71,7 @@ public final class ConfigJson {
             case "compatibilityPolicy" -> members.put(name, !filled ? null : CompatibilityPolicy.of(value.asText()).orElseThrow(() ->
                     RegistryError.INVALID_COMPATIBILITY_LEVEL.exception("Invalid compatibility policy. Valid values are "
                             + Arrays.toString(CompatibilityPolicy.values()))).name());
-            case "normalize", "validateFields", "validateNewSchemas", "validateRules" -> {
+            case "normalize", "validateFields", "validateNewSchemas", "validateRules", Config.REFUSE_AMBIGUOUS -> {
                 require(value.isBoolean(), name, "true or false");
                 members.set(name, value);
             }

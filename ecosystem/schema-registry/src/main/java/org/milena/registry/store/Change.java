@@ -26,11 +26,13 @@ public final class Change {
     private final RegistryState state;
     private final List<Entry> entries = new ArrayList<>();
     private final boolean upgradeFinished;
+    private final boolean canRefuseAmbiguous;
     private boolean recordsHighestId;
 
-    Change(RegistryState state, boolean upgradeFinished) {
+    Change(RegistryState state, boolean upgradeFinished, boolean canRefuseAmbiguous) {
         this.state = state;
         this.upgradeFinished = upgradeFinished;
+        this.canRefuseAmbiguous = canRefuseAmbiguous;
     }
 
     public RegistryState state() {
@@ -43,7 +45,11 @@ public final class Change {
 
     /** @param action what a broker of release 0.3 would ignore, misread or drop, as the subject of a sentence */
     public void requireUpgrade(String action) {
-        if (!upgradeFinished) {
+        requireUpgrade(upgradeFinished, action);
+    }
+
+    private static void requireUpgrade(boolean finished, String action) {
+        if (!finished) {
             throw RegistryError.NOT_PERMITTED.exception(action + " is not possible while brokers of an earlier release can be in the cluster. "
                     + "Finish the rolling upgrade. It takes effect, also in a new cluster, once no broker has joined or left for 30 seconds");
         }
@@ -78,6 +84,9 @@ public final class Change {
             List<String> extended = config.active().filter(name -> !Config.BASIC_MEMBERS.contains(name)).names();
             if (!extended.isEmpty()) {
                 requireUpgrade("Setting " + String.join(", ", extended));
+            }
+            if (extended.contains(Config.REFUSE_AMBIGUOUS)) {
+                requireUpgrade(canRefuseAmbiguous, "Setting " + Config.REFUSE_AMBIGUOUS);
             }
             add(key, about(scope).setAll(config.toJson(scope)));
         }

@@ -98,6 +98,11 @@ public final class TopicSchemaStorage implements SchemaStorage {
     }
 
     @Override
+    public boolean canRefuseAmbiguous() {
+        return topics.features().isFinal(Feature.AMBIGUOUS_SCHEMAS);
+    }
+
+    @Override
     public CompletionStage<Void> create() {
         return run("Topic " + TOPIC + " cannot be created", () -> {
             topics.features().require(Feature.SCHEMA_REGISTRY, "Writing to the schema registry");

@@ -51,6 +51,11 @@ public class SchemaStorageBean implements SchemaStorage {
     }
 
     @Override
+    public boolean canRefuseAmbiguous() {
+        return storage.canRefuseAmbiguous();
+    }
+
+    @Override
     public CompletionStage<Void> create() {
         return storage.create();
     }

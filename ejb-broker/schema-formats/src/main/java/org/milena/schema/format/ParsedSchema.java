@@ -59,6 +59,11 @@ public interface ParsedSchema {
         return List.of();
     }
 
+    /** Returns the places where clients encode different types with the same bytes. They are among the {@link #warningsSince warnings} too. */
+    default List<String> ambiguities() {
+        return List.of();
+    }
+
     /** Checks the remaining bytes of the buffer, whose position is left unchanged. */
     void validate(ByteBuffer payload) throws InvalidPayloadException;
 

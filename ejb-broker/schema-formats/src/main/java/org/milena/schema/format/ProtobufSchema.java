@@ -134,6 +134,11 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public List<String> ambiguities() {
+        return indexWarnings;
+    }
+
+    @Override
     public void validate(ByteBuffer payload) throws InvalidPayloadException {
         ByteBuffer message = payload.duplicate();
         Descriptor type = types.get(indexes.read(message));

@@ -26,6 +26,11 @@ public interface SchemaStorage {
         return false;
     }
 
+    /** Whether no broker of release 0.4 is in the cluster or can join it. That release ignores the config {@code refuseAmbiguous}. */
+    default boolean canRefuseAmbiguous() {
+        return false;
+    }
+
     /** Creates the topic, owned by this cluster. Succeeds if it exists. */
     CompletionStage<Void> create();
 

@@ -84,6 +84,35 @@ public final class Cluster implements AutoCloseable {
         any(Deadline.after(config.deliveryTimeoutMs()));
     }
 
+    /** Like {@link #check}, but retries for {@code delivery.timeout.ms}. */
+    public void awaitBroker() throws ClientException {
+        Deadline deadline = Deadline.after(config.deliveryTimeoutMs());
+        ClientException failure = null;
+        for (int attempt = 0; !deadline.over(); attempt++) {
+            try {
+                any(deadline);
+                return;
+            } catch (ClientException e) {
+                if (!e.retriable()) {
+                    throw e;
+                }
+                failure = e.orBefore(failure);
+            }
+            deadline.pause(config.backoff(attempt));
+        }
+        throw ClientException.timedOut("No broker could be reached", deadline, failure, false);
+    }
+
+    /** Whether a broker responds to a request in this time. A connection that is open may lead to a host that has failed. */
+    public boolean responds(int patienceMs) {
+        try {
+            nodeIds(Deadline.after(patienceMs));
+            return true;
+        } catch (ClientException e) {
+            return false;
+        }
+    }
+
     /** Whether a connection to a broker exists, or can be opened in this time. */
     public boolean isReachable(int patienceMs) {
         try {
@@ -276,6 +305,11 @@ public final class Cluster implements AutoCloseable {
         Endpoint endpoint = new Endpoint(found.nodeId(), found.host(), found.port());
         nodes.put(found.nodeId(), endpoint);
         return endpoint;
+    }
+
+    /** Takes over the brokers' addresses from another client of the same cluster, which spares this one a request for metadata. */
+    void learnBrokers(Cluster other) {
+        nodes.putAll(other.nodes);
     }
 
     /** The brokers of the cluster, as of now. */

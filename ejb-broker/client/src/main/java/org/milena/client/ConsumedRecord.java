@@ -19,6 +19,9 @@ public record ConsumedRecord(String topic, int partition, long offset, long next
         List<RecordHeader> headers,
                              IOException damage) {
 
+    /** The estimated heap size of a record or a header without its contents. */
+    private static final int OVERHEAD_BYTES = 128;
+
     /** Null if the record has no header {@value DeliveryTime#HEADER}, or if the last one is not a time. */
     public Instant deliveryTime() {
         byte[] value = null;
@@ -29,6 +32,19 @@ public record ConsumedRecord(String topic, int partition, long offset, long next
         }
         long millis = value == null ? DeliveryTime.INVALID : DeliveryTime.parse(value);
         return millis == DeliveryTime.INVALID ? null : Instant.ofEpochMilli(millis);
+    }
+
+    /** An estimate, for limits on buffers. */
+    public long sizeInMemory() {
+        long size = OVERHEAD_BYTES + length(key) + length(value);
+        for (RecordHeader header : headers) {
+            size += OVERHEAD_BYTES + header.key().length() + length(header.value());
+        }
+        return size;
+    }
+
+    private static int length(byte[] bytes) {
+        return bytes == null ? 0 : bytes.length;
     }
 
     @Override

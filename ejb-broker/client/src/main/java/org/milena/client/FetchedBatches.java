@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.TimestampType;
@@ -41,6 +42,7 @@ final class FetchedBatches {
     private long position;
     private Records records = NONE;
     private IOException damage;
+    private Consumer<RecordBatch> markers = marker -> { };
 
     /**
      * @param from    the offset that was asked for; batches may begin before it
@@ -62,6 +64,16 @@ final class FetchedBatches {
     /** The offset that follows the last batch; the one that was asked for where there is none. */
     long nextOffset() {
         return next;
+    }
+
+    /** For {@code read_uncommitted}: {@link #next} passes each control batch to this consumer when it comes to it. */
+    void onMarker(Consumer<RecordBatch> consumer) {
+        markers = consumer;
+    }
+
+    /** The producer of the latest record; {@link RecordBatch#NO_PRODUCER_ID} unless the record belongs to a transaction. */
+    long transactionalProducerId() {
+        return batch.isTransactional() ? batch.producerId() : RecordBatch.NO_PRODUCER_ID;
     }
 
     /**
@@ -101,6 +113,9 @@ final class FetchedBatches {
     private boolean isWanted() throws IOException {
         try {
             batch.ensureValid();
+            if (batch.isControlBatch()) {
+                markers.accept(batch);
+            }
             return committed.accept(batch) && batch.nextOffset() > from;
         } catch (RuntimeException e) {
             damage = new IOException(message(e), e);

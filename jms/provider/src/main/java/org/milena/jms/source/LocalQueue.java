@@ -11,12 +11,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.milena.client.ConsumedRecord;
-import org.milena.connector.RecordHeader;
 
 /** The records of a plain subscriber or a temporary queue, in memory. Thread-safe; callbacks run without the monitor. */
 final class LocalQueue implements TailReceiver.Sink {
@@ -26,15 +24,17 @@ final class LocalQueue implements TailReceiver.Sink {
     /** As for queues. There is no dead-letter topic. */
     private static final int DELIVERY_LIMIT = 10;
 
-    /** A subscriber's topic is not read further while so much waits. */
+    /** Nothing is fetched for a plain subscriber while so much waits. */
     private static final long ENOUGH_BYTES = 1 << 20;
 
     /** A temporary destination shares its topic with others, so it cannot pause. It discards what exceeds this, and reports that. */
     private static final long MAX_BYTES = 256 << 20;
 
-    private static final int RECORD_OVERHEAD = 128;
+    /** The destination of all records of a plain subscriber. */
+    static final String WHOLE_TOPIC = "";
 
     private final String description;
+    private final Runnable onRoom;
     private final NavigableMap<Long, Receipt> ready = new TreeMap<>();
     /** For each reader, the sequence up to which no record passes its filter. */
     private final Map<LocalSource, Long> cursors = new HashMap<>();
@@ -43,26 +43,23 @@ final class LocalQueue implements TailReceiver.Sink {
     private long bytes;
     private Supplier<JMSException> failure;
 
-    /** @param description begins a sentence */
-    LocalQueue(String description) {
+    /**
+     * @param description begins a sentence
+     * @param onRoom      runs when {@link #hasRoom} has become true, with the monitor
+     */
+    LocalQueue(String description, Runnable onRoom) {
         this.description = description;
+        this.onRoom = onRoom;
     }
 
-    static long sizeOf(ConsumedRecord record) {
-        long size = RECORD_OVERHEAD + length(record.key()) + length(record.value());
-        for (RecordHeader header : record.headers()) {
-            size += RECORD_OVERHEAD + header.key().length() + length(header.value());
-        }
-        return size;
-    }
-
-    private static int length(byte[] bytes) {
-        return bytes == null ? 0 : bytes.length;
+    /** A queue for a temporary destination, whose topic is read whether or not it has room. */
+    LocalQueue(String description) {
+        this(description, () -> { });
     }
 
     @Override
-    public boolean wants(ConsumedRecord record) {
-        return true;
+    public String destinationOf(ConsumedRecord record) {
+        return WHOLE_TOPIC;
     }
 
     @Override
@@ -80,7 +77,7 @@ final class LocalQueue implements TailReceiver.Sink {
 
     private void put(Receipt receipt) {
         ready.put(receipt.sequence(), receipt);
-        bytes += sizeOf(receipt.record());
+        bytes += receipt.record().sizeInMemory();
     }
 
     @Override
@@ -97,15 +94,8 @@ final class LocalQueue implements TailReceiver.Sink {
     }
 
     @Override
-    public synchronized boolean awaitRoom(long maxWaitMs) throws InterruptedException {
-        if (bytes < ENOUGH_BYTES) {
-            return true;
-        }
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs);
-        while (bytes >= ENOUGH_BYTES && end - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-        }
-        return false;
+    public synchronized boolean hasRoom() {
+        return bytes < ENOUGH_BYTES;
     }
 
     /** Returns null, and registers the reader as waiting, if no record passes its filter. */
@@ -119,8 +109,11 @@ final class LocalQueue implements TailReceiver.Sink {
         for (Receipt each : ready.tailMap(cursors.getOrDefault(reader, 0L), false).values()) {
             if (filter.test(each)) {
                 ready.remove(each.sequence());
-                bytes -= sizeOf(each.record());
-                notifyAll();
+                boolean wasFull = !hasRoom();
+                bytes -= each.record().sizeInMemory();
+                if (wasFull && hasRoom()) {
+                    onRoom.run();
+                }
                 return new Receipt(reader, each.topicId(), each.record(), each.deliveryCount(), null, each.sequence());
             }
             cursors.put(reader, each.sequence());

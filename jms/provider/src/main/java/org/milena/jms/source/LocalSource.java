@@ -6,27 +6,33 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.milena.client.ClientException;
+import org.milena.client.TopicTail.Progress;
 import org.milena.jms.error.JmsErrors;
 
 /** One consumer's use of a {@link LocalQueue}. A record that is taken is gone from the queue, unless it is put back for a redelivery. */
 final class LocalSource implements MessageSource {
 
-    /** A probe ends if the receiver gets no further for so long, as it does behind an open transaction. */
-    private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** A commit returns before its markers are written, so a probe waits so long for an open transaction with records for this destination. */
+    private static final long MARKER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final LocalQueue queue;
     private final TailReceiver receiver;
+    private final String destination;
     private final Predicate<Receipt> filter;
     private final Runnable available;
     private final Runnable onClose;
     private Map<Integer, Long> probeEnds = Map.of();
-    private long probeLag;
-    private long progressNanos;
+    /** When the probe began, or last found the tail behind. */
+    private long behindNanos;
 
-    /** @param filter the records that fail it stay in the queue */
-    LocalSource(LocalQueue queue, TailReceiver receiver, Predicate<Receipt> filter, Runnable available, Runnable onClose) {
+    /**
+     * @param destination as the receiver's sink names it
+     * @param filter      the records that fail it stay in the queue
+     */
+    LocalSource(LocalQueue queue, TailReceiver receiver, String destination, Predicate<Receipt> filter, Runnable available, Runnable onClose) {
         this.queue = queue;
         this.receiver = receiver;
+        this.destination = destination;
         this.filter = filter;
         this.available = available;
         this.onClose = onClose;
@@ -57,7 +63,7 @@ final class LocalSource implements MessageSource {
             Map<Integer, Long> ends = receiver.tail().endOffsets();
             synchronized (this) {
                 probeEnds = ends;
-                probeLag = Long.MAX_VALUE;
+                behindNanos = System.nanoTime();
             }
         } catch (ClientException e) {
             throw JmsErrors.of(e);
@@ -67,17 +73,16 @@ final class LocalSource implements MessageSource {
     @Override
     public synchronized boolean isProbing() {
         receiver.onProgress(available);
-        long lag = receiver.tail().lag(probeEnds);
-        if (lag < probeLag) {
-            probeLag = lag;
-            progressNanos = System.nanoTime();
+        Progress progress = receiver.tail().progress(destination, probeEnds);
+        if (progress == Progress.BEHIND) {
+            behindNanos = System.nanoTime();
         }
-        return lag > 0 && System.nanoTime() - progressNanos < STALL_NANOS;
+        return progress != Progress.COMPLETE && System.nanoTime() - behindNanos < MARKER_NANOS;
     }
 
     @Override
     public ClientException outage() {
-        return receiver.outage();
+        return receiver.tail().outage();
     }
 
     @Override

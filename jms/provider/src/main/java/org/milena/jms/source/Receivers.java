@@ -20,7 +20,6 @@ import org.milena.client.JmsDestination;
 import org.milena.client.JmsSubscription;
 import org.milena.client.ShareConsumer;
 import org.milena.client.ShareOptions;
-import org.milena.client.TopicTail;
 import org.milena.jms.destination.TemporaryDestination;
 import org.milena.jms.error.JmsErrors;
 import org.milena.jms.source.ShareReceiver.Afterlife;
@@ -45,10 +44,8 @@ public final class Receivers implements AutoCloseable {
     /** By {@link QueueKey} or {@link JmsSubscription}. */
     private final Map<Object, ShareReceiver> shared = new ConcurrentHashMap<>();
     private final Set<ShareReceiver> running = ConcurrentHashMap.newKeySet();
-    private final Set<TailReceiver> tails = ConcurrentHashMap.newKeySet();
+    private final Tails tails;
     private final Deque<Cluster> spare = new ArrayDeque<>();
-    private final Object repliesLock = new Object();
-    private volatile Replies replies;
     private boolean closed;
 
     /** @param fetchClients opens a further client with connections of its own */
@@ -57,6 +54,7 @@ public final class Receivers implements AutoCloseable {
         this.fetchClients = fetchClients;
         this.threads = threads;
         this.catalog = catalog;
+        this.tails = new Tails(cluster, fetchClients, threads, catalog);
     }
 
     /** @param selector a valid one, or null */
@@ -122,50 +120,17 @@ public final class Receivers implements AutoCloseable {
 
     /** A plain subscriber, which gets what is sent after this call. The source does not apply a selector. */
     public MessageSource openTopic(JmsDestination topic, Runnable available) throws JMSException {
-        LocalQueue queue = new LocalQueue("A subscriber of " + topic.topic());
-        TailReceiver tail = openTail(topic.topic(), queue);
-        return new LocalSource(queue, tail, receipt -> true, available, () -> {
-            tails.remove(tail);
-            tail.stop();
-        });
-    }
-
-    private TailReceiver openTail(String topic, TailReceiver.Sink sink) throws JMSException {
-        Cluster fetching = borrow();
-        try {
-            TailReceiver tail = new TailReceiver(topic, new TopicTail(cluster, fetching, topic), fetching, sink);
-            threads.execute(tail);
-            tails.add(tail);
-            return tail;
-        } catch (ClientException e) {
-            giveBack(fetching);
-            throw JmsErrors.of(e);
-        } catch (RejectedExecutionException e) {
-            giveBack(fetching);
-            throw JmsErrors.caused(new ResourceAllocationException("No thread is available for a consumer"), e);
-        }
+        return tails.openTopic(topic, available);
     }
 
     /** Begins to read the reply topic at the first call. */
     public Replies replies() throws JMSException {
-        synchronized (repliesLock) {
-            if (replies == null) {
-                try {
-                    Replies opened = new Replies(catalog.replyTopic().topic());
-                    opened.readFrom(openTail(opened.topic(), opened));
-                    replies = opened;
-                } catch (ClientException e) {
-                    throw JmsErrors.of(e);
-                }
-            }
-            return replies;
-        }
+        return tails.replies();
     }
 
     /** Whether this client has created the destination, and has deleted it. */
     public boolean hasDeleted(TemporaryDestination destination) {
-        Replies own = replies;
-        return own != null && own.hasDeleted(destination.id());
+        return tails.hasDeleted(destination);
     }
 
     private synchronized Cluster borrow() throws JMSException {
@@ -198,9 +163,7 @@ public final class Receivers implements AutoCloseable {
         for (ShareReceiver receiver : receivers) {
             receiver.stop();
         }
-        for (TailReceiver tail : tails) {
-            tail.stop();
-        }
+        tails.close();
         for (ShareReceiver receiver : receivers) {
             receiver.awaitEnd();
         }

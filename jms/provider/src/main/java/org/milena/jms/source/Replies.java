@@ -41,13 +41,16 @@ public final class Replies implements TailReceiver.Sink {
     }
 
     private final String topic;
+    /** How long a browser waits for the end of the topic. */
+    private final long patienceMs;
     private final String idPrefix = Uuid.randomUuid() + ".";
     /** By the destination's id. A queue's only inbox has that id as its key too. */
     private final Map<String, Map<Object, Inbox>> destinations = new ConcurrentHashMap<>();
     private volatile TailReceiver receiver;
 
-    Replies(String topic) {
+    Replies(String topic, long patienceMs) {
         this.topic = topic;
+        this.patienceMs = patienceMs;
     }
 
     void readFrom(TailReceiver tail) {
@@ -82,7 +85,7 @@ public final class Replies implements TailReceiver.Sink {
 
     /** @param filter the records that fail it stay for other consumers */
     public synchronized MessageSource openQueue(String id, Predicate<Receipt> filter, Runnable available) throws JMSException {
-        return open(inboxes(id).get(id), filter, available, () -> { });
+        return open(id, inboxes(id).get(id), filter, available, () -> { });
     }
 
     /** @param subscription equal for the consumers that share it */
@@ -96,18 +99,23 @@ public final class Replies implements TailReceiver.Sink {
         synchronized (this) {
             Map<Object, Inbox> inboxes = inboxes(id);
             Inbox inbox = inboxes.computeIfAbsent(subscription, key -> new Inbox(new LocalQueue("A subscriber of a temporary topic"), starts));
-            return open(inbox, receipt -> true, available, () -> inboxes.remove(subscription));
+            return open(id, inbox, receipt -> true, available, () -> inboxes.remove(subscription));
         }
     }
 
-    /** The records that wait in a temporary queue, as far as they have been read. */
+    /** The records that wait in a temporary queue. */
     public List<Receipt> browse(String id) throws JMSException {
         LocalQueue queue = inboxes(id).get(id).queue;
         Semaphore progress = new Semaphore(0);
-        LocalSource reader = new LocalSource(queue, receiver, receipt -> false, progress::release, () -> { });
+        LocalSource reader = new LocalSource(queue, receiver, id, receipt -> false, progress::release, () -> { });
         reader.probe();
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs);
         try {
             while (reader.isProbing()) {
+                if (endNanos - System.nanoTime() <= 0) {
+                    ClientException outage = reader.outage();
+                    throw outage != null ? JmsErrors.of(outage) : new JMSException(topic + " could not be read within " + patienceMs + " ms");
+                }
                 if (progress.tryAcquire(PROBE_CHECK_MS, TimeUnit.MILLISECONDS)) {
                     progress.drainPermits();
                 }
@@ -126,9 +134,9 @@ public final class Replies implements TailReceiver.Sink {
         return inboxes;
     }
 
-    private MessageSource open(Inbox inbox, Predicate<Receipt> filter, Runnable available, Runnable afterLast) {
+    private MessageSource open(String id, Inbox inbox, Predicate<Receipt> filter, Runnable available, Runnable afterLast) {
         inbox.consumers++;
-        return new LocalSource(inbox.queue, receiver, filter, available, () -> {
+        return new LocalSource(inbox.queue, receiver, id, filter, available, () -> {
             synchronized (this) {
                 if (--inbox.consumers == 0) {
                     afterLast.run();
@@ -143,8 +151,9 @@ public final class Replies implements TailReceiver.Sink {
     }
 
     @Override
-    public boolean wants(ConsumedRecord record) {
-        return !inboxesFor(record).isEmpty();
+    public String destinationOf(ConsumedRecord record) {
+        String id = MessageCodec.header(record, ReplyTopics.DESTINATION_HEADER);
+        return id == null || destinations.getOrDefault(id, Map.of()).isEmpty() ? null : id;
     }
 
     @Override
@@ -163,7 +172,7 @@ public final class Replies implements TailReceiver.Sink {
     }
 
     @Override
-    public boolean awaitRoom(long maxWaitMs) {
+    public boolean hasRoom() {
         return true;
     }
 }

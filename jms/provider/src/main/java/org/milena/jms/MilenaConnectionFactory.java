@@ -67,7 +67,9 @@ public class MilenaConnectionFactory extends FactoryProperties implements QueueC
         try {
             connection.open();
         } catch (JMSException e) {
-            clients().discard(shared);
+            if (!shared.client().hasOutage()) { // a client that knows of an outage spares the next callers the wait
+                clients().discard(shared);
+            }
             throw e;
         }
         return connection;

@@ -131,7 +131,7 @@ final class SharedClients {
         return shared;
     }
 
-    /** A client that could not connect or log in is not kept, so that wrong passwords leave nothing behind. */
+    /** A client that could not log in is not kept, so that wrong passwords leave nothing behind. */
     void discard(Shared shared) {
         synchronized (this) {
             if (shared.retired || shared.users > 0 || !shared.retire()) {

@@ -39,6 +39,7 @@ public final class JmsClient implements AutoCloseable {
     private final JmsCatalog catalog;
     private final SharedProducer producer;
     private final Receivers receivers;
+    private final OutageMonitor monitor;
     private final Map<Use, Known> known = new ConcurrentHashMap<>();
     private final String idPrefix = Uuid.randomUuid() + "-";
     private final AtomicLong ids = new AtomicLong();
@@ -58,6 +59,7 @@ public final class JmsClient implements AutoCloseable {
         this.catalog = new JmsCatalog(cluster);
         this.producer = new SharedProducer(cluster, threads);
         this.receivers = new Receivers(cluster, fetchClients, threads, catalog);
+        this.monitor = new OutageMonitor(cluster, fetchClients, threads);
     }
 
     public Cluster cluster() {
@@ -86,6 +88,15 @@ public final class JmsClient implements AutoCloseable {
 
     Receivers receivers() {
         return receivers;
+    }
+
+    OutageMonitor monitor() {
+        return monitor;
+    }
+
+    /** Whether no broker has been reachable for {@code delivery.timeout.ms}, as far as this client knows. */
+    public boolean hasOutage() {
+        return monitor.outage() != null;
     }
 
     /** No other client has the same. */
@@ -118,6 +129,7 @@ public final class JmsClient implements AutoCloseable {
 
     @Override
     public void close() {
+        monitor.close();
         receivers.close();
     }
 }

@@ -23,12 +23,19 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.client.ClientException;
 import org.milena.jms.destination.TemporaryDestination;
 import org.milena.jms.error.JmsErrors;
 import org.milena.jms.source.Replies;
 
-/** A connection: a client id, sessions and temporary destinations. It outlives an outage, after which its client reconnects. Thread-safe. */
+/**
+ * A connection: a client id, sessions and temporary destinations. Thread-safe.
+ *
+ * <p>It outlives an outage, after which its client reconnects. An outage that lasts for {@code delivery.timeout.ms} is reported to the exception
+ * listener, which makes pools drop the connection, and by {@link #getMetaData}, which health checks call.
+ */
 public class MilenaConnection implements QueueConnection, TopicConnection {
 
     private static final Logger LOG = System.getLogger(MilenaConnection.class.getName());
@@ -42,6 +49,7 @@ public class MilenaConnection implements QueueConnection, TopicConnection {
     /** Calls of the exception listener are serial. */
     private final Object reporting = new Object();
     private final Object closing = new Object();
+    private final Consumer<ClientException> outageWatcher = this::reportOutage;
     private volatile String clientId;
     private volatile String token;
     private volatile ClientIdClaim claim;
@@ -62,11 +70,11 @@ public class MilenaConnection implements QueueConnection, TopicConnection {
         this.token = client.newId();
     }
 
-    /** Connects and logs in, unless the client has done so. If that fails, this is closed. */
+    /** Connects and logs in, unless the client has done so, and retries for {@code delivery.timeout.ms}. If that fails, this is closed. */
     public final void open() throws JMSException {
         try {
             try {
-                client.cluster().check();
+                client.monitor().awaitBroker();
             } catch (ClientException e) {
                 throw JmsErrors.of(e);
             }
@@ -94,6 +102,31 @@ public class MilenaConnection implements QueueConnection, TopicConnection {
         } catch (JMSException e) {
             LOG.log(Level.WARNING, "The connection that has lost its client id cannot be closed", e);
         }
+    }
+
+    /** A container's connections are short-lived, and each new one checks for a broker. */
+    private void watchForOutages() {
+        if (options.container() == null) {
+            client.monitor().watch(outageWatcher);
+            if (closed) {
+                client.monitor().unwatch(outageWatcher);
+            }
+        }
+    }
+
+    /**
+     * Pools and Spring's SimpleMessageListenerContainer close a connection whose exception listener is called. Its message listeners would then
+     * get nothing after the outage, and have no call that could fail.
+     */
+    private void reportOutage(ClientException cause) {
+        if (exceptionListener != null && sessions.stream().noneMatch(MilenaSession::hasMessageListener)) {
+            report(outageException(cause));
+        }
+    }
+
+    private static JMSException outageException(ClientException cause) {
+        String message = cause.getMessage().replaceFirst("\\.$", "") + ". The connection stays open, and works again when a broker is available";
+        return JmsErrors.caused(new JMSException(message, Errors.NETWORK_EXCEPTION.name()), cause);
     }
 
     // ---- for sessions
@@ -258,6 +291,11 @@ public class MilenaConnection implements QueueConnection, TopicConnection {
     @Override
     public ConnectionMetaData getMetaData() throws JMSException {
         checkOpen();
+        watchForOutages();
+        ClientException outage = options.container() == null ? client.monitor().confirmedOutage() : null;
+        if (outage != null) {
+            throw outageException(outage);
+        }
         return new ProviderMetaData();
     }
 
@@ -271,6 +309,9 @@ public class MilenaConnection implements QueueConnection, TopicConnection {
     public void setExceptionListener(ExceptionListener listener) throws JMSException {
         use();
         exceptionListener = listener;
+        if (listener != null) {
+            watchForOutages();
+        }
     }
 
     @Override
@@ -307,6 +348,7 @@ public class MilenaConnection implements QueueConnection, TopicConnection {
             started = false;
             sessions.forEach(MilenaSession::halt); // listeners that are running can still use everything
             closed = true;
+            client.monitor().unwatch(outageWatcher);
             try {
                 closeAll();
             } finally {

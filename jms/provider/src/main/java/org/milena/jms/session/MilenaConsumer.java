@@ -247,6 +247,10 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
 
     // ---- the listener
 
+    boolean hasListener() {
+        return listener != null;
+    }
+
     /** Calls the listener if there is a message for it, and returns whether there may be more. */
     boolean dispatchOne() {
         if (listener == null) {

@@ -398,6 +398,10 @@ class MilenaSession implements QueueSession, TopicSession {
         return dispatcher.isCurrentThread();
     }
 
+    final boolean hasMessageListener() {
+        return consumers.stream().anyMatch(MilenaConsumer::hasListener);
+    }
+
     final void awaitDeliveries() {
         consumers.forEach(MilenaConsumer::awaitDelivery);
     }

@@ -46,8 +46,16 @@ abstract class SpringFixture {
     }
 
     static void restartBroker() {
+        withoutBroker(() -> { });
+    }
+
+    static void withoutBroker(Runnable action) {
         broker.close();
-        broker = EmbeddedBroker.start(dataDir, store, config);
+        try {
+            action.run();
+        } finally {
+            broker = EmbeddedBroker.start(dataDir, store, config);
+        }
     }
 
     @BeforeEach

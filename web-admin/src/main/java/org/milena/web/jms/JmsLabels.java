@@ -7,6 +7,7 @@ import jakarta.inject.Named;
 import org.milena.broker.api.operation.JmsOperations;
 import org.milena.broker.api.operation.JmsOperations.Definition;
 import org.milena.broker.api.operation.JmsOperations.Destination;
+import org.milena.common.ForeignJmsFeature;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Texts;
 
@@ -32,6 +33,12 @@ public class JmsLabels {
 
     private static String label(Destination destination) {
         return Texts.of("Jms", destination.queue() ? "label.queue" : "label.topic", destination.name());
+    }
+
+    /** The warning for a JMS name that has a special meaning in another provider, or "". */
+    public String foreignSyntax(String name) {
+        ForeignJmsFeature feature = ForeignJmsFeature.ofDestination(name);
+        return feature == null ? "" : Texts.of("Jms", "foreign." + feature);
     }
 
     /** Null if the group is no subscription. */

@@ -7,11 +7,14 @@ import java.io.ObjectStreamConstants;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.common.ForeignJmsFeature;
 import org.milena.records.content.PlainText;
+import org.milena.web.page.Texts;
 
 /** Reads the kind and the fields of a JMS message from the headers of its record, as docs/reference/jms-records.md describes them. */
 public final class JmsRecord {
@@ -49,6 +52,19 @@ public final class JmsRecord {
         add(fields, "JMSExpiration", expires ? time(headers.get("JMSExpiration")) : null);
         add(fields, "JMSXGroupID", record.key() == null ? null : text(record.key()));
         return fields;
+    }
+
+    /** Returns a warning for each kind of property that would have an effect in another JMS provider, and has none in Milena. */
+    public static List<String> warnings(StoredRecord record) {
+        Map<ForeignJmsFeature, String> names = new EnumMap<>(ForeignJmsFeature.class);
+        record.headers().forEach(header -> {
+            ForeignJmsFeature feature = ForeignJmsFeature.ofProperty(header.name());
+            if (feature != null) {
+                names.putIfAbsent(feature, PlainText.escapeInvisible(PlainText.abbreviate(header.name(), MAX_SHOWN_LENGTH, false)));
+            }
+        });
+        return names.entrySet().stream()
+                .map(each -> Texts.of("Jms", "foreign.property", each.getValue(), Texts.of("Jms", "foreign." + each.getKey()))).toList();
     }
 
     private static String text(byte[] bytes) {

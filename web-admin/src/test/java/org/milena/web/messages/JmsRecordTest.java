@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
@@ -34,6 +35,14 @@ class JmsRecordTest {
         assertThat(fields(null, JmsHeaders.BODY, "map", JmsHeaders.REPLY_TO, "queue://a", JmsHeaders.EXPIRATION, "2000", DeliveryTime.HEADER, "1000"))
                 .containsExactly("JMS=MapMessage", "JMSReplyTo=queue://a", "JMSDeliveryMode=PERSISTENT", "JMSPriority=4",
                         "JMSDeliveryTime=1970-01-01T00:00:01Z", "JMSExpiration=1970-01-01T00:00:02Z");
+    }
+
+    @Test
+    void warnsOfEachKindOfPropertyThatMilenaIgnores() {
+        List<Header> headers = Stream.of("region", "_AMQ_GROUP_ID", "_AMQ_ORIG_QUEUE", "_AMQ_DUPL_ID", "_HQ_DUPL_ID", "_AMQ_LVQ_NAME",
+                "_HQ_SCHED_DELIVERY", "_HQ_GROUP_ID", "JMS_SUN_COMPRESS", "JMS_SUN_LOG_DEAD_MESSAGES").map(name -> new Header(name, null)).toList();
+        assertThat(JmsRecord.warnings(new StoredRecord(0, Instant.EPOCH, null, -1, null, -1, headers))).hasSize(6).first().asString()
+                .startsWith("The property _AMQ_DUPL_ID belongs to another JMS provider. Milena does not drop");
     }
 
     @Test

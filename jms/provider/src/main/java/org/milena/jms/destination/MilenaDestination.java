@@ -69,6 +69,11 @@ public abstract class MilenaDestination implements Destination, Serializable {
         return (this instanceof TemporaryDestination ? TEMPORARY : "") + (isQueue() ? QUEUE : TOPIC) + name;
     }
 
+    /** For warnings that are logged once for each destination, where all temporary ones count as one. */
+    public final String label() {
+        return this instanceof TemporaryDestination ? "a temporary destination" : address();
+    }
+
     public final boolean isQueue() {
         return this instanceof Queue;
     }

@@ -40,6 +40,7 @@ public final class MessageProperties {
                     + value.getClass().getTypeName());
         }
         values.put(name, value);
+        ArtemisProperties.updateGroupAlias(values, name, value);
     }
 
     /** Returns null for a missing property. */

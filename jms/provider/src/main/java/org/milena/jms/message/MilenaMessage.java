@@ -12,6 +12,9 @@ import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.milena.common.ForeignJmsFeature;
+import org.milena.jms.destination.MilenaDestination;
+import org.milena.jms.error.ForeignFeatures;
 import org.milena.protocol.DeliveryTime;
 import org.milena.protocol.jms.JmsFields;
 import org.milena.protocol.jms.JmsHeaders;
@@ -372,7 +375,14 @@ public class MilenaMessage implements Message {
         if (properties == null) {
             properties = receivedProperties == null ? new MessageProperties() : receivedProperties.get();
         }
+        if (receivedProperties != null && name != null && ForeignJmsFeature.isSetByProvider(name) && !properties.exists(name)) {
+            ForeignFeatures.reportMissingProperty(name, destination instanceof MilenaDestination own ? own.label() : "a destination");
+        }
         return properties;
+    }
+
+    final boolean hasReceivedProperties() {
+        return receivedProperties != null;
     }
 
     final void markUnreadable(String part, String cause) {

@@ -92,6 +92,10 @@ final class RecordEncoder {
                 PropertyTypes.append(types, name, type);
             }
         }
+        byte[] artemisGroup = ArtemisProperties.groupKey(properties);
+        if (artemisGroup != null) {
+            record.key(artemisGroup);
+        }
         if (!types.isEmpty()) {
             record.header(JmsHeaders.PROPERTY_TYPES, types.toString());
         }

@@ -15,6 +15,7 @@ import org.milena.client.JmsDestination;
 import org.milena.client.ResourceManager;
 import org.milena.client.SharedProducer;
 import org.milena.jms.destination.MilenaDestination;
+import org.milena.jms.error.ForeignFeatures;
 import org.milena.jms.error.JmsErrors;
 import org.milena.jms.source.Receivers;
 
@@ -109,6 +110,7 @@ public final class JmsClient implements AutoCloseable {
         Use key = new Use(destination.isQueue(), destination.name(), use);
         Known found = known.get(key);
         if (found == null || System.nanoTime() - found.sinceNanos > KNOWN_NANOS) {
+            ForeignFeatures.checkDestination(key.name);
             try {
                 found = new Known(catalog.resolve(key.queue, key.name, use), System.nanoTime());
             } catch (ClientException e) {

@@ -14,6 +14,7 @@ import org.milena.client.JmsDestination;
 import org.milena.client.ShareBrowser;
 import org.milena.jms.destination.MilenaDestination;
 import org.milena.jms.destination.TemporaryDestination;
+import org.milena.jms.error.ForeignFeatures;
 import org.milena.jms.error.JmsErrors;
 import org.milena.jms.message.MessageCodec;
 import org.milena.jms.message.MessageOrigin;
@@ -40,6 +41,9 @@ final class MilenaBrowser implements QueueBrowser {
         this.queue = queue;
         this.destination = MilenaDestination.of(queue);
         this.selector = selector;
+        if (selector != null) {
+            ForeignFeatures.checkSelector(selector.text(), destination.label());
+        }
         if (destination instanceof TemporaryDestination temporary) {
             session.connection().repliesFor(temporary);
         } else {

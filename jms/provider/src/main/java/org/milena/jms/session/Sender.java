@@ -21,6 +21,7 @@ import org.milena.connector.OutboundRecord;
 import org.milena.jms.destination.MilenaDestination;
 import org.milena.jms.destination.TemporaryDestination;
 import org.milena.jms.error.JmsErrors;
+import org.milena.jms.message.ArtemisProperties;
 import org.milena.jms.message.MessageCodec;
 import org.milena.protocol.jms.JmsHeaders;
 import org.milena.protocol.jms.ReplyTopics;
@@ -66,7 +67,7 @@ final class Sender {
             throw new MessageFormatException("The message is null");
         }
         JmsDestination resolved = resolve(destination);
-        stamp(message, to, options);
+        stamp(message, to, options, ArtemisProperties.check(message, destination));
         OutboundRecord record = encode(message, destination, resolved);
         boolean durable = options.deliveryMode() == DeliveryMode.PERSISTENT && resolved != null;
         try {
@@ -110,8 +111,12 @@ final class Sender {
         }
     }
 
-    /** The hints to leave out the id and the timestamp are ignored, because the two cost next to nothing. */
-    private void stamp(Message message, Destination to, SendOptions options) throws JMSException {
+    /**
+     * The hints to leave out the id and the timestamp are ignored, because the two cost next to nothing.
+     *
+     * @param scheduledMs the delivery time that a property asks for. As in Artemis, the producer's delay overrides it
+     */
+    private void stamp(Message message, Destination to, SendOptions options, long scheduledMs) throws JMSException {
         long nowMs = System.currentTimeMillis();
         message.setJMSDestination(to);
         message.setJMSDeliveryMode(options.deliveryMode());
@@ -119,7 +124,7 @@ final class Sender {
         message.setJMSMessageID("ID:" + client.newId());
         message.setJMSTimestamp(nowMs);
         message.setJMSExpiration(options.expiration(nowMs));
-        message.setJMSDeliveryTime(options.deliveryTime(nowMs));
+        message.setJMSDeliveryTime(options.delay() > 0 ? options.deliveryTime(nowMs) : Math.max(nowMs, scheduledMs));
         if (options.priority() != Message.DEFAULT_PRIORITY && WARNED_OF_PRIORITY.compareAndSet(false, true)) {
             LOG.log(Level.WARNING, "A message for " + to + " has priority " + options.priority() + ". Milena carries the priority, and selectors "
                     + "can use it, but the message overtakes no other. Use a queue of its own for urgent messages. This is logged once");

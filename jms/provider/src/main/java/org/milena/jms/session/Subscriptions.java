@@ -13,6 +13,7 @@ import org.milena.client.JmsDestination;
 import org.milena.client.JmsSubscription;
 import org.milena.jms.destination.MilenaDestination;
 import org.milena.jms.destination.TemporaryDestination;
+import org.milena.jms.error.ForeignFeatures;
 import org.milena.jms.error.JmsErrors;
 import org.milena.jms.message.MessageCodec;
 import org.milena.jms.source.MessageSource;
@@ -66,6 +67,9 @@ final class Subscriptions {
 
     Opened open(Request request, Runnable available) throws JMSException {
         MilenaDestination destination = request.destination();
+        if (request.selector() != null) {
+            ForeignFeatures.checkSelector(request.selectorText(), destination.label());
+        }
         if (destination instanceof TemporaryDestination temporary) {
             return openTemporary(temporary, request, available);
         }
@@ -103,6 +107,7 @@ final class Subscriptions {
         if (!request.shared() && connection.clientId() == null) {
             throw new IllegalStateException("An unshared durable subscription needs a connection with a client id");
         }
+        ForeignFeatures.checkDestination(request.destination().name());
         Runnable vacate = request.shared() ? NOTHING : connection.occupy(request.name());
         try {
             Receivers.Subscribed subscribed = client.receivers().subscribe(new JmsSubscription(request.destination().name(), connection.clientId(),

@@ -161,6 +161,10 @@ public class OpenMessage {
         return JmsRecord.fields(message.stored());
     }
 
+    public List<String> getJmsWarnings() {
+        return JmsRecord.warnings(message.stored());
+    }
+
     public boolean isHeadersTruncated() {
         return Content.hasTruncatedHeaders(message.stored());
     }

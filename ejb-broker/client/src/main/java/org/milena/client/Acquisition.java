@@ -7,7 +7,9 @@ import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
 import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.milena.protocol.PrivateAcknowledgeTypes;
 
 /**
  * What a ShareFetch response has acquired in one partition. The batches may contain records that were not acquired, and the acquired ranges may
@@ -28,6 +30,10 @@ record Acquisition(List<AcquiredRecord> records, List<RecordLock> locks, Throwab
         return new Acquisition(reader.records, reader.locks, reader.failure);
     }
 
+    static boolean hasTag(Message part, int tag) {
+        return part.unknownTaggedFields().stream().anyMatch(field -> field.tag() == tag);
+    }
+
     /** Walks through the batches once, range by range. */
     private static final class Reader {
 
@@ -39,6 +45,8 @@ record Acquisition(List<AcquiredRecord> records, List<RecordLock> locks, Throwab
         private FetchedBatches batches;
         private ConsumedRecord current;
         private Throwable failure;
+        /** Of the current range. */
+        private boolean follows;
 
         private Reader(RecordLock.Holder holder, TopicIdPartition partition, MemoryRecords fetched) {
             this.holder = holder;
@@ -47,6 +55,7 @@ record Acquisition(List<AcquiredRecord> records, List<RecordLock> locks, Throwab
         }
 
         private void read(AcquiredRecords range) {
+            follows = hasTag(range, PrivateAcknowledgeTypes.FOLLOWER_TAG);
             long offset = range.firstOffset();
             while (offset <= range.lastOffset()) {
                 ConsumedRecord record = recordFrom(offset);
@@ -88,7 +97,7 @@ record Acquisition(List<AcquiredRecord> records, List<RecordLock> locks, Throwab
         }
 
         private RecordLock lock(long firstOffset, long lastOffset) {
-            RecordLock lock = new RecordLock(holder, partition, firstOffset, lastOffset);
+            RecordLock lock = new RecordLock(holder, partition, firstOffset, lastOffset, follows);
             locks.add(lock);
             return lock;
         }

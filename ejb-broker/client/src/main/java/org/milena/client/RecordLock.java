@@ -39,6 +39,7 @@ public final class RecordLock {
     private final TopicIdPartition partition;
     private final long firstOffset;
     private final long lastOffset;
+    private final boolean follows;
     private State state = State.HELD;
     private long renewedNanos = System.nanoTime();
     private boolean releaseScheduled;
@@ -50,11 +51,17 @@ public final class RecordLock {
     private boolean inTransaction;
     private boolean acknowledged;
 
-    RecordLock(Holder holder, TopicIdPartition partition, long firstOffset, long lastOffset) {
+    RecordLock(Holder holder, TopicIdPartition partition, long firstOffset, long lastOffset, boolean follows) {
         this.holder = holder;
         this.partition = partition;
         this.firstOffset = firstOffset;
         this.lastOffset = lastOffset;
+        this.follows = follows;
+    }
+
+    /** Whether earlier records of the key may be unfinished. Only a consumer that {@linkplain ShareConsumer#follow follows} gets such a record. */
+    public boolean follows() {
+        return follows;
     }
 
     /** Whether the record may still be processed and acknowledged, as far as this client knows. The broker has the last word. */

@@ -51,6 +51,9 @@ public final class ShareConsumer {
     private final ShareSession.Listener outcomes = new Outcomes();
     private List<AcquiredRecord> acquired = new ArrayList<>();
     private boolean probing;
+    /** Null unless it follows. */
+    private Set<Long> unfollowedKeys;
+    private boolean atLockLimit;
     private ClientException failure;
     private volatile CompletableFuture<Void> wake = new CompletableFuture<>();
 
@@ -102,7 +105,7 @@ public final class ShareConsumer {
             sessions.computeIfAbsent(leader, this::openSession);
         }
         int share = byLeader.isEmpty() || maxRecords == 0 ? 0 : (maxRecords - 1) / byLeader.size() + 1;
-        sessions.forEach((broker, session) -> session.send(byLeader.getOrDefault(broker, Map.of()), share));
+        sessions.forEach((broker, session) -> session.send(byLeader.getOrDefault(broker, Map.of()), share, unfollowedKeys));
         await(Math.min(TimeUnit.MILLISECONDS.toNanos(maxWaitMs), nanosUntilDue()));
         sessions.values().forEach(ShareSession::receive);
         List<AcquiredRecord> records = acquired;
@@ -131,6 +134,26 @@ public final class ShareConsumer {
 
     public boolean isProbing() {
         return probing;
+    }
+
+    /**
+     * Under order per key, has the next fetches also acquire the next records of the keys that this member holds. The caller must process and accept
+     * each key's records in order. Brokers before release 0.5 ignore it.
+     *
+     * @param unfollowed the {@link org.milena.protocol.KeyHash}es of the keys to which this does not apply
+     */
+    public void follow(Set<Long> unfollowed) {
+        if (unfollowedKeys != null && !unfollowed.containsAll(unfollowedKeys)) {
+            endFetches();
+        }
+        unfollowedKeys = unfollowed;
+    }
+
+    /** Whether a leader has reported, since the last call, that the group holds all its locks and frees none. Only for a member that follows. */
+    public boolean takeLockLimit() {
+        boolean reached = atLockLimit;
+        atLockLimit = false;
+        return reached;
     }
 
     /** Has the fetches in flight respond soon, and with them the acknowledgements behind them. */
@@ -288,6 +311,11 @@ public final class ShareConsumer {
                 probe();
             }
             acquired.addAll(records);
+        }
+
+        @Override
+        public void reachedLockLimit() {
+            atLockLimit = true;
         }
 
         @Override

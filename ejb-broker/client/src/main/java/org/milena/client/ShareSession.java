@@ -2,6 +2,7 @@ package org.milena.client;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -82,6 +83,9 @@ final class ShareSession {
         void fetched(PartitionId partition, List<AcquiredRecord> records);
 
         void failed(TopicIdPartition partition, ClientException cause);
+
+        /** The group has held all record locks of a partition for some seconds. */
+        void reachedLockLimit();
     }
 
     private final Cluster cluster;
@@ -101,6 +105,7 @@ final class ShareSession {
     private BrokerConnection connection;
     private long pipelineAtNanos = System.nanoTime();
     private boolean acknowledgedLast;
+    private Set<Long> unfollowedKeys;
     private Probe probe = Probe.NONE;
     /** Whether the fetch in flight is to end, and whether the broker has been told so. */
     private boolean endWanted;
@@ -182,8 +187,10 @@ final class ShareSession {
      *
      * @param partitions those to fetch from this broker
      * @param maxRecords 0 to fetch nothing
+     * @param unfollowed see {@link ShareConsumer#follow}; null for a member that does not follow
      */
-    void send(Map<PartitionId, TopicIdPartition> partitions, int maxRecords) {
+    void send(Map<PartitionId, TopicIdPartition> partitions, int maxRecords, Set<Long> unfollowed) {
+        unfollowedKeys = unfollowed;
         long now = System.nanoTime();
         if (partitions.isEmpty()) {
             probe = Probe.NONE;
@@ -305,6 +312,11 @@ final class ShareSession {
             request.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.PROBE_TAG, new byte[0]));
             probe = Probe.SENT;
         }
+        if (unfollowedKeys != null) {
+            ByteBuffer hashes = ByteBuffer.allocate(Long.BYTES * unfollowedKeys.size());
+            unfollowedKeys.forEach(hashes::putLong);
+            request.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.FOLLOW_TAG, hashes.array()));
+        }
         endWanted = false;
         endSent = false;
         fetched = partitions;
@@ -373,6 +385,9 @@ final class ShareSession {
             }
             listener.failed(partition, refusal("The fetch failed", data.errorCode(), data.errorMessage(), Needs.toRead(partition.topic())));
             return;
+        }
+        if (Acquisition.hasTag(data, PrivateAcknowledgeTypes.LOCK_LIMIT_TAG)) {
+            listener.reachedLockLimit();
         }
         Acquisition acquisition = Acquisition.read(holder, partition, data);
         acquisition.locks().forEach(lock -> locks.computeIfAbsent(id, key -> new PartitionLocks()).add(lock));

@@ -87,7 +87,7 @@ class RecordLocksTest {
         RecordLock.Holder holder = new RecordLock.Holder("group", "member", 1, true);
         int[] backoffsMs = {500, 500, 1_000, 0};
         for (int offset = 0; offset < backoffsMs.length; offset++) {
-            RecordLock lock = new RecordLock(holder, PARTITION, offset, offset);
+            RecordLock lock = new RecordLock(holder, PARTITION, offset, offset, false);
             held.add(lock);
             lock.releaseWithBackoff(backoffsMs[offset]);
         }

@@ -238,6 +238,11 @@ public final class Broker implements AutoCloseable {
         return listeners.get().shares().partitions();
     }
 
+    /** The number of share sessions at this broker. */
+    public int shareSessions() {
+        return listeners.get().shares().sessions().count();
+    }
+
     /** What the console shows of this broker. */
     public BrokerMonitoring monitoring() {
         return listeners.get().monitoring();

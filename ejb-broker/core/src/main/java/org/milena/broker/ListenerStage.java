@@ -34,6 +34,7 @@ import org.milena.broker.quota.QuotaManager;
 import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.service.ClientProperties;
 import org.milena.broker.service.ServiceOperations;
+import org.milena.broker.share.ExpirySweep;
 
 /**
  * The last stage: the listeners are open, and the broker serves clients.
@@ -54,6 +55,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         ShareDelivery shares = ShareDelivery.start(context, logs, partitions, transactions);
         ApiRegistry apis = new Apis(context, partitions, groups.coordinator(), transactions, shares).registry(access.control());
         JmsSetup.start(context, partitions, groups.coordinator(), housekeeping, apis);
+        housekeeping.tasks().everySecond(new ExpirySweep(shares.partitions(), partitions.replicas())::tick);
 
         Executor responses = context.pool("operations", OPERATION_THREADS);
         TopicRates rates = new TopicRates(partitions.replicas()::traffic, context.clock());

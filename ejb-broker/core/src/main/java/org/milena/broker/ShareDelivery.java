@@ -18,7 +18,7 @@ import org.milena.broker.share.RoutedDeadLetterProducer;
 import org.milena.broker.share.ShareEnvironment;
 import org.milena.broker.share.SharePartitions;
 
-/** The part of {@link ListenerStage} that delivers records to share groups. It holds nothing and runs nothing until the first share fetch. */
+/** The part of {@link ListenerStage} that delivers records to share groups. It holds nothing until a share-partition is loaded. */
 record ShareDelivery(SharePartitions partitions, ShareSessions sessions, QueueBrowsers browsers) {
 
     static ShareDelivery start(BrokerContext context, LogStage logs, PartitionStage stage, TransactionStage transactions) {

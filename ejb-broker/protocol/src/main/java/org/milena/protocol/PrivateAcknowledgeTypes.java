@@ -33,6 +33,18 @@ public final class PrivateAcknowledgeTypes {
      */
     public static final int PROBE_TAG = 10_004;
 
+    /**
+     * A tagged field of ShareFetch: under order per key, the member also takes the next records of the keys that it holds. The content is the
+     * {@link KeyHash}, as an INT64, of each key to which this does not apply. Release 0.4 ignores it.
+     */
+    public static final int FOLLOW_TAG = 10_005;
+
+    /** An empty tagged field of a range in the response to such a fetch: earlier records of these records' keys may be unfinished. */
+    public static final int FOLLOWER_TAG = 10_006;
+
+    /** An empty tagged field of a partition in the response to such a fetch: all record locks have been in use for some seconds. */
+    public static final int LOCK_LIMIT_TAG = 10_007;
+
     private PrivateAcknowledgeTypes() {
     }
 }

@@ -58,6 +58,7 @@ public class GroupSettings extends SettingsPage {
             case "milena.share.delayed.delivery.enable" -> switched("effect.delay.", after);
             case "milena.share.key.order.enable" -> switched("effect.order.", after);
             case "milena.share.pass.open.transactions.enable" -> switched("effect.pass.", after);
+            case "milena.share.priority.enable" -> switched("effect.priority.", after);
             case "milena.jms.topic", "milena.jms.selector", "milena.jms.no.local", "milena.jms.shared" -> List.of(Texts.of("Jms", "effect.group"));
             default -> List.of();
         };

@@ -18,7 +18,7 @@ class ConfigEffectsTest {
         assertThat(ConfigEffects.ofJms("milena.jms.destination", "queue").get(0)).contains("only as a queue");
         assertThat(ConfigEffects.ofJms("milena.jms.destination", "").get(0)).contains("receivers of that queue fail");
         assertThat(ConfigEffects.ofJms("milena.jms.body.type", "text").get(0)).contains("as TextMessage");
-        assertThat(ConfigEffects.ofJms("milena.jms.expiry.topic", null).get(0)).contains("drop expired messages");
+        assertThat(ConfigEffects.ofJms("milena.jms.expiry.topic", null).get(0)).contains("are discarded");
         assertThat(ConfigEffects.ofJms("retention.ms", "1")).isEmpty();
     }
 

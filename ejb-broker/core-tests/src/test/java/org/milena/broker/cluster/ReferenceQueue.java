@@ -3,6 +3,7 @@ package org.milena.broker.cluster;
 import static org.milena.broker.cluster.Invariant.BROWSING;
 import static org.milena.broker.cluster.Invariant.KEY_ORDER;
 import static org.milena.broker.cluster.Invariant.NOT_EARLY;
+import static org.milena.broker.cluster.Invariant.PRIORITY;
 import static org.milena.broker.cluster.Invariant.QUEUE;
 import static org.milena.broker.cluster.Invariant.SELECTION;
 import static org.milena.broker.cluster.Invariant.XA;
@@ -31,6 +32,8 @@ final class ReferenceQueue {
     /** The due time of a record whose header is not a time. */
     static final long NEVER = Long.MAX_VALUE;
 
+    static final int DEFAULT_PRIORITY = 4;
+
     /** The group's configs. */
     record Rules(boolean delayed, boolean ordered, long backoffMs, long maxBackoffMs, long lockMs, int deliveryLimit, boolean hasDeadLetters) {
 
@@ -40,7 +43,11 @@ final class ReferenceQueue {
     }
 
     /** A record that the group may read. The key and the colour, which is the header that selectors test, may be null. */
-    record Job(long offset, String key, String colour, long dueMs) {
+    record Job(long offset, String key, String colour, long dueMs, int priority) {
+
+        Job(long offset, String key, String colour, long dueMs) {
+            this(offset, key, colour, dueMs, DEFAULT_PRIORITY);
+        }
     }
 
     /** A point in the history: its position among all events, and the wall clock. */
@@ -72,6 +79,7 @@ final class ReferenceQueue {
         final Fate previousOfKey;
         final List<Pause> pauses = new ArrayList<>();
         Delivery last;
+        final Set<String> members = new HashSet<>();
         int highestCount;
         boolean mayBeAccepted;
         boolean mayBeRejected;
@@ -108,6 +116,11 @@ final class ReferenceQueue {
 
     /** Checks a delivery. An offset without a job is a marker or an aborted record, which members skip. */
     void delivered(Delivery delivery) {
+        delivered(delivery, false);
+    }
+
+    /** @param follows whether the broker has marked the record as one whose member may still hold the earlier ones of its key */
+    void delivered(Delivery delivery, boolean follows) {
         Fate fate = records.get(delivery.offset);
         if (fate == null) {
             return;
@@ -117,7 +130,12 @@ final class ReferenceQueue {
                 () -> what + " with delivery count " + delivery.count + " after " + fate.highestCount);
         SELECTION.check(delivery.selector.test(fate.job.colour), () -> what + ", whose selector does not match " + fate.job);
         NOT_EARLY.check(fate.mayBeExpedited || dueMs(fate) <= delivery.served.ms, () -> what + ", but is due at " + fate.job.dueMs);
-        checkEarlierOfKey(fate, delivery, what);
+        if (follows) {
+            checkHeldByMember(fate, delivery, what);
+        } else {
+            checkEarlierOfKey(fate, delivery, what);
+        }
+        fate.members.add(delivery.member);
         if (delivery.term != null) {
             long asOf = delivery.requested.tick;
             QUEUE.check(fate.finishedAt > asOf, () -> what + " after it was accepted, rejected or moved");
@@ -149,6 +167,47 @@ final class ReferenceQueue {
             each.overtakenAt = delivery.served.tick;
             each.deadLetterBefore = delivery.deadLetterEnd;
         }
+    }
+
+    /** Each earlier record of the key must be finished, or have gone to this member and to no other since. */
+    private void checkHeldByMember(Fate fate, Delivery delivery, String what) {
+        for (Fate each = fate.previousOfKey; each != null && each.overtakenAt == NEVER; each = each.previousOfKey) {
+            Job earlier = each.job;
+            boolean wentToAnother = each.last != null && each.last.term.equals(delivery.term) && !each.last.member.equals(delivery.member);
+            boolean isHeld = each.members.contains(delivery.member) && !wentToAnother;
+            KEY_ORDER.check(isHeld || mayBeFinished(each), () -> what + ", which does not hold " + earlier);
+        }
+    }
+
+    /**
+     * Checks the first delivery of a record in a group with priorities, before {@link #delivered}. No record that waits for nothing may outrank it.
+     *
+     * @param visibleEnd the records below it could be read when the fetch was sent
+     */
+    void ranked(Delivery delivery, long visibleEnd) {
+        Fate chosen = records.get(delivery.offset);
+        if (chosen == null) {
+            return;
+        }
+        for (Fate other : records.headMap(visibleEnd).values()) {
+            boolean isUntouched = other.highestCount == 0 && !other.mayBeRejected && !other.mayBeExpedited;
+            boolean isReady = other.previousOfKey == null && dueMs(other) == 0 && delivery.selector.test(other.job.colour);
+            PRIORITY.check(other.job.priority <= chosen.job.priority || !isUntouched || !isReady,
+                    () -> chosen.job + " is delivered to " + delivery.member + " before " + other.job);
+        }
+    }
+
+    /** An acceptance has been confirmed, or its branch has voted to commit. */
+    private void checkAcceptedInOrder(Fate fate) {
+        Fate earlier = fate.previousOfKey;
+        KEY_ORDER.check(earlier == null || mayBeFinished(earlier) || earlier.preparedAt != NEVER,
+                () -> fate.job + " is accepted before " + earlier.job);
+    }
+
+    /** Like {@link #finished}, for an acceptance. */
+    void accepted(long offset, Moment now) {
+        checkAcceptedInOrder(records.get(offset));
+        finished(offset, now);
     }
 
     private void checkPauses(Fate fate, Delivery delivery, String what) {
@@ -231,6 +290,7 @@ final class ReferenceQueue {
         Fate fate = records.get(offset);
         XA.check(Math.min(fate.finishedAt, fate.preparedAt) == NEVER, () -> "offset " + offset + " would be processed twice");
         KEY_ORDER.check(fate.overtakenAt == NEVER, () -> "offset " + offset + " would be committed after a later record of its key");
+        checkAcceptedInOrder(fate);
         fate.preparedAt = now.tick;
     }
 

@@ -179,4 +179,21 @@ class ReferenceQueueTest {
         assertViolates(14, "too early", () -> queue.drained(Map.of(0L, 6L, 1L, 7L)));
         queue.drained(Map.of(0L, 6L));
     }
+
+    @Test
+    void aFollowerNeedsItsMemberToHoldTheEarlierRecordsAndToAcceptThemFirst() {
+        assertViolates(17, "does not hold", () -> queue.delivered(new Delivery(1, 1, "member", colour -> true, now(), now(), term, 0), true));
+        queue.delivered(new Delivery(0, 1, "member", colour -> true, now(), now(), term, 0));
+        assertViolates(17, "does not hold", () -> queue.delivered(new Delivery(1, 1, "other", colour -> true, now(), now(), term, 0), true));
+        queue.delivered(new Delivery(1, 1, "member", colour -> true, now(), now(), term, 0), true);
+        assertViolates(17, "is accepted before", () -> queue.accepted(1, now()));
+    }
+
+    @Test
+    void aRecordThatTheLeaderCouldReadOutranksALowerPriority() {
+        queue = new ReferenceQueue(RULES, List.of(new Job(0, null, null, 0, 4), new Job(1, null, null, 0, 5)));
+        Delivery first = new Delivery(0, 1, "member", colour -> true, now(), now(), term, 0);
+        queue.ranked(first, 1);
+        assertViolates(22, "before", () -> queue.ranked(first, 2));
+    }
 }

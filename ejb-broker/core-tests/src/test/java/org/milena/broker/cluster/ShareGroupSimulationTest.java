@@ -32,7 +32,7 @@ class ShareGroupSimulationTest {
                     "delivered now by the operator", "listed as DELAYED", "listed as BACKOFF", "listed as WAITING_FOR_KEY", "listed as INVALID_TIME",
                     "listed as IN_TRANSACTION", "queues at their limits", "queues drained past waiting records", "pages written",
                     "leader changes with pages", "coordinator changes with pages", "XA acknowledgements with pages",
-                    "leaders hung after an acknowledgement");
+                    "leaders hung after an acknowledgement", "followers", "ranked deliveries");
         }
         if (count >= 10 * QUICK) {
             assertThat(counts).containsKey("records shown past an open transaction");

@@ -69,7 +69,7 @@ final class SimQueue {
         topicId = cluster.node(1).image().topic(TOPIC).id();
         options = SimQueueOptions.draw(random);
         cluster.trace(() -> options);
-        if (options.hasBursts() || random.nextInt(4) > 0) {
+        if (options.hasBursts() || options.prioritized() || random.nextInt(4) > 0) {
             raiseLevel();
         }
         SimAdmin admin = new SimAdmin(cluster);
@@ -81,10 +81,10 @@ final class SimQueue {
         cluster.privateRequestFilter = request -> request.api() != PrivateApiKey.UPDATE_SHARE_STATE || cluster.node(request.from()) != losesWrites;
         producer = new SimQueueProducer(this);
         operator = new SimQueueOperator(this);
-        consumers = List.of(new SimShareConsumer(this, "plain-1", false, options.selectors() > 0 ? Set.of("red") : null),
-                new SimShareConsumer(this, "plain-2", false, options.selectors() > 2 ? Set.of("blue") : null),
-                new SimShareConsumer(this, "xa-1", true, options.selectors() > 0 ? Set.of("blue") : null),
-                new SimShareConsumer(this, "xa-2", true, options.selectors() > 2 ? Set.of("red", "blue") : null));
+        consumers = List.of(new SimShareConsumer(this, "plain-1", false, options.following(), options.selectors() > 0 ? Set.of("red") : null),
+                new SimShareConsumer(this, "plain-2", false, false, options.selectors() > 2 ? Set.of("blue") : null),
+                new SimShareConsumer(this, "xa-1", true, options.following(), options.selectors() > 0 ? Set.of("blue") : null),
+                new SimShareConsumer(this, "xa-2", true, false, options.selectors() > 2 ? Set.of("red", "blue") : null));
     }
 
     /** The brokers would take 30 s without a fault. Until then no state has pages, and waiting records take locks. */

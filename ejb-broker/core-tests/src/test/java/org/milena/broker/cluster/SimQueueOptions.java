@@ -13,9 +13,10 @@ import org.milena.broker.config.ShareKeys;
  * @param passing   whether the group passes open transactions
  * @param selectors how many of the four members have a selector
  * @param hasBursts whether thousands of delayed records are written, so that the coordinator stores the state in pages
+ * @param following whether one plain and one transactional member follow their keys
  */
 record SimQueueOptions(Rules rules, boolean readCommitted, boolean passing, boolean earliest, int maxWaiting, int maxLocks, int selectors,
-                       boolean hasBursts) {
+                       boolean hasBursts, boolean following, boolean prioritized) {
 
     static final int LOCK_MS = 1_500;
     static final int DELIVERY_LIMIT = 4;
@@ -31,7 +32,12 @@ record SimQueueOptions(Rules rules, boolean readCommitted, boolean passing, bool
         int maxLocks = !isSmall && random.nextInt(6) > 0 ? 2_000 : hasBursts ? 100 : 3 + random.nextInt(8);
         int isolation = random.nextInt(8);
         return new SimQueueOptions(rules, isolation >= 4, isolation >= 5, hasBursts || random.nextInt(4) > 0, maxWaiting, maxLocks,
-                isPlain ? 0 : 2 * random.nextInt(3), hasBursts);
+                isPlain ? 0 : 2 * random.nextInt(3), hasBursts, rules.ordered() && random.nextBoolean(), !isPlain && random.nextBoolean());
+    }
+
+    /** Whether the leader may read all records ahead, so that a higher priority must overtake. */
+    boolean ranksAll() {
+        return prioritized && maxWaiting > 1_000_000;
     }
 
     Map<String, String> groupConfig() {
@@ -45,6 +51,7 @@ record SimQueueOptions(Rules rules, boolean readCommitted, boolean passing, bool
         config.put(QueueOptions.DELAYED_DELIVERY, String.valueOf(rules.delayed()));
         config.put(QueueOptions.KEY_ORDER, String.valueOf(rules.ordered()));
         config.put(QueueOptions.PASS_OPEN_TRANSACTIONS, String.valueOf(passing));
+        config.put(QueueOptions.PRIORITY, String.valueOf(prioritized));
         config.put(QueueOptions.BACKOFF_MS, String.valueOf(rules.backoffMs()));
         config.put(QueueOptions.MAX_BACKOFF_MS, String.valueOf(rules.maxBackoffMs()));
         config.put(QueueOptions.MAX_WAITING_RECORDS, String.valueOf(maxWaiting));

@@ -22,7 +22,7 @@ import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.replication.Partition;
 import org.milena.protocol.DeliveryTime;
 
-/** Writes records with keys, colours and delivery times, and remembers by a record's value what it has, so that the model reads no header. */
+/** Writes records with keys, colours, priorities and times, and remembers by a record's value what it has, so that the model reads no header. */
 final class SimQueueProducer {
 
     /** The longest delay that passes within a run. The others are weeks. */
@@ -48,7 +48,7 @@ final class SimQueueProducer {
     /** The records of the simulation's other producers have neither key nor headers. */
     Job job(LogEntry entry) {
         Job job = jobsByValue.get(entry.value());
-        return job == null ? new Job(entry.offset(), null, null, 0) : new Job(entry.offset(), job.key(), job.colour(), job.dueMs());
+        return job == null ? new Job(entry.offset(), null, null, 0) : new Job(entry.offset(), job.key(), job.colour(), job.dueMs(), job.priority());
     }
 
     void step() {
@@ -110,10 +110,14 @@ final class SimQueueProducer {
 
     /** A transaction uses one value in both partitions, and then has the same key and headers in both. */
     private SimpleRecord record(String value, String key, long dueMs) {
-        Job job = jobsByValue.computeIfAbsent(value, unused -> new Job(-1, key, COLOURS[random.nextInt(COLOURS.length)], dueMs));
+        Job job = jobsByValue.computeIfAbsent(value, unused -> new Job(-1, key, COLOURS[random.nextInt(COLOURS.length)], dueMs,
+                random.nextInt(4) == 0 ? random.nextInt(10) : ReferenceQueue.DEFAULT_PRIORITY));
         List<Header> headers = new ArrayList<>();
         if (job.colour() != null) {
             headers.add(new RecordHeader("colour", Utils.utf8(job.colour())));
+        }
+        if (job.priority() != ReferenceQueue.DEFAULT_PRIORITY) {
+            headers.add(new RecordHeader("JMSPriority", Utils.utf8(Integer.toString(job.priority()))));
         }
         if (job.dueMs() != 0) {
             headers.add(new RecordHeader(DeliveryTime.HEADER, Utils.utf8(job.dueMs() == ReferenceQueue.NEVER ? "soon" : Long.toString(job.dueMs()))));

@@ -41,19 +41,25 @@ import org.milena.protocol.PrivateAcknowledgeTypes;
 /**
  * A member of a share group with one request in flight. It acquires a few records of any partition, and then accepts, rejects, releases or abandons
  * them. A release may have a backoff, and may not count. If it has a {@link SimQueueBranch}, it accepts them in that.
+ * If it follows its keys, it often fetches more before it does so.
  */
 final class SimShareConsumer {
 
     private static final byte GAP = 0;
 
-    /** A fetch as it was sent. {@code led} is null if the node did not lead the partition then. */
-    private record Fetch(SimNode node, TopicPartition partition, Partition led, Predicate<String> selector, Moment requested) {
+    /**
+     * A fetch as it was sent. {@code led} is null if the node did not lead the partition then.
+     *
+     * @param rankedEnd the leader must know the priorities of the records below it
+     */
+    private record Fetch(SimNode node, TopicPartition partition, Partition led, Predicate<String> selector, Moment requested, long rankedEnd) {
     }
 
     private final SimQueue queue;
     private final Random random;
     private final String memberId;
     private final SimQueueBranch branch;
+    private final boolean follows;
     private final Map<SimNode, Integer> sessionEpochs = new HashMap<>();
     /** The acquired offsets, and whether each has a record. */
     private final Map<Long, Boolean> held = new TreeMap<>();
@@ -67,11 +73,12 @@ final class SimShareConsumer {
     private int memberEpoch;
     private boolean waiting;
 
-    SimShareConsumer(SimQueue queue, String memberId, boolean transactional, Set<String> colours) {
+    SimShareConsumer(SimQueue queue, String memberId, boolean transactional, boolean follows, Set<String> colours) {
         this.queue = queue;
         this.random = queue.random;
         this.memberId = memberId;
         this.branch = transactional ? new SimQueueBranch(queue, memberId) : null;
+        this.follows = follows;
         this.colours = colours;
     }
 
@@ -93,7 +100,9 @@ final class SimShareConsumer {
         if (waiting || pollBranch()) {
             return;
         }
-        if (!held.isEmpty()) {
+        if (!held.isEmpty() && follows && sessionEpochs.containsKey(leader) && random.nextBoolean()) {
+            fetch();
+        } else if (!held.isEmpty()) {
             complete();
         } else if (memberEpoch == 0 || random.nextInt(10) == 0) {
             heartbeat();
@@ -119,8 +128,12 @@ final class SimShareConsumer {
     }
 
     private void fetch() {
-        partition = PARTITIONS.get(random.nextInt(PARTITIONS.size()));
-        leader = queue.client.leader(partition);
+        boolean goesOn = !held.isEmpty();
+        if (!goesOn) {
+            partition = PARTITIONS.get(random.nextInt(PARTITIONS.size()));
+            leader = queue.client.leader(partition);
+            deliveryCounts.clear();
+        }
         int epoch = sessionEpochs.getOrDefault(leader, 0);
         int maxRecords = 1 + random.nextInt(queue.options.hasBursts() && random.nextBoolean() || queue.isDraining() ? 200 : 6);
         ShareFetchRequestData request = new ShareFetchRequestData().setGroupId(GROUP).setMemberId(memberId).setShareSessionEpoch(epoch)
@@ -136,12 +149,18 @@ final class SimShareConsumer {
             String selector = colours.stream().sorted().collect(Collectors.joining("', '", "colour IN ('", "')"));
             request.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.SELECTOR_TAG, Utils.utf8(selector)));
         }
-        Fetch fetch = new Fetch(leader, partition, SimQueue.led(leader, partition), selector(), queue.of(partition).now());
+        if (follows) {
+            request.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.FOLLOW_TAG, new byte[0]));
+        }
+        Partition led = SimQueue.led(leader, partition);
+        boolean ranks = led != null && queue.options.ranksAll() && leader.broker().topics().features().isFinal(Feature.QUEUE_OPTIONS);
+        Fetch fetch = new Fetch(leader, partition, led, selector(), queue.of(partition).now(), ranks ? led.lastStableOffset() : 0);
         waiting = true;
         queue.client.send(leader, 2, () -> arrived(request), ShareFetchResponseData.class, response -> served(fetch, response), response -> {
             responded(response.errorCode());
             partitions(response).filter(data -> data.partitionIndex() == partition.partition()).forEach(this::take);
-            term = held.isEmpty() ? null : queue.term(leader, partition, fetch.led);
+            Object servedIn = held.isEmpty() ? null : queue.term(leader, partition, fetch.led);
+            term = goesOn && servedIn != term ? null : servedIn;
         }, () -> responded(Errors.NETWORK_EXCEPTION.code()));
     }
 
@@ -170,11 +189,19 @@ final class SimShareConsumer {
             long deadLetterEnd = queue.deadLetterEnd();
             data.acquiredRecords().forEach(range -> {
                 int count = range.deliveryCount();
+                boolean isFollower = range.unknownTaggedFields().stream().anyMatch(field -> field.tag() == PrivateAcknowledgeTypes.FOLLOWER_TAG);
                 for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
                     Delivery delivery = new Delivery(offset, count, memberId, fetch.selector, fetch.requested, now, servedIn, deadLetterEnd);
                     history.seen(offset);
                     queue.checkIsolation(SimQueue.led(fetch.node, from), offset);
-                    history.add(model -> model.delivered(delivery));
+                    if (servedIn != null && fetch.rankedEnd > 0 && offset == data.acquiredRecords().get(0).firstOffset()) {
+                        history.add(model -> model.ranked(delivery, fetch.rankedEnd));
+                        queue.count("ranked deliveries");
+                    }
+                    history.add(model -> model.delivered(delivery, isFollower));
+                    if (isFollower) {
+                        queue.count("followers");
+                    }
                     queue.count(count == 1 ? "deliveries" : count < SimQueueOptions.DELIVERY_LIMIT ? "redeliveries" : "last deliveries");
                     if (servedIn == null) {
                         queue.count("deliveries around a leader change");
@@ -197,7 +224,6 @@ final class SimShareConsumer {
     }
 
     private void take(PartitionData data) {
-        deliveryCounts.clear();
         data.acquiredRecords().forEach(range -> {
             for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
                 held.put(offset, false);
@@ -251,7 +277,7 @@ final class SimShareConsumer {
                 return;
             }
             if (!releases) {
-                history.add(offsets, ReferenceQueue::finished);
+                history.add(offsets, type == AcknowledgeType.ACCEPT ? ReferenceQueue::accepted : ReferenceQueue::finished);
             } else if (!isUncounted) {
                 history.add(offsets, (model, offset, now) -> model.released(offset, counts.get(offset), backoffMs, null, sent, now));
             } else if (heldIn != null) {

@@ -38,7 +38,7 @@ class InFlightRecordsTest {
 
     private static ShareGroupConfig config(int deliveries, int locks, String deadLetterTopic) {
         return new ShareGroupConfig(null, false, true, LOCK_MS, deliveries, locks, deadLetterTopic,
-                new QueueOptions(false, false, false, 0, 0, 1_000));
+                new QueueOptions(false, false, false, false, 0, 0, 1_000));
     }
 
     private static ShareState state(long start, List<StateRange> ranges, List<PendingRange> pending) {
@@ -51,10 +51,10 @@ class InFlightRecordsTest {
 
     /** Acquires from an endless log of equal batches. */
     private Acquisition acquire(String member, int maxRecords, boolean exact) {
-        Acquisition acquisition = new Acquisition(member, null, maxRecords, exact);
-        long next = records.dispatcher().nextOffset(member, null, now);
+        Acquisition acquisition = new Acquisition(new Fetcher(member, null, null), maxRecords, exact);
+        long next = records.dispatcher().nextOffset(new Fetcher(member, null, null), now);
         for (long first = next / batchSize * batchSize; next != Long.MAX_VALUE && !acquisition.isComplete(); first += batchSize) {
-            records.dispatcher().acquire(acquisition, first, first + batchSize - 1, now);
+            records.dispatcher().acquire(acquisition, first, first + batchSize - 1, null, now);
         }
         return acquisition;
     }

@@ -137,8 +137,8 @@ class PassedTransactionsTest {
     private List<Long> drain() {
         List<Long> offsets = new ArrayList<>();
         Runnable fetch = () -> { };
-        for (store.completeWrites(); share.hasRecordsOrWait("a", selector, fetch); store.completeWrites()) {
-            Acquisition acquisition = new Acquisition("a", selector, 1_000, true);
+        for (store.completeWrites(); share.hasRecordsOrWait(new Fetcher("a", selector, null), fetch); store.completeWrites()) {
+            Acquisition acquisition = new Acquisition(new Fetcher("a", selector, null), 1_000, true);
             AcquiredBatches batches = share.read(acquisition, 1 << 20, true);
             if (batches != null) {
                 batches.release();
@@ -189,12 +189,12 @@ class PassedTransactionsTest {
         plain(record(null));
         load();
         AtomicBoolean woken = new AtomicBoolean();
-        assertThat(share.hasRecordsOrWait("a", null, () -> woken.set(true))).isFalse();
+        assertThat(share.hasRecordsOrWait(new Fetcher("a", null, null), () -> woken.set(true))).isFalse();
         time.advance(MarkerGrace.GRACE_MS + 50);
         assertThat(woken.getAndSet(false)).isTrue();
         assertThat(drain()).containsExactly(1L);
 
-        assertThat(share.hasRecordsOrWait("a", null, () -> woken.set(true))).isFalse();
+        assertThat(share.hasRecordsOrWait(new Fetcher("a", null, null), () -> woken.set(true))).isFalse();
         end(1, true);
         Wait.until("the marker wakes the fetch", woken::get);
         assertThat(drain()).containsExactly(0L);

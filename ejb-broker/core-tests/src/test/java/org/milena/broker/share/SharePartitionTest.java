@@ -67,7 +67,7 @@ class SharePartitionTest {
     }
 
     private static int acquire(SharePartition share, int maxRecords) {
-        Acquisition acquisition = new Acquisition("a", null, maxRecords, true);
+        Acquisition acquisition = new Acquisition(new Fetcher("a", null, null), maxRecords, true);
         AcquiredBatches batches = share.read(acquisition, 1 << 20, true);
         if (batches != null) {
             batches.release();
@@ -133,8 +133,8 @@ class SharePartitionTest {
         acquire(share, 10);
         List<String> woken = new ArrayList<>();
         Runnable first = () -> woken.add("first");
-        assertThat(share.hasRecordsOrWait("b", null, first)).isFalse();
-        assertThat(share.hasRecordsOrWait("c", null, () -> woken.add("second"))).isFalse();
+        assertThat(share.hasRecordsOrWait(new Fetcher("b", null, null), first)).isFalse();
+        assertThat(share.hasRecordsOrWait(new Fetcher("c", null, null), () -> woken.add("second"))).isFalse();
         time.advance(29_999);
         assertThat(woken).isEmpty();
         time.advance(1);

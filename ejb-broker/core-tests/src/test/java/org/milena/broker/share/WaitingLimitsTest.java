@@ -35,7 +35,7 @@ class WaitingLimitsTest {
     private void load(boolean delayed, boolean ordered, int maxWaiting, PendingRange... pending) {
         List<StateRange> ranges = StateRange.union(stored).stream().filter(range -> range.firstOffset() >= storedStart).toList();
         records = new InFlightRecords(new ShareState(1, 0, storedStart, ranges, List.of(pending)),
-                new ShareGroupConfig(null, false, true, 1_000, 5, LOCKS, "dead", new QueueOptions(delayed, ordered, false, 0, 0, maxWaiting)),
+                new ShareGroupConfig(null, false, true, 1_000, 5, LOCKS, "dead", new QueueOptions(delayed, ordered, false, false, 0, 0, maxWaiting)),
                 () -> now);
         recordsRead = 0;
     }
@@ -50,11 +50,11 @@ class WaitingLimitsTest {
     /** One read of one batch; null if there is nothing to read. */
     private Acquisition read() {
         RecordDispatcher dispatcher = records.dispatcher();
-        long next = dispatcher.nextOffset("a", null, now);
+        long next = dispatcher.nextOffset(new Fetcher("a", null, null), now);
         if (next >= logEnd) {
             return null;
         }
-        Acquisition acquisition = new Acquisition("a", null, BATCH, true);
+        Acquisition acquisition = new Acquisition(new Fetcher("a", null, null), BATCH, true);
         long first = next / BATCH * BATCH;
         long last = Math.min(logEnd, first + BATCH) - 1;
         long unread = dispatcher.firstToInspect(acquisition, first, now);
@@ -65,7 +65,7 @@ class WaitingLimitsTest {
             recordsRead += inspected.size();
             dispatcher.admit(acquisition, inspected, now);
         }
-        dispatcher.acquire(acquisition, first, last, now);
+        dispatcher.acquire(acquisition, first, last, null, now);
         return acquisition;
     }
 

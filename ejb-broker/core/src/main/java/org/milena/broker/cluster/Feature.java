@@ -37,6 +37,8 @@ public enum Feature {
     DELETION_MARKS(6),
     /** A tiered partition's metadata says what its leader has to settle with the bucket, and a manifest keeps displaced objects. */
     RECONCILIATION(6),
+    /** The group configs for priorities and for moving expired records. */
+    PRIORITY_AND_EXPIRY(6),
     /** The schema registry's config {@code refuseAmbiguous}. */
     AMBIGUOUS_SCHEMAS(6),
     /** The checkpoints of a persistent query have the partition and timestamp of each key of an upsert table. */

@@ -1,5 +1,6 @@
 package org.milena.broker.config;
 
+import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.milena.broker.cluster.Feature;
@@ -7,6 +8,7 @@ import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 import org.milena.protocol.jms.DestinationKind;
 import org.milena.protocol.jms.SubscriptionDefinition;
+import org.milena.protocol.jms.SubscriptionId;
 
 /** The broker, topic and group configs of JMS destinations and subscriptions. */
 public final class JmsKeys {
@@ -18,8 +20,25 @@ public final class JmsKeys {
     public static final String EXPIRY_TOPIC = PREFIX + "expiry.topic";
     /** A group key. */
     public static final String QUEUE_TOPIC_ID = PREFIX + "queue.topic.id";
+    /** A group key. */
+    public static final String PERMITTED_EXPIRY_TOPIC = PREFIX + "permitted.expiry.topic";
 
     private JmsKeys() {
+    }
+
+    /** Returns the topic of a queue's or a subscription's group, and null for any other group. */
+    public static String topicOfGroup(String group, Map<String, String> groupConfigs) {
+        String subscribed = groupConfigs.getOrDefault(SubscriptionDefinition.TOPIC, "").trim();
+        if (!subscribed.isEmpty() && SubscriptionId.ofGroup(group) != null) {
+            return subscribed;
+        }
+        return groupConfigs.getOrDefault(QUEUE_TOPIC_ID, "").isBlank() ? null : group;
+    }
+
+    /** Null if the topic has none. */
+    public static String expiryTopic(Map<String, String> topicConfigs) {
+        String name = topicConfigs.getOrDefault(EXPIRY_TOPIC, "").trim();
+        return name.isEmpty() ? null : name;
     }
 
     static void defineBrokerKeys(ConfigKeys keys) {
@@ -37,7 +56,7 @@ public final class JmsKeys {
         keys.key(EXPIRY_TOPIC, Type.STRING, "", Scope.TOPIC).sinceLevel(Feature.JMS.level())
                 .check(ConfigDef.LambdaValidator.with((name, value) -> ShareKeys.checkTargetTopic(name, (String) value),
                         () -> "a topic name, or empty"))
-                .add("The topic to which JMS consumers move expired messages, with their own rights. If it is empty, they drop them.");
+                .add("The topic to which the expired messages of a queue or subscription are moved. If it is empty, they are discarded.");
     }
 
     static void defineGroupKeys(ConfigKeys keys) {
@@ -47,6 +66,9 @@ public final class JmsKeys {
         groupKey(keys, SubscriptionDefinition.SHARED, Type.BOOLEAN, "false", "Whether a JMS subscription may have several consumers.");
         groupKey(keys, SubscriptionDefinition.DURABLE, Type.BOOLEAN, "false", "Whether a JMS subscription also exists without consumers.");
         groupKey(keys, QUEUE_TOPIC_ID, Type.STRING, "", "The id of the topic for which this share group was set up as a JMS queue.");
+        keys.key(PERMITTED_EXPIRY_TOPIC, Type.STRING, "", Scope.GROUP).low().sinceLevel(Feature.PRIORITY_AND_EXPIRY.level())
+                .add("The broker moves expired messages itself while this equals the topic's " + EXPIRY_TOPIC + ". Setting it needs WRITE on that "
+                        + "topic. The broker sets it for the first sender or receiver that has this right.");
     }
 
     private static void groupKey(ConfigKeys keys, String name, Type type, String defaultValue, String documentation) {

@@ -11,22 +11,26 @@ import org.milena.broker.cluster.Feature;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 import org.milena.protocol.DeliveryTime;
+import org.milena.protocol.jms.JmsHeaders;
 
 /**
  * The configs of a share group that Kafka does not have. With them, records wait at the partition's leader without a lock.
  *
- * @param delayed    whether the header {@value DeliveryTime#HEADER} applies
- * @param ordered    whether a record waits until the earlier ones of its key are finished
- * @param passing    whether records are delivered past undecided transactions; false unless the group is {@code read_committed}
- * @param backoffMs  the pause after the first failed delivery; 0 for none
- * @param maxWaiting the number of a partition's records that may wait without a lock
+ * @param delayed     whether the header {@value DeliveryTime#HEADER} applies
+ * @param ordered     whether a record waits until the earlier ones of its key are finished
+ * @param passing     whether records are delivered past undecided transactions; false unless the group is {@code read_committed}
+ * @param prioritized whether a higher priority overtakes
+ * @param backoffMs   the pause after the first failed delivery; 0 for none
+ * @param maxWaiting  the number of a partition's records that may wait without a lock
  */
-public record QueueOptions(boolean delayed, boolean ordered, boolean passing, long backoffMs, long maxBackoffMs, int maxWaiting) {
+public record QueueOptions(boolean delayed, boolean ordered, boolean passing, boolean prioritized, long backoffMs, long maxBackoffMs,
+                           int maxWaiting) {
 
     public static final String PREFIX = "milena.share.";
     public static final String DELAYED_DELIVERY = PREFIX + "delayed.delivery.enable";
     public static final String KEY_ORDER = PREFIX + "key.order.enable";
     public static final String PASS_OPEN_TRANSACTIONS = PREFIX + "pass.open.transactions.enable";
+    public static final String PRIORITY = PREFIX + "priority.enable";
     public static final String BACKOFF_MS = PREFIX + "redelivery.backoff.ms";
     public static final String MAX_BACKOFF_MS = PREFIX + "redelivery.backoff.max.ms";
     public static final String MAX_WAITING_RECORDS = PREFIX + "max.waiting.records";
@@ -38,8 +42,8 @@ public record QueueOptions(boolean delayed, boolean ordered, boolean passing, lo
     /** @param values returns the parsed value of a group key */
     static QueueOptions of(Function<String, Object> values, boolean readCommitted) {
         return new QueueOptions((Boolean) values.apply(DELAYED_DELIVERY), (Boolean) values.apply(KEY_ORDER),
-                readCommitted && (Boolean) values.apply(PASS_OPEN_TRANSACTIONS), (Integer) values.apply(BACKOFF_MS),
-                (Integer) values.apply(MAX_BACKOFF_MS), (Integer) values.apply(MAX_WAITING_RECORDS));
+                readCommitted && (Boolean) values.apply(PASS_OPEN_TRANSACTIONS), (Boolean) values.apply(PRIORITY),
+                (Integer) values.apply(BACKOFF_MS), (Integer) values.apply(MAX_BACKOFF_MS), (Integer) values.apply(MAX_WAITING_RECORDS));
     }
 
     /** @param overrides a group's own configs; null if it has none */
@@ -49,7 +53,12 @@ public record QueueOptions(boolean delayed, boolean ordered, boolean passing, lo
 
     /** Whether the leader must read each record before it can deliver it. */
     public boolean readsRecords() {
-        return delayed || ordered || passing;
+        return delayed || ordered || passing || prioritized;
+    }
+
+    /** Whether both admit records in the same way. */
+    public boolean admitsLike(QueueOptions other) {
+        return delayed == other.delayed && ordered == other.ordered && passing == other.passing && prioritized == other.prioritized;
     }
 
     /** The pause after so many failed deliveries. The maximum limits the doubling, and does not shorten the first pause. */
@@ -72,6 +81,9 @@ public record QueueOptions(boolean delayed, boolean ordered, boolean passing, lo
         keys.key(PASS_OPEN_TRANSACTIONS, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether a read_committed share group delivers the records behind an open transaction, after about a second. The records of "
                         + "the transaction wait without a lock until it ends.");
+        keys.key(PRIORITY, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.PRIORITY_AND_EXPIRY.level())
+                .add("Whether a share group delivers the waiting records of a partition by their header " + JmsHeaders.PRIORITY + ", from 9 down to "
+                        + "0. A record without it has priority 4. It is set for a new JMS queue.");
         keys.key(ALL_PARTITIONS, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether every member of a share group is assigned all partitions of its topics. Members with selectors need that, because "
                         + "a record could otherwise be in a partition that no matching member has.");

@@ -14,9 +14,8 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 public record Destination(String topic, String group, boolean foreignText, int maxMessageBytes, String expiryTopic, ShareGroupConfig delivery) {
 
     static Destination of(JmsEnvironment environment, TopicImage topic, String group) {
-        String expiryTopic = topic.configs().getOrDefault(JmsKeys.EXPIRY_TOPIC, "").trim();
         return new Destination(topic.name(), group, topic.configs().getOrDefault(JmsKeys.BODY_TYPE, "").trim().equals("text"),
-                environment.logConfig(topic).maxMessageBytes(), expiryTopic.isEmpty() ? null : expiryTopic,
+                environment.logConfig(topic).maxMessageBytes(), JmsKeys.expiryTopic(topic.configs()),
                 group == null ? null : ShareGroupConfig.of(environment.config().get(), environment.groupConfigs(group)));
     }
 }

@@ -34,7 +34,7 @@ public final class DestinationTopics {
     private static final int TIMEOUT_MS = 15_000;
     private static final int DEAD_LETTER_HEADER_BYTES = 64 * 1024;
     private static final Map<String, String> REPLY_CONFIGS = Map.of(TopicConfig.RETENTION_MS_CONFIG, "600000", TopicConfig.SEGMENT_MS_CONFIG,
-            "300000", TopicConfig.SEGMENT_BYTES_CONFIG, String.valueOf(16 * 1024 * 1024), TopicConfig.CLEANUP_POLICY_CONFIG, "delete");
+            "300000", TopicConfig.SEGMENT_BYTES_CONFIG, String.valueOf(64 * 1024 * 1024), TopicConfig.CLEANUP_POLICY_CONFIG, "delete");
 
     private final JmsEnvironment environment;
 
@@ -49,7 +49,8 @@ public final class DestinationTopics {
 
     public CompletableFuture<Destination> resolveReplyTopic(JmsCaller caller) {
         String name = ReplyTopics.of(caller.authorization().principal().identity());
-        return lookUp(name, topic -> true).thenCompose(found -> found != null ? completedFuture(found) : create(caller, name, REPLY_CONFIGS))
+        Map<String, String> replyConfigs = SizeLimits.withDefault(environment.config().get(), REPLY_CONFIGS);
+        return lookUp(name, topic -> true).thenCompose(found -> found != null ? completedFuture(found) : create(caller, name, replyConfigs))
                 .thenApply(topic -> Destination.of(environment, topic, null));
     }
 
@@ -98,10 +99,10 @@ public final class DestinationTopics {
                 .thenCompose(ready -> expiryQueue(caller, source, maxBytes)).thenApply(ready -> name);
     }
 
-    /** Receivers write to it themselves, so it is created only for one that may. */
-    private CompletableFuture<TopicImage> expiryQueue(JmsCaller caller, TopicImage source, String maxBytes) {
+    /** It is created only for a client that may write to it. */
+    CompletableFuture<TopicImage> expiryQueue(JmsCaller caller, TopicImage source, String maxBytes) {
         String name = Destination.of(environment, source, null).expiryTopic();
-        if (name == null || !caller.authorization().wouldAllow(Operation.WRITE, Resource.topic(name))) {
+        if (name == null || !caller.authorization().allows(Operation.WRITE, Resource.topic(name))) {
             return completedFuture(null);
         }
         Map<String, String> configs = new HashMap<>(destinationConfigs("queue"));
@@ -171,7 +172,7 @@ public final class DestinationTopics {
         if (!caller.authorization().wouldAllow(Operation.CREATE, Resource.CLUSTER)) {
             caller.authorization().require(Operation.CREATE, Resource.topic(name));
         }
-        return create(caller, name, destinationConfigs(kind));
+        return create(caller, name, SizeLimits.withDefault(environment.config().get(), destinationConfigs(kind)));
     }
 
     private static Map<String, String> destinationConfigs(String kind) {

@@ -15,7 +15,8 @@ import org.milena.protocol.jms.SubscriptionId;
 
 /**
  * Periodically compares the configs of the queues and subscriptions that this broker coordinates with their groups. The two are stored apart, and
- * Kafka's tools delete only the group. While the metadata is unchanged and names none, a tick compares one reference.
+ * Kafka's tools delete only the group. It also applies the {@link SizeLimits}.
+ * While the metadata is unchanged and names none, a tick compares one reference.
  */
 public final class JmsReview {
 
@@ -26,12 +27,16 @@ public final class JmsReview {
     private final Queues queues;
     private final Subscriptions subscriptions;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
+    private final SizeLimits sizes;
+    private final Set<String> raising = ConcurrentHashMap.newKeySet();
+    private Map<String, Integer> lowLimits = Map.of();
     private MetadataImage scanned;
     private Set<String> groups = Set.of();
     private long ticks;
 
     public JmsReview(JmsEnvironment environment, Queues queues, Subscriptions subscriptions) {
         this.environment = environment;
+        this.sizes = new SizeLimits(environment);
         this.queues = queues;
         this.subscriptions = subscriptions;
     }
@@ -44,9 +49,21 @@ public final class JmsReview {
         MetadataImage image = environment.image();
         if (image != scanned) {
             groups = groupsOf(image);
+            lowLimits = sizes.tooLow(image);
             scanned = image;
         }
         groups.stream().filter(environment.groups()::coordinates).filter(busy::add).forEach(this::review);
+        lowLimits.keySet().stream().filter(environment.groups()::coordinates).filter(raising::add).forEach(this::raiseLimit);
+    }
+
+    /** The broker that would coordinate a group of the topic's name does it, so that only one does. */
+    private void raiseLimit(String topic) {
+        sizes.raise(topic, lowLimits.get(topic)).whenComplete((done, error) -> {
+            raising.remove(topic);
+            if (error != null) {
+                LOG.log(Level.DEBUG, () -> "The size limit of topic " + topic + " was not raised, which will be tried again", error);
+            }
+        });
     }
 
     private static Set<String> groupsOf(MetadataImage image) {

@@ -9,7 +9,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.JmsKeys;
+import org.milena.broker.config.QueueOptions;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.group.share.ShareGroupSummary;
@@ -77,6 +79,10 @@ public final class Queues {
         Map<String, String> values = JmsGroupConfigs.missing(environment.config().get(), current, own);
         if (!JmsGroupConfigs.deadLetterTopic(current).isEmpty()) {
             values.remove(ShareKeys.DEAD_LETTER_TOPIC);
+        }
+        boolean isNew = !current.containsKey(JmsKeys.QUEUE_TOPIC_ID);
+        if (isNew && !current.containsKey(QueueOptions.PRIORITY) && environment.topics().features().isFinal(Feature.PRIORITY_AND_EXPIRY)) {
+            values.put(QueueOptions.PRIORITY, "true");
         }
         return values;
     }

@@ -156,7 +156,8 @@ public final class Operations implements AutoCloseable {
         this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics);
         this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
         this.records = new RecordRequests(router, clock);
-        this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay);
+        this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay,
+                config);
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
         this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock);

@@ -3,28 +3,37 @@ package org.milena.broker.share;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
-import org.milena.protocol.selector.Selector;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.milena.protocol.PrivateAcknowledgeTypes;
 
 /** The records that one fetch acquires in one share-partition, and its limits. Used by one thread at a time. */
 public final class Acquisition {
 
-    private final String member;
-    private final Selector selector;
+    private final Fetcher fetcher;
     private final int maxRecords;
     private final boolean exact;
     private final List<AcquiredRecords> ranges = new ArrayList<>(2);
     private int count;
+    private boolean lastFollows;
     private boolean stopped;
+    /** That of all acquired records, because members process a response in the order of its offsets. */
+    private int priority;
+    private boolean skipsBusyKeys;
 
-    /**
-     * @param selector null for none
-     * @param exact    whether {@code maxRecords} applies even inside a batch (KIP-1206); otherwise it is rounded up to a whole batch
-     */
-    public Acquisition(String member, Selector selector, int maxRecords, boolean exact) {
-        this.member = member;
-        this.selector = selector;
+    /** @param exact whether {@code maxRecords} applies even inside a batch (KIP-1206); otherwise it is rounded up to a whole batch */
+    public Acquisition(Fetcher fetcher, int maxRecords, boolean exact) {
+        this.fetcher = fetcher;
         this.maxRecords = maxRecords;
         this.exact = exact;
+    }
+
+    /** For a read that admits records and shows them to the fetcher's selector, but acquires none. */
+    static Acquisition lookingAhead(Fetcher fetcher) {
+        return new Acquisition(fetcher, 0, true);
+    }
+
+    boolean looksAhead() {
+        return maxRecords == 0;
     }
 
     /** Ascending and disjoint. */
@@ -41,12 +50,34 @@ public final class Acquisition {
         return maxRecords;
     }
 
-    String member() {
-        return member;
+    Fetcher fetcher() {
+        return fetcher;
     }
 
-    Selector selector() {
-        return selector;
+    String member() {
+        return fetcher.member();
+    }
+
+    int priority() {
+        return priority;
+    }
+
+    void setPriority(int priority) {
+        this.priority = priority;
+    }
+
+    /** Whether it is the turn of the keys behind a busy one, so that lower offsets are left out. */
+    boolean skipsBusyKeys() {
+        return skipsBusyKeys;
+    }
+
+    void skipBusyKeys() {
+        skipsBusyKeys = true;
+    }
+
+    /** There must be one. */
+    long lastOffset() {
+        return ranges.get(ranges.size() - 1).lastOffset();
     }
 
     boolean isExact() {
@@ -60,20 +91,25 @@ public final class Acquisition {
 
     /** Whether no further batch is wanted. */
     boolean isComplete() {
-        return stopped || count >= maxRecords;
+        return stopped || count >= maxRecords && !looksAhead();
     }
 
     void stop() {
         stopped = true;
     }
 
-    void add(long first, long last, int deliveryCount) {
+    void add(long first, long last, int deliveryCount, boolean follows) {
         count += (int) (last - first + 1);
         AcquiredRecords previous = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
-        if (previous != null && previous.lastOffset() + 1 == first && previous.deliveryCount() == deliveryCount) {
+        if (previous != null && previous.lastOffset() + 1 == first && previous.deliveryCount() == deliveryCount && lastFollows == follows) {
             previous.setLastOffset(last);
-        } else {
-            ranges.add(new AcquiredRecords().setFirstOffset(first).setLastOffset(last).setDeliveryCount((short) deliveryCount));
+            return;
         }
+        AcquiredRecords range = new AcquiredRecords().setFirstOffset(first).setLastOffset(last).setDeliveryCount((short) deliveryCount);
+        if (follows) {
+            range.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.FOLLOWER_TAG, new byte[0]));
+        }
+        ranges.add(range);
+        lastFollows = follows;
     }
 }

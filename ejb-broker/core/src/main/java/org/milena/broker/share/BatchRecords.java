@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -22,6 +23,9 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.log.clean.RecordStream;
 import org.milena.protocol.DeliveryTime;
+import org.milena.protocol.KeyHash;
+import org.milena.protocol.jms.JmsFields;
+import org.milena.protocol.jms.JmsHeaders;
 import org.milena.protocol.selector.SelectorInput;
 
 /**
@@ -33,8 +37,11 @@ final class BatchRecords implements AutoCloseable {
     /** Of a longer key, {@link #keyPrefix} returns only this much. */
     static final int KEY_PREFIX_BYTES = 256;
     private static final byte[] DELIVERY_TIME = DeliveryTime.HEADER.getBytes(StandardCharsets.UTF_8);
-    private static final long FNV_BASIS = 0xcbf29ce484222325L;
-    private static final long FNV_PRIME = 0x100000001b3L;
+    private static final byte[] PRIORITY = JmsHeaders.PRIORITY.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] EXPIRATION = JmsHeaders.EXPIRATION.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] DEAD_LETTER = JmsHeaders.DEAD_LETTER_TIMESTAMP.getBytes(StandardCharsets.UTF_8);
+    /** A longer value is no priority and no expiration time. */
+    private static final int MAX_NUMBER_BYTES = 64;
 
     private final byte[] scratch = new byte[1024];
     private final byte[] keyPrefix = new byte[KEY_PREFIX_BYTES];
@@ -47,6 +54,9 @@ final class BatchRecords implements AutoCloseable {
     private int keyLength;
     private long keyHash;
     private long dueMs;
+    private byte[] priority;
+    private byte[] expiration;
+    private boolean isDeadLetter;
     private List<Header> headers;
     /** As much of the key as a selector needs. Null if the headers were not wanted. */
     private byte[] selectorKey;
@@ -76,9 +86,12 @@ final class BatchRecords implements AutoCloseable {
                 : stream.timestamp();
     }
 
-    /** Reads the current record's key and delivery time, and all its headers if they are wanted. */
+    /** Reads the current record's key, delivery time, priority and expiration time, and all its headers if they are wanted. */
     void read(boolean allHeaders) throws IOException {
         dueMs = 0;
+        priority = null;
+        expiration = null;
+        isDeadLetter = false;
         headers = allHeaders ? new ArrayList<>() : null;
         if (stream == null) {
             readKey(oldRecord.keySize(), oldRecord.hasKey() ? new ByteBufferInputStream(oldRecord.key()) : stream);
@@ -90,11 +103,17 @@ final class BatchRecords implements AutoCloseable {
         for (int left = ByteUtils.readVarint(stream); left > 0; left--) {
             int nameLength = ByteUtils.readVarint(stream);
             room -= SelectorInput.headerBytes(nameLength, 0);
-            byte[] name = bytes(nameLength, nameLength == DELIVERY_TIME.length || allHeaders && room >= 0);
+            byte[] name = bytes(nameLength, mayDecideDelivery(nameLength) || allHeaders && room >= 0);
             boolean isTime = Arrays.equals(name, DELIVERY_TIME);
+            boolean isPriority = Arrays.equals(name, PRIORITY);
+            boolean isExpiration = Arrays.equals(name, EXPIRATION);
             int valueLength = ByteUtils.readVarint(stream);
             room -= Math.max(0, valueLength);
-            byte[] value = bytes(valueLength, isTime && valueLength <= DeliveryTime.MAX_BYTES || allHeaders && room >= 0);
+            boolean isNeeded = isTime ? valueLength <= DeliveryTime.MAX_BYTES : (isPriority || isExpiration) && valueLength <= MAX_NUMBER_BYTES;
+            byte[] value = bytes(valueLength, isNeeded || allHeaders && room >= 0);
+            priority = isPriority ? value : priority;
+            expiration = isExpiration ? value : expiration;
+            isDeadLetter |= valueLength >= 0 && Arrays.equals(name, DEAD_LETTER);
             if (isTime) {
                 long time = valueLength > DeliveryTime.MAX_BYTES ? DeliveryTime.INVALID : DeliveryTime.parse(value);
                 dueMs = time == DeliveryTime.INVALID ? StateRange.NEVER : time;
@@ -106,17 +125,19 @@ final class BatchRecords implements AutoCloseable {
         }
     }
 
-    /** Hashes the key with FNV-1a. */
+    private static boolean mayDecideDelivery(int nameLength) {
+        return nameLength == DELIVERY_TIME.length || nameLength == PRIORITY.length || nameLength == EXPIRATION.length
+                || nameLength == DEAD_LETTER.length;
+    }
+
     private void readKey(int length, InputStream in) throws IOException {
         keyLength = length;
-        keyHash = FNV_BASIS;
+        keyHash = KeyHash.EMPTY;
         selectorKey = headers == null || length < 0 ? null : new byte[Math.min(length, SelectorInput.MAX_KEY_BYTES + 1)];
         for (int done = 0; done < length;) {
             byte[] into = done == 0 ? keyPrefix : scratch;
             int count = in.readNBytes(into, 0, Math.min(into.length, length - done));
-            for (int i = 0; i < count; i++) {
-                keyHash = (keyHash ^ into[i] & 0xff) * FNV_PRIME;
-            }
+            keyHash = KeyHash.append(keyHash, into, count);
             if (selectorKey != null && done < selectorKey.length) {
                 System.arraycopy(into, 0, selectorKey, done, Math.min(count, selectorKey.length - done));
             }
@@ -157,6 +178,16 @@ final class BatchRecords implements AutoCloseable {
     /** The time in the header; 0 without one, and {@link StateRange#NEVER} if it is not a time. */
     long dueMs() {
         return dueMs;
+    }
+
+    /** The default if the header is missing or malformed. */
+    int priority() {
+        return Objects.requireNonNullElse(JmsFields.priority(priority), JmsFields.DEFAULT_PRIORITY);
+    }
+
+    /** 0 if the record does not expire, or its header is malformed. */
+    long expirationMs() {
+        return isDeadLetter ? 0 : Objects.requireNonNullElse(JmsFields.expiration(expiration, null), 0L);
     }
 
     /** Null if the headers were not wanted, or are too large. */

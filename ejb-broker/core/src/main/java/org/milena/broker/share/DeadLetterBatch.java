@@ -17,6 +17,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
+import org.milena.protocol.jms.JmsHeaders;
 
 /**
  * Dead letters with headers that describe their origin and cause. Their timestamp is the current time, so that the retention of the dead-letter topic
@@ -38,7 +39,9 @@ record DeadLetterBatch(MemoryRecords records, int count, long lastOffset) {
         /** The same, and the headers of KIP-1191. */
         COPY_WITH_KAFKA_HEADERS,
         /** Only the headers of KIP-1191. With the connector's headers it could be replayed, which would write an empty record. */
-        KAFKA_HEADERS_ONLY
+        KAFKA_HEADERS_ONLY,
+        /** For an expiry topic: the original key, value and headers, without the expiration time. */
+        EXPIRED
     }
 
     /** What the dead-letter topic and the group's configs require of a batch. */
@@ -74,6 +77,7 @@ record DeadLetterBatch(MemoryRecords records, int count, long lastOffset) {
                     letters.add(new SimpleRecord(nowMs, (byte[]) null, null, added.toArray(Header[]::new)));
                 } else {
                     List<Header> headers = new ArrayList<>(List.of(record.headers()));
+                    headers.removeIf(header -> format == Format.EXPIRED && header.key().equals(JmsHeaders.EXPIRATION));
                     headers.addAll(added);
                     letters.add(new SimpleRecord(nowMs, Utils.toNullableArray(record.key()),
                             Utils.toNullableArray(record.value()), headers.toArray(Header[]::new)));
@@ -95,6 +99,9 @@ record DeadLetterBatch(MemoryRecords records, int count, long lastOffset) {
 
     private static List<Header> headers(Run run, String groupId, TopicPartition partition, long offset, long timestamp, Format format) {
         List<Header> headers = new ArrayList<>();
+        if (format == Format.EXPIRED) {
+            return headers;
+        }
         if (format != Format.COPY) {
             // Applications compare the message with Kafka's two texts to find the cause.
             headers.addAll(List.of(kafkaHeader("topic", partition.topic()), kafkaHeader("partition", partition.partition()),
@@ -115,11 +122,13 @@ record DeadLetterBatch(MemoryRecords records, int count, long lastOffset) {
                     case DELIVERY_LIMIT -> "DeliveryLimitReached";
                     case REJECTED -> "Rejected";
                     case OPERATOR -> "MovedByOperator";
+                    case EXPIRED -> "Expired";
                 }),
                 header("cause.message", switch (run.failure) {
                     case DELIVERY_LIMIT -> "The record was delivered " + run.deliveryCount + " times without being accepted.";
                     case REJECTED -> "A consumer rejected the record.";
                     case OPERATOR -> "An operator moved the record to the dead-letter topic.";
+                    case EXPIRED -> "The record has expired.";
                 }));
     }
 

@@ -11,6 +11,7 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.JmsKeys;
 import org.milena.broker.config.LogConfigs;
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.config.ShareKeys;
@@ -24,9 +25,9 @@ import org.milena.broker.share.DeadLetterBatch.Format;
 import org.milena.broker.share.DeadLetterBatch.Target;
 
 /**
- * Copies the archiving records of one share-partition to the group's dead-letter topic, one batch at a time. A record is archived only after its dead
- * letter is committed, so a crash can duplicate a dead letter but not lose one. After a failure the records are tried singly and in turn, so that one
- * which the topic refuses does not hold back the others.
+ * Copies the archiving records of one share-partition to the group's dead-letter topic or the expiry topic, one batch at a time. A record is
+ * archived only after its dead letter is committed, so a crash can duplicate a dead letter but not lose one. After a failure the records are tried
+ * singly and in turn, so that one which the topic refuses does not hold back the others.
  *
  * <p>{@link #write} runs without a lock, one call at a time. The other methods need the monitor of the share-partition.
  */
@@ -73,18 +74,21 @@ final class DeadLetterWriter {
         if (topic == null || topic.equals(partition.topicPartition().topic())) {
             return CompletableFuture.supplyAsync(() -> new Written(run.last, 0), partition::executeRead);
         }
-        return RemotePendingException.retry(() -> read(run, target(topic)), partition::executeRead, partition::online).thenCompose(letters -> {
+        return RemotePendingException.retry(() -> read(run, target(run, topic)), partition::executeRead, partition::online).thenCompose(letters -> {
             Written written = new Written(letters.lastOffset(), letters.count());
             return letters.count() == 0 ? CompletableFuture.completedFuture(written)
                     : environment.deadLetters().produce(topic, partition.topicPartition().partition(), letters.records()).thenApply(done -> written);
         });
     }
 
-    private Target target(String name) {
+    private Target target(Run run, String name) {
         MetadataImage image = environment.metadata().get();
         TopicImage topic = image.topic(name);
         BrokerConfig broker = environment.config().get();
         int maxDecompressedBytes = LogConfigs.of(broker, topic == null ? Map.of() : topic.configs(), false).maxDecompressedMessageBytes();
+        if (run.failure == Run.Failure.EXPIRED) {
+            return new Target(Format.EXPIRED, maxDecompressedBytes);
+        }
         if (!ShareGroupConfig.copiesDeadLetterRecords(image.groupConfigs().getOrDefault(groupId, Map.of()))) {
             return new Target(Format.KAFKA_HEADERS_ONLY, maxDecompressedBytes);
         }
@@ -122,7 +126,7 @@ final class DeadLetterWriter {
     /** Applies the result of {@link #write}. */
     void completed(InFlightRecords records, Run run, Written written, Throwable error) {
         if (error == null) {
-            records.archived(run.first, written.lastOffset(), written.letters());
+            records.archived(run.first, written.lastOffset(), run.failure == Run.Failure.EXPIRED ? 0 : written.letters());
             nextOffset = written.lastOffset() + 1;
             maxLetters = Math.min(MAX_LETTERS, maxLetters * 2);
             pace.succeeded();
@@ -134,10 +138,13 @@ final class DeadLetterWriter {
         if (pace.backOff(nowMs) >= 5 && nowMs >= nextWarningMs) {
             nextWarningMs = nowMs + WARNING_INTERVAL_MS;
             Throwable cause = Errors.maybeUnwrapException(error);
-            LOG.log(Level.WARNING, "Cannot write the dead letter for offset {0} of {1} in share group {2}: {3}. {4} record(s) keep their locks until "
-                    + "this succeeds. {5}", Long.toString(run.first), partition.topicPartition(), groupId, cause.getMessage(),
-                    records.count(RecordState.ARCHIVING), cause instanceof RemoteReadException ? "Check the bucket of tiered storage."
-                            : "Check the topic that errors.deadletterqueue.topic.name names, or remove that group config to discard them.");
+            boolean expired = run.failure == Run.Failure.EXPIRED;
+            String remedy = expired ? "Check the topic that " + JmsKeys.EXPIRY_TOPIC + " names, or remove that topic config to discard them."
+                    : "Check the topic that " + ShareKeys.DEAD_LETTER_TOPIC + " names, or remove that group config to discard them.";
+            LOG.log(Level.WARNING, "Cannot write the " + (expired ? "expired record" : "dead letter") + " for offset {0} of {1} in share group {2}: "
+                    + "{3}. {4} record(s) keep their locks until this succeeds. {5}", Long.toString(run.first), partition.topicPartition(), groupId,
+                    cause.getMessage(), records.count(RecordState.ARCHIVING),
+                    cause instanceof RemoteReadException ? "Check the bucket of tiered storage." : remedy);
         }
     }
 }

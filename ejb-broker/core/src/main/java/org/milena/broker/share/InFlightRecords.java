@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -78,10 +79,10 @@ final class InFlightRecords {
         }
     }
 
-    /** Claims records whose keys may not be known yet. */
+    /** Claims records whose keys and priorities may not be known yet. */
     private List<Run> claimUnread(long first, long last) {
         List<Run> claimed = records.claim(first, last);
-        if (records.mode.ordered()) {
+        if (records.mode.ordered() || records.mode.prioritized()) {
             claimed.forEach(run -> LongStream.rangeClosed(run.first, run.last).forEach(records.unlinked::add));
         }
         return claimed;
@@ -95,8 +96,7 @@ final class InFlightRecords {
 
     /** Whether an option that decides how records are admitted has been switched since the state was loaded, so that it must be loaded again. */
     boolean isOutdated() {
-        return config.queue().delayed() != records.mode.delayed() || config.queue().ordered() != records.mode.ordered()
-                || config.queue().passing() != records.mode.passing();
+        return !config.queue().admitsLike(records.mode);
     }
 
     UnfinishedRecords unfinished() {
@@ -123,7 +123,7 @@ final class InFlightRecords {
 
     /** Whether nothing would be lost or delayed if the state were dropped and loaded again. */
     boolean isIdle() {
-        return runs.unfinished() == runs.count(AVAILABLE) && !hasChanges();
+        return runs.unfinished() == runs.count(AVAILABLE) && !hasChanges() && records.expiry.isEmpty() && !records.lookAhead.isAhead();
     }
 
     /** Whether records wait for earlier ones of their keys, and none is ready. */
@@ -149,7 +149,8 @@ final class InFlightRecords {
     }
 
     private void makeAvailable(Run run, long dueMs) {
-        if (dueMs == 0) {
+        records.followed.failed(run);
+        if (dueMs == 0 && !run.follows) {
             runs.move(run, AVAILABLE);
         } else {
             records.park(run, dueMs);
@@ -191,12 +192,14 @@ final class InFlightRecords {
             requireAll(Math.max(each.firstOffset(), startOffset()), each.lastOffset(),
                     run -> run.isHeldBy(member) || run.awaitsReleaseBy(member) && (each.type().releases() || each.type().renews()));
         }
+        requireKeyOrder(acknowledgements.stream().filter(each -> each.type() == Acknowledgement.Type.ACCEPT).toList());
         for (Acknowledgement each : acknowledgements) {
             for (Run run : runs.carve(each.firstOffset(), each.lastOffset())) {
                 if (run.state != PENDING) {
                     apply(run, each.type(), each.backoffMs(), nowMs);
                 } else if (each.type().releases()) {
                     run.releaseOnAbort = each.type();
+                    records.followed.failed(run);
                 }
             }
         }
@@ -209,6 +212,23 @@ final class InFlightRecords {
                 throw new InvalidRecordStateException("Offset " + offset + " is not acquired by this member. Its lock may have expired.");
             }
             offset = run.last + 1;
+        }
+    }
+
+    /** @param accepted ascending and disjoint */
+    private void requireKeyOrder(List<Acknowledgement> accepted) {
+        if (!records.mode.ordered()) {
+            return;
+        }
+        LongPredicate isAccepted = offset -> Acknowledgement.includes(accepted, offset);
+        for (Acknowledgement range : accepted) {
+            for (Run run : runs.carve(range.firstOffset(), range.lastOffset())) {
+                for (long offset = run.first; run.follows && run.state == ACQUIRED && offset <= run.last; offset++) {
+                    if (!records.followed.mayAccept(offset, isAccepted)) {
+                        throw new InvalidRecordStateException("Offset " + offset + " cannot be accepted before the earlier records of its key");
+                    }
+                }
+            }
         }
     }
 
@@ -243,6 +263,7 @@ final class InFlightRecords {
             deliveryFailed(run, 0);
         }
         records.waiting.dropCursor(member);
+        records.followed.forget(member);
     }
 
     /** Ends the locks and the waits that are due. */
@@ -254,6 +275,11 @@ final class InFlightRecords {
         if (records.waiting.size() > 0) {
             records.waiting.promote(nowMs, records.wallMs());
         }
+    }
+
+    /** Grows whenever a delivery ends. */
+    long endedDeliveries() {
+        return accepted + released + rejected + lockTimeouts;
     }
 
     private List<Run> matching(Predicate<Run> condition) {
@@ -272,8 +298,9 @@ final class InFlightRecords {
     }
 
     private void archive(Run run, Failure failure) {
+        records.followed.failed(run);
         if (config.deadLetterTopic() == null) {
-            records.finish(run);
+            records.archived(run);
         } else {
             run.failure = failure;
             runs.move(run, ARCHIVING);
@@ -297,7 +324,8 @@ final class InFlightRecords {
             runs.pass(offset, offset);
         }
         records.waiting.remove(offset, offset);
-        records.waiting.add(offset, records.mode.ordered() && stage != Stage.DELAYED ? stage : Stage.READY, deliveryCount, StateRange.BY_OPERATOR);
+        boolean keepsStage = records.mode.ordered() ? stage != Stage.DELAYED : records.mode.prioritized() && stage == Stage.UNREAD;
+        records.waiting.add(offset, keepsStage ? stage : Stage.READY, deliveryCount, StateRange.BY_OPERATOR);
         records.changes.add(StateRange.waiting(offset, offset, deliveryCount, StateRange.BY_OPERATOR));
     }
 
@@ -342,6 +370,7 @@ final class InFlightRecords {
             requireAll(range.firstOffset(), range.lastOffset(), run -> run.isHeldBy(member) || run.state == PENDING && member.equals(run.member)
                     && run.pending.producerId == acknowledgement.producerId && run.pending.producerEpoch == acknowledgement.producerEpoch);
         }
+        requireKeyOrder(ranges);
         Pinned pinned = new Pinned(new ArrayList<>(), Collections.newSetFromMap(new IdentityHashMap<>(2)));
         for (Acknowledgement range : ranges) {
             for (Run run : runs.carve(range.firstOffset(), range.lastOffset())) {
@@ -349,6 +378,9 @@ final class InFlightRecords {
                     run.pending = acknowledgement;
                     run.releaseOnAbort = acknowledgement.onAbort.awaitsRelease() ? null : Acknowledgement.Type.RELEASE;
                     runs.move(run, PENDING);
+                    if (run.releaseOnAbort != null) { // The member will not report a rollback, so no record may follow before the outcome is known.
+                        records.followed.failed(run);
+                    }
                 }
                 pinned.ranges().add(StateRange.available(run.first, run.last, run.deliveryCount));
                 pinned.parties().add(run.pending);
@@ -445,7 +477,7 @@ final class InFlightRecords {
     /** The dead letters of these offsets are written, or none are needed. */
     void archived(long first, long last, int letters) {
         deadLetters += letters;
-        runs.carve(first, last).stream().filter(run -> run.state == ARCHIVING).toList().forEach(records::finish);
+        runs.carve(first, last).stream().filter(run -> run.state == ARCHIVING).toList().forEach(records::archived);
     }
 
     // ---- durable state
@@ -465,7 +497,7 @@ final class InFlightRecords {
     }
 
     void written(StateUpdate update) {
-        if (records.mode.ordered()) {
+        if (records.mode.readsRecords()) {
             records.durablyFinished(0, update.startOffset() - 1);
             update.changes().stream().filter(StateRange::finished).forEach(range -> records.durablyFinished(range.firstOffset(), range.lastOffset()));
         }

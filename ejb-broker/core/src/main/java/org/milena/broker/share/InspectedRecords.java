@@ -5,22 +5,23 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.Uuid;
+import org.milena.protocol.jms.JmsFields;
 import org.milena.protocol.selector.Selector;
 import org.milena.protocol.selector.SelectorInput;
 import org.milena.protocol.selector.SelectorLimitException;
 
-/** What decides about the delivery of consecutive records of one batch: their keys, their delivery times and whether a selector matches them. */
+/** What decides about the delivery of consecutive records of one batch: their keys, times and priorities, and a selector's verdict. */
 final class InspectedRecords {
 
     /** Bounds the memory for a compressed batch, and the time for which the share-partition's monitor is held. */
     private static final int MAX_RECORDS = 20_000;
     private static final int RECORDS_PER_TIME_CHECK = 64;
-    private static final int CELLS = 3;
+    private static final int CELLS = 5;
 
     private final long firstOffset;
     private final BitSet keyed = new BitSet();
     private final BitSet matching = new BitSet();
-    /** For each record, its offset, key hash and due time. */
+    /** For each record, its offset, key hash, due time, priority and expiration time. */
     private long[] cells = new long[16 * CELLS];
     private int size;
     private long lastOffset;
@@ -51,6 +52,7 @@ final class InspectedRecords {
             batch.read(selector != null);
             boolean matches = selector != null && records.test(selector, batch.selectorInput(topicId, partition));
             records.add(batch.offset(), batch.hasKey(), batch.keyHash(), batch.dueMs(), matches);
+            records.setJmsFields(batch.priority(), batch.expirationMs());
         }
         return records;
     }
@@ -75,6 +77,13 @@ final class InspectedRecords {
         cells[size * CELLS + 2] = dueMs;
         keyed.set(size, hasKey);
         matching.set(size++, matches);
+        setJmsFields(JmsFields.DEFAULT_PRIORITY, 0);
+    }
+
+    /** For the record that was added last. */
+    private void setJmsFields(int priority, long expirationMs) {
+        cells[(size - 1) * CELLS + 3] = priority;
+        cells[(size - 1) * CELLS + 4] = expirationMs;
     }
 
     long firstOffset() {
@@ -105,6 +114,32 @@ final class InspectedRecords {
     /** See {@link BatchRecords#dueMs}. */
     long dueMs(int index) {
         return cells[index * CELLS + 2];
+    }
+
+    int priority(int index) {
+        return (int) cells[index * CELLS + 3];
+    }
+
+    /** See {@link BatchRecords#expirationMs}. */
+    long expirationMs(int index) {
+        return cells[index * CELLS + 4];
+    }
+
+    /** Negative if the record at this offset was not inspected. */
+    int indexOf(long offset) {
+        int low = 0;
+        int high = size - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            if (offset(middle) == offset) {
+                return middle;
+            } else if (offset(middle) < offset) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -1;
     }
 
     boolean matches(int index) {

@@ -120,7 +120,7 @@ public final class QueueBrowser {
     /** One call's walk through the unfinished records in the log. Blocks on the disk. */
     private abstract class Walk {
 
-        private final ReadView view = share.settledView();
+        private final ReadView view = share.reader.settledView();
         private final boolean readCommitted = view.readCommitted();
         private final long bound = view.end();
         private final long end;

@@ -1,17 +1,20 @@
 package org.milena.broker.share;
 
 import static org.milena.broker.share.OffsetTable.NONE;
+import static org.milena.broker.share.RankedOffsets.NO_PRIORITY;
 import static org.milena.broker.share.RecordState.ACQUIRED;
 import static org.milena.broker.share.RecordState.AVAILABLE;
 import static org.milena.broker.share.RecordState.FINISHED;
+import static org.milena.protocol.jms.JmsFields.DEFAULT_PRIORITY;
+import static org.milena.protocol.jms.JmsFields.MAX_PRIORITY;
 
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.share.WaitingRecords.Stage;
-import org.milena.protocol.selector.Selector;
 
 /**
- * Decides which records of a share-partition a fetch gets: those with the lowest offsets that may be delivered. Not thread-safe.
+ * Decides which records of a share-partition a fetch gets: those with the highest priority and the lowest offsets that may be
+ * delivered. Not thread-safe.
  *
  * <p>Without a selector or an option that reads records, a fetch locks the gaps of the run map and no record is read. With any of them, a record
  * is first {@linkplain #admit admitted} to the waiting records, in the order of the log, and a fetch takes those that are ready.
@@ -67,58 +70,128 @@ final class RecordDispatcher {
         return Math.max(0, unusedLocks() - excessWaiting());
     }
 
-    /** Null without a selector. */
-    private SelectorCursor cursor(String member, Selector selector, long nowMs) {
-        if (selector == null) {
-            return null;
-        }
-        if (runs.count(AVAILABLE) > 0) {
+    /** Whether all locks are in use, and records wait for one. */
+    boolean lacksLocks(long bound) {
+        boolean hasMore = records.firstUnread() < bound || waiting.size(Stage.READY) + waiting.size(Stage.BLOCKED) > 0;
+        return unusedLocks() == 0 && runs.count(AVAILABLE) == 0 && hasMore;
+    }
+
+    /** Null without a selector. Available runs are neither examined nor ranked, so they are parked for a selector and among priorities. */
+    private SelectorCursor cursor(Fetcher fetcher, long nowMs) {
+        if (runs.count(AVAILABLE) > 0 && (fetcher.selector() != null || waiting.priorities.differ())) {
             records.parkAvailable();
         }
-        return waiting.cursor(member, selector, nowMs);
+        records.followed.skipFinished();
+        return fetcher.selector() == null ? null : waiting.cursor(fetcher.member(), fetcher.selector(), nowMs);
     }
 
     private boolean admits(SelectorCursor cursor) {
         return cursor != null || records.mode.readsRecords();
     }
 
-    /** {@link OffsetTable#NONE} while nothing can be admitted. */
-    private long nextToAdmit() {
-        return freeLocks() > 0 && !records.changes.areMany() ? records.firstUnread() : NONE;
+    private long admissionRoom(Acquisition acquisition) {
+        return acquisition.looksAhead() ? records.lookAhead.room() : freeLocks();
     }
 
-    /**
-     * The first offset that a member's fetch must read if the log has it; {@link Long#MAX_VALUE} if there is none.
-     *
-     * @param selector null for none
-     */
-    long nextOffset(String member, Selector selector, long nowMs) {
-        SelectorCursor cursor = cursor(member, selector, nowMs);
+    /** {@link OffsetTable#NONE} while nothing can be admitted. */
+    private long nextToAdmit(long room) {
+        return room > 0 && !records.changes.areMany() ? records.firstUnread() : NONE;
+    }
+
+    /** The highest priority of the waiting records that the member can acquire, or {@link RankedOffsets#NO_PRIORITY}. */
+    private int topPriority(Fetcher fetcher, SelectorCursor cursor) {
+        if (!waiting.priorities.differ()) {
+            return DEFAULT_PRIORITY;
+        }
+        int priority = MAX_PRIORITY;
+        while (priority != NO_PRIORITY && nextWaiting(fetcher, cursor, priority, 0) == NONE) {
+            priority--;
+        }
+        return priority;
+    }
+
+    /** The first ready record or follower of a priority from an offset on. */
+    private long nextWaiting(Fetcher fetcher, SelectorCursor cursor, int priority, long from) {
+        return priority == NO_PRIORITY ? NONE : Math.min(nextReady(cursor, priority, from), records.followed.next(fetcher, priority, from));
+    }
+
+    private long nextReady(SelectorCursor cursor, int priority, long from) {
+        return cursor == null ? waiting.priorities.nextReady(priority, from) : cursor.nextMatch(priority, from);
+    }
+
+    /** What to read before the fetch acquires records; null for nothing. A selector must have seen all ready records before it can rank them. */
+    LookAhead.Step lookAhead(Fetcher fetcher, long bound, long nowMs) {
+        LookAhead.Step step = records.lookAhead.beforeFetch(bound);
+        if (fetcher.selector() == null || !waiting.priorities.differ()) {
+            return step;
+        }
+        long unexamined = cursor(fetcher, nowMs).nextUnexamined(0);
+        return unexamined < (step == null ? bound : step.offset()) ? new LookAhead.Step(unexamined, true) : step;
+    }
+
+    /** Where a fetch begins if it is the turn of the keys behind a busy one; else {@link OffsetTable#NONE}. */
+    long takeOtherKeysTurn(Fetcher fetcher) {
+        long from = records.lookAhead.takeOtherKeysTurn();
+        return from == NONE || !mayTurnToOtherKeys(fetcher) ? NONE : nextWaiting(fetcher, null, topPriority(fetcher, null), from);
+    }
+
+    /** A read has acquired records. */
+    void fetched(Acquisition acquisition) {
+        if (!acquisition.skipsBusyKeys() && !acquisition.isComplete() && mayTurnToOtherKeys(acquisition.fetcher())) {
+            records.lookAhead.turnToOtherKeys(Math.min(waiting.next(Stage.READY, acquisition.lastOffset()), records.firstUnread()));
+        }
+    }
+
+    /** Redeliveries come first, and a member that follows its keys gets the records in the order of the log. */
+    private boolean mayTurnToOtherKeys(Fetcher fetcher) {
+        boolean isPlain = fetcher.selector() == null && !fetcher.follows();
+        return isPlain && waiting.size(Stage.BLOCKED) > 0 && runs.count(AVAILABLE) == 0;
+    }
+
+    /** The first offset that a member's fetch must read if the log has it; {@link Long#MAX_VALUE} if there is none. */
+    long nextOffset(Fetcher fetcher, long nowMs) {
+        if (awaitsWrite()) {
+            return NONE;
+        }
+        SelectorCursor cursor = cursor(fetcher, nowMs);
         long next = unusedLocks() == 0 ? NONE
-                : cursor == null ? waiting.next(Stage.READY, 0) : Math.min(cursor.nextMatch(0), cursor.nextUnexamined(0));
+                : Math.min(nextWaiting(fetcher, cursor, topPriority(fetcher, cursor), 0), cursor == null ? NONE : cursor.nextUnexamined(0));
         long unclaimed = runs.firstUnclaimed();
         if (!admits(cursor) && freeLocks() > 0) {
             return Math.min(next, unclaimed);
         }
         Run available = runs.next(AVAILABLE, unclaimed);
-        return Math.min(Math.min(next, available == null ? NONE : available.first), admits(cursor) ? nextToAdmit() : NONE);
+        return Math.min(Math.min(next, available == null ? NONE : available.first), admits(cursor) ? nextToAdmit(freeLocks()) : NONE);
+    }
+
+    /** Whether the search for higher priorities has to pause until a write has taken the changes. */
+    boolean awaitsWrite() {
+        return records.mode.prioritized() && records.changes.areMany();
     }
 
     // ---- admitting
 
     /** The first offset of a batch whose record must be inspected for this fetch; beyond the batch if there is none. */
     long firstToInspect(Acquisition acquisition, long batchFirst, long nowMs) {
-        SelectorCursor cursor = cursor(acquisition.member(), acquisition.selector(), nowMs);
-        long unread = admits(cursor) ? nextToAdmit() : NONE;
-        return Math.min(unread < batchFirst ? NONE : unread, cursor == null ? NONE : cursor.nextUnexamined(batchFirst));
+        Fetcher fetcher = acquisition.fetcher();
+        SelectorCursor cursor = cursor(fetcher, nowMs);
+        long unread = admits(cursor) ? nextToAdmit(admissionRoom(acquisition)) : NONE;
+        long first = unread < batchFirst ? NONE : unread;
+        if (cursor == null) {
+            return first;
+        }
+        if (records.followed.hasOffers(fetcher) && !acquisition.looksAhead()) { // A cursor knows only ready records.
+            first = Math.min(first, nextWaiting(fetcher, cursor, topPriority(fetcher, cursor), batchFirst));
+        }
+        return Math.min(first, cursor.nextUnexamined(batchFirst));
     }
 
     /** Admits the inspected records as far as the limits allow, and shows them to the fetch's selector. */
     void admit(Acquisition acquisition, InspectedRecords inspected, long nowMs) {
-        SelectorCursor cursor = cursor(acquisition.member(), acquisition.selector(), nowMs);
+        SelectorCursor cursor = cursor(acquisition.fetcher(), nowMs);
         skipCompacted(inspected);
         long wallMs = records.wallMs();
-        for (int index = 0; index < inspected.size() && freeLocks() > 0;) {
+        for (int index = 0; index < inspected.size() && admissionRoom(acquisition) > 0;) {
             long offset = inspected.offset(index);
             long unread = records.firstUnread();
             if (unread < offset) {
@@ -126,7 +199,7 @@ final class RecordDispatcher {
             } else if (unread > offset) {
                 index++;
             } else if (runs.firstGap() == offset) {
-                index = admitNew(inspected, index, wallMs);
+                index = admitNew(acquisition, inspected, index, wallMs);
             } else {
                 admitStored(inspected, index++, wallMs);
             }
@@ -149,11 +222,11 @@ final class RecordDispatcher {
     }
 
     /** Admits the records of one gap, and returns the index after them. */
-    private int admitNew(InspectedRecords inspected, int from, long wallMs) {
+    private int admitNew(Acquisition acquisition, InspectedRecords inspected, int from, long wallMs) {
         long first = inspected.offset(from);
         long last = runs.endOfGap(first);
         int index = from;
-        for (; index < inspected.size() && inspected.offset(index) <= last && freeLocks() > 0; index++) {
+        for (; index < inspected.size() && inspected.offset(index) <= last && admissionRoom(acquisition) > 0; index++) {
             enter(inspected, index, 0, 0, wallMs);
         }
         runs.pass(first, inspected.offset(index - 1));
@@ -166,12 +239,25 @@ final class RecordDispatcher {
             WaitingRecords.Entry entry = waiting.get(offset);
             waiting.remove(offset, offset);
             enter(inspected, index, entry.deliveryCount(), entry.dueMs(), wallMs);
-        } else if (inspected.hasKey(index)) {
+            return;
+        }
+        boolean isFinished = records.next(offset) != offset;
+        if (!isFinished) {
+            noteJmsFields(inspected, index, wallMs);
+        }
+        if (records.mode.ordered() && inspected.hasKey(index)) {
             records.keys.add(offset, inspected.keyHash(index));
-            if (records.next(offset) != offset) { // finished meanwhile, but perhaps not durably: the next write frees the key
+            if (isFinished) { // perhaps not durably: the next write frees the key
                 records.changes.add(StateRange.finished(offset, offset));
             }
         }
+    }
+
+    private void noteJmsFields(InspectedRecords inspected, int index, long wallMs) {
+        if (records.mode.prioritized()) {
+            waiting.priorities.set(inspected.offset(index), inspected.priority(index));
+        }
+        records.expiry.add(inspected.offset(index), inspected.expirationMs(index), wallMs);
     }
 
     /** The header decides only about the first delivery. Its time is stored, so that the next leader need not read the record. */
@@ -182,8 +268,11 @@ final class RecordDispatcher {
             dueMs = inspected.dueMs(index);
             records.changes.add(StateRange.waiting(offset, offset, 0, dueMs));
         }
-        if (records.mode.ordered() && inspected.hasKey(index) && !records.keys.add(offset, inspected.keyHash(index))) {
+        noteJmsFields(inspected, index, wallMs);
+        long predecessor = records.mode.ordered() && inspected.hasKey(index) ? records.keys.add(offset, inspected.keyHash(index)) : NONE;
+        if (predecessor != NONE) {
             waiting.add(offset, Stage.BLOCKED, deliveryCount, dueMs);
+            records.followed.admitted(offset, predecessor);
         } else {
             waiting.addUnblocked(offset, deliveryCount, dueMs, wallMs);
         }
@@ -191,54 +280,98 @@ final class RecordDispatcher {
 
     // ---- acquiring
 
-    /** Acquires what the limits allow of the batch with these offsets. */
-    void acquire(Acquisition acquisition, long batchFirst, long batchLast, long nowMs) {
-        SelectorCursor cursor = cursor(acquisition.member(), acquisition.selector(), nowMs);
+    /**
+     * Acquires what the limits allow of the batch with these offsets.
+     *
+     * @param inspected null if no record of the batch was inspected for this fetch
+     */
+    void acquire(Acquisition acquisition, long batchFirst, long batchLast, InspectedRecords inspected, long nowMs) {
+        records.expiry.removeExpired(nowMs, config.maxRecordLocks());
+        Fetcher fetcher = acquisition.fetcher();
+        SelectorCursor cursor = cursor(fetcher, nowMs);
+        if (acquisition.count() == 0) {
+            acquisition.setPriority(topPriority(fetcher, cursor));
+            boolean mayBeMisplaced = records.mode.prioritized() && !acquisition.skipsBusyKeys(); // if the record that it came for is gone
+            if (mayBeMisplaced && nextWaiting(fetcher, cursor, acquisition.priority(), 0) < batchFirst) {
+                acquisition.stop();
+            }
+        }
         long batchSize = batchLast - batchFirst + 1;
-        long offset = cursor == null ? records.next(batchFirst) : cursor.nextMatch(batchFirst);
-        while (offset <= batchLast && acquisition.room() > 0) {
+        long offset = cursor == null ? records.next(batchFirst) : nextWaiting(fetcher, cursor, acquisition.priority(), batchFirst);
+        while (offset <= batchLast && acquisition.room() > 0 && keepsPriority(acquisition, cursor)) {
             Run run = runs.at(offset);
             long last;
             if (run == null ? offset < runs.startOffset() : run.state == FINISHED) {
-                last = acquireReady(acquisition, cursor, offset, Math.min(batchLast, run == null ? runs.startOffset() - 1 : run.last), batchSize,
-                        nowMs);
+                long to = Math.min(batchLast, run == null ? runs.startOffset() - 1 : run.last);
+                long ready = nextReady(cursor, acquisition.priority(), offset);
+                long follower = records.followed.next(fetcher, acquisition.priority(), offset);
+                if (Math.min(ready, follower) > to || unusedLocks() == 0) {
+                    last = to;
+                } else if (follower < ready) {
+                    acquireFollower(acquisition, follower, inspected, batchSize, nowMs);
+                    last = follower;
+                } else {
+                    last = acquireReady(acquisition, cursor, ready, to, batchSize, nowMs);
+                }
             } else {
                 last = Math.min(batchLast, run == null ? runs.endOfGap(offset) : run.last);
                 long wanted = Math.min(last - offset + 1, acquisition.room());
                 long size = run == null ? newRecords(acquisition, wanted)
                         : run.state == AVAILABLE ? redeliveries(acquisition, run.deliveryCount, wanted, batchSize) : 0;
                 if (size > 0) {
-                    lock(run == null ? runs.add(offset, offset + size - 1) : runs.carve(offset, offset + size - 1).get(0), acquisition, nowMs);
+                    lock(run == null ? runs.add(offset, offset + size - 1) : runs.carve(offset, offset + size - 1).get(0), acquisition, false, nowMs);
                 }
             }
-            offset = cursor == null ? last + 1 : cursor.nextMatch(last + 1);
+            offset = cursor == null ? last + 1 : nextWaiting(fetcher, cursor, acquisition.priority(), last + 1);
         }
         if (runs.count(AVAILABLE) == 0 && (unusedLocks() == 0 || freeLocks() == 0 && waiting.size(Stage.READY) == 0)) {
             acquisition.stop();
         }
     }
 
-    /** Acquires the first consecutive ready records of a range that has no run, and returns the last offset that it has dealt with. */
-    private long acquireReady(Acquisition acquisition, SelectorCursor cursor, long from, long to, long batchSize, long nowMs) {
-        long first = nextReady(cursor, from);
-        long room = Math.min(acquisition.room(), unusedLocks());
-        if (first > to || room == 0) {
-            return to;
+    /** Ends the acquisition if the next record to deliver has another priority than its records. */
+    private boolean keepsPriority(Acquisition acquisition, SelectorCursor cursor) {
+        int top = acquisition.count() == 0 ? acquisition.priority() : topPriority(acquisition.fetcher(), cursor);
+        if (top != acquisition.priority() && top != NO_PRIORITY) {
+            acquisition.stop();
         }
+        return top == acquisition.priority() && top != NO_PRIORITY;
+    }
+
+    /** Acquires consecutive ready records from the first one on, and returns the last offset that it has dealt with. */
+    private long acquireReady(Acquisition acquisition, SelectorCursor cursor, long first, long to, long batchSize, long nowMs) {
+        boolean mayRaisePriority = acquisition.fetcher().follows() && waiting.priorities.differ(); // by a follower of any of these
+        long room = mayRaisePriority ? 1 : Math.min(acquisition.room(), unusedLocks());
         int deliveryCount = waiting.deliveryCount(first);
         long last = first;
-        while (last < to && last - first + 1 < room && nextReady(cursor, last + 1) == last + 1 && waiting.deliveryCount(last + 1) == deliveryCount) {
+        while (last < to && last - first + 1 < room && nextReady(cursor, acquisition.priority(), last + 1) == last + 1
+                && waiting.deliveryCount(last + 1) == deliveryCount) {
             last++;
         }
         long size = redeliveries(acquisition, deliveryCount, last - first + 1, batchSize);
         if (size > 0) {
-            lock(records.unpark(first, first + size - 1, deliveryCount), acquisition, nowMs);
+            lock(records.unpark(first, first + size - 1, deliveryCount), acquisition, false, nowMs);
         }
         return last;
     }
 
-    private long nextReady(SelectorCursor cursor, long from) {
-        return cursor == null ? waiting.next(Stage.READY, from) : cursor.nextMatch(from);
+    /** A follower that the member's selector does not match waits until it is the first of its key. */
+    private void acquireFollower(Acquisition acquisition, long offset, InspectedRecords inspected, long batchSize, long nowMs) {
+        if (acquisition.fetcher().selector() != null) {
+            int index = inspected == null ? -1 : inspected.indexOf(offset);
+            if (index < 0) {
+                acquisition.stop();
+                return;
+            }
+            if (!inspected.matches(index)) {
+                records.followed.withdraw(offset);
+                return;
+            }
+        }
+        int deliveryCount = waiting.get(offset).deliveryCount();
+        if (redeliveries(acquisition, deliveryCount, 1, batchSize) > 0) {
+            lock(records.unpark(offset, offset, deliveryCount), acquisition, true, nowMs);
+        }
     }
 
     /** A fetch that has records already does not begin a batch that it cannot complete, because the batch would be sent twice. */
@@ -270,15 +403,19 @@ final class RecordDispatcher {
         return deliveryCount >= limit - 1 ? 1 : Math.max(1, Math.min(wanted, batchSize >> (deliveryCount - threshold + 1)));
     }
 
-    private void lock(Run run, Acquisition acquisition, long nowMs) {
+    private void lock(Run run, Acquisition acquisition, boolean follows, long nowMs) {
         if (run.deliveryCount++ > 0) {
             redeliveries += run.size();
         }
         run.member = acquisition.member();
         run.awaitsDeadLetter = false;
+        run.follows = follows;
         runs.move(run, ACQUIRED);
         runs.setDeadline(run, nowMs + config.recordLockDurationMs());
-        acquisition.add(run.first, run.last, run.deliveryCount);
+        acquisition.add(run.first, run.last, run.deliveryCount, follows);
+        if (acquisition.fetcher().follows()) {
+            records.followed.acquired(run);
+        }
         runs.mergeAcquired(run);
     }
 }

@@ -3,8 +3,8 @@ package org.milena.broker.share;
 /** Consecutive offsets that are in the same state. Mutable, and guarded by the {@link InFlightRecords} that contain it. */
 final class Run {
 
-    /** Why records go to the dead-letter topic. */
-    enum Failure { DELIVERY_LIMIT, REJECTED, OPERATOR }
+    /** Why records go to the dead-letter topic, or to the expiry topic. */
+    enum Failure { DELIVERY_LIMIT, REJECTED, OPERATOR, EXPIRED }
 
     final long first;
     /** Inclusive. */
@@ -23,6 +23,8 @@ final class Run {
     Acknowledgement.Type releaseOnAbort = Acknowledgement.Type.RELEASE;
     /** While acquired: whether the member has reported that it cannot write the dead letter. */
     boolean awaitsDeadLetter;
+    /** Whether the records were acquired as {@linkplain FollowedKeys followers}. */
+    boolean follows;
 
     Run(long first, long last, RecordState state, int deliveryCount) {
         this.first = first;
@@ -52,6 +54,7 @@ final class Run {
         tail.pending = pending;
         tail.releaseOnAbort = releaseOnAbort;
         tail.awaitsDeadLetter = awaitsDeadLetter;
+        tail.follows = follows;
         last = offset - 1;
         return tail;
     }

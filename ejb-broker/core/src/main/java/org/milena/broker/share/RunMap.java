@@ -190,7 +190,7 @@ final class RunMap {
     void mergeAcquired(Run run) {
         Run before = at(run.first - 1);
         if (before != null && before.isHeldBy(run.member) && before.deadlineMs == run.deadlineMs && before.deliveryCount == run.deliveryCount
-                && !before.awaitsDeadLetter) {
+                && !before.awaitsDeadLetter && before.follows == run.follows) {
             join(before, run);
         }
     }

@@ -13,18 +13,20 @@ final class SelectorCursor {
 
     private final Selector selector;
     private final OffsetTable ready;
+    private final Priorities priorities;
     /** Records below the position that have become ready since it passed them. */
     private final OffsetTable revisits = new OffsetTable(0);
     /** May include records that another member has taken since. */
-    private final OffsetTable matches = new OffsetTable(0);
+    private final RankedOffsets matches = new RankedOffsets();
     /** All other ready records below it have been examined. */
     private long position;
     long lastUsedMs;
 
     /** @param ready a live view, which the cursor does not change */
-    SelectorCursor(Selector selector, OffsetTable ready) {
+    SelectorCursor(Selector selector, OffsetTable ready, Priorities priorities) {
         this.selector = selector;
         this.ready = ready;
+        this.priorities = priorities;
     }
 
     boolean hasSelector(Selector other) {
@@ -41,9 +43,9 @@ final class SelectorCursor {
         }
     }
 
-    /** The first ready record from an offset on that is known to match, or {@link OffsetTable#NONE}. */
-    long nextMatch(long from) {
-        return nextReady(matches, from);
+    /** The first ready record of a priority from an offset on that is known to match, or {@link OffsetTable#NONE}. */
+    long nextMatch(int priority, long from) {
+        return matches.next(priority, from, ready::contains);
     }
 
     /** The first ready record from an offset on that has not been examined, or {@link OffsetTable#NONE}. */
@@ -63,7 +65,7 @@ final class SelectorCursor {
     void examined(InspectedRecords records) {
         for (int i = 0; i < records.size(); i++) {
             if (records.matches(i) && ready.contains(records.offset(i))) {
-                matches.add(records.offset(i));
+                matches.add(records.offset(i), priorities.of(records.offset(i)));
             }
         }
         revisits.remove(records.firstOffset(), records.lastOffset(), null);

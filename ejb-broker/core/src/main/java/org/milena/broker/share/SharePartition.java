@@ -1,5 +1,9 @@
 package org.milena.broker.share;
 
+import static org.milena.broker.share.ShareErrors.acknowledgeError;
+import static org.milena.broker.share.ShareErrors.noLocks;
+import static org.milena.broker.share.ShareErrors.notLeader;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -14,8 +18,6 @@ import org.apache.kafka.common.errors.ConcurrentTransactionsException;
 import org.apache.kafka.common.errors.FencedLeaderEpochException;
 import org.apache.kafka.common.errors.FencedStateEpochException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.InvalidRecordStateException;
-import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.cluster.Feature;
@@ -29,7 +31,6 @@ import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReadableReplica.Waiter;
 import org.milena.broker.time.Timer;
-import org.milena.protocol.selector.Selector;
 
 /**
  * One share group's view of a partition that this broker leads, for one leader epoch and one state epoch. It connects {@link InFlightRecords} with
@@ -55,6 +56,7 @@ public final class SharePartition {
     private static final long UNLOAD_AFTER_MS = 300_000;
     private static final long ABANDON_LOAD_AFTER_MS = 30_000;
 
+    final ShareReader reader;
     private final ShareEnvironment environment;
     private final WaitingBudget budget;
     private final ShareKey key;
@@ -62,10 +64,10 @@ public final class SharePartition {
     private final GroupConfigCache config;
     private final Consumer<SharePartition> onClosed;
     private final Waiter logWaiter = this::logChanged;
-    private final ShareReader reader;
     private final DeadLetterWriter deadLetters;
 
     private final WaitingFetches fetches = new WaitingFetches();
+    private final LockStall lockStall = new LockStall(this);
     private final AwaitedWrites awaited = new AwaitedWrites();
     /** Paces the load, and then the writes. */
     private final PacedCall writes = new PacedCall(20, 1_000);
@@ -145,16 +147,30 @@ public final class SharePartition {
     /**
      * Returns true if records can probably be acquired now. Otherwise {@code fetch} is called once, on any thread, when that changes or this
      * share-partition is closed. Fetches are woken one at a time in their order of arrival, and each wakes the next by {@link #stopWaiting}.
-     *
-     * @param selector null for none
      */
-    public synchronized boolean hasRecordsOrWait(String member, Selector selector, Runnable fetch) {
+    public synchronized boolean hasRecordsOrWait(Fetcher fetcher, Runnable fetch) {
         lastUsedMs = now();
-        if (isClosed() || isDeliverable(member, selector)) {
+        if (isClosed() || isDeliverable(fetcher)) {
             return true;
         }
-        fetches.add(fetch, member, selector);
+        fetches.add(fetch, fetcher);
         return false;
+    }
+
+    /** Whether a write that is under way may make records available, although no member has done anything. */
+    public synchronized boolean isSettling() {
+        return records != null && (records.dispatcher().awaitsWrite() || records.unfinished().expiry.isRemoving() && records.waitsOnlyForKeys());
+    }
+
+    /** For a fetch that has got nothing. See {@link LockStall#check}. */
+    public synchronized boolean checkLockStall() {
+        return records != null && !isClosed()
+                && lockStall.check(records.dispatcher().lacksLocks(view().bound()), records.endedDeliveries(), config.get().maxRecordLocks(), now());
+    }
+
+    /** The member has opened another session, and may not know which records it holds. */
+    public void stopFollowing(String member) {
+        update(loaded -> loaded.unfinished().followed.forget(member));
     }
 
     /** Must be called when a fetch ends that has called {@link #hasRecordsOrWait}. */
@@ -185,11 +201,6 @@ public final class SharePartition {
         update(loaded -> loaded.undo(acquisition));
     }
 
-    /** See {@link ShareReader#settledView}. */
-    ReadView settledView() {
-        return reader.settledView();
-    }
-
     synchronized ReadView view() {
         if (passesTransactions()) {
             return records.unfinished().passed.view(partition, now());
@@ -202,26 +213,27 @@ public final class SharePartition {
         return records != null && records.unfinished().mode.passing();
     }
 
-    private boolean isDeliverable(String member, Selector selector) {
+    private boolean isDeliverable(Fetcher fetcher) {
         ReadView view = view();
-        return nextOffset(member, selector, view.bound()) < view.bound()
+        return nextOffset(fetcher, view.bound()) < view.bound()
                 || passesTransactions() && records.unfinished().passed.nextDecided(view) != null;
     }
 
     /** The offset from which to read; at least {@code bound} if nothing can be acquired. */
-    synchronized long nextOffset(String member, Selector selector, long bound) {
+    synchronized long nextOffset(Fetcher fetcher, long bound) {
         if (records == null || isClosed() || writes.isBackingOff()) {
             return Long.MAX_VALUE;
         }
         configure();
         records.skipDeleted(partition.log().logStartOffset());
-        long offset = records.isOutdated() ? Long.MAX_VALUE : records.dispatcher().nextOffset(member, selector, now());
+        long offset = records.isOutdated() ? Long.MAX_VALUE : records.dispatcher().nextOffset(fetcher, now());
         return offset == emptyFrom && bound == emptyUpTo ? Long.MAX_VALUE : offset;
     }
 
     private void configure() {
         ShareGroupConfig current = config.get();
         records.configure(current, budget.limit(current.queue()));
+        records.unfinished().lookAhead.configure(budget.lookAheadLimit(current.queue()));
     }
 
     synchronized void foundNoBatch(long offset, long bound) {
@@ -251,12 +263,8 @@ public final class SharePartition {
         if (partition.online()) {
             proceed();
         } else {
-            close(notLeader());
+            close(notLeader(partition));
         }
-    }
-
-    private NotLeaderOrFollowerException notLeader() {
-        return new NotLeaderOrFollowerException("This broker no longer leads " + partition.topicPartition() + " in epoch " + partition.leaderEpoch());
     }
 
     // ---- acknowledgements
@@ -337,14 +345,6 @@ public final class SharePartition {
         return records;
     }
 
-    static InvalidRecordStateException noLocks() {
-        return new InvalidRecordStateException("This member holds no locks in the partition. Its leader or the group's offsets may have changed.");
-    }
-
-    private static ApiException acknowledgeError(ApiException closeReason) {
-        return closeReason instanceof NotLeaderOrFollowerException ? closeReason : noLocks();
-    }
-
     private CompletableFuture<Void> nextWrite() {
         return awaited.awaitNext(now());
     }
@@ -374,7 +374,7 @@ public final class SharePartition {
     // ---- background work
 
     /** Starts whatever is due. Called after every change, without the monitor. */
-    private void proceed() {
+    void proceed() {
         List<Runnable> work = new ArrayList<>(0);
         synchronized (this) {
             if (isClosed()) {
@@ -404,6 +404,7 @@ public final class SharePartition {
         if (passesTransactions()) {
             view(); // The grace for markers also runs while no fetch waits.
         }
+        records.unfinished().expiry.removeExpired(nowMs, config.get().maxRecordLocks());
         Runnable fetch = fetches.isEmpty() ? null : fetches.takeFirst(this::isDeliverable);
         if (fetch != null) {
             work.add(fetch);
@@ -435,7 +436,7 @@ public final class SharePartition {
         }
         if (records.count(RecordState.ARCHIVING) > 0 && deadLetters.pace().begin(nowMs)) {
             Run run = records.nextArchiving(deadLetters.nextOffset());
-            String topic = config.get().deadLetterTopic();
+            String topic = run.failure == Run.Failure.EXPIRED ? records.unfinished().expiry.target() : config.get().deadLetterTopic();
             work.add(() -> call(() -> deadLetters.write(run, topic))
                     .whenComplete((written, error) -> update(loaded -> deadLetters.completed(loaded, run, written, error))));
         }
@@ -454,6 +455,9 @@ public final class SharePartition {
     private void load() {
         call(new StateLoader(environment, key, partition, config)::load).thenAccept(state -> {
             InFlightRecords restored = new InFlightRecords(state, config.get(), environment.clock()::millis);
+            if (config.isJms() && restored.unfinished().mode.readsRecords()) {
+                restored.unfinished().expiry.enable(() -> config.expiryPolicy(partition.topicPartition().topic()));
+            }
             synchronized (this) {
                 records = restored;
                 configure();
@@ -551,7 +555,7 @@ public final class SharePartition {
 
     private boolean closeIfFenced(Throwable error) {
         if (error instanceof FencedLeaderEpochException) {
-            close(notLeader());
+            close(notLeader(partition));
         } else if (error instanceof FencedStateEpochException || error instanceof GroupIdNotFoundException) {
             close((ApiException) error);
         } else {

@@ -9,8 +9,8 @@ import org.milena.broker.group.share.state.ShareKey;
 import org.milena.broker.replication.Partition;
 
 /**
- * The share-partitions that this broker has loaded. One is loaded by its first fetch, and removes itself when its leader epoch or state epoch ends or
- * it has been unused for some minutes. Thread-safe; no method blocks.
+ * The share-partitions that this broker has loaded. One is loaded by its first fetch or by the {@link ExpirySweep}, and removes itself when its
+ * leader epoch or state epoch ends or it has been unused for some minutes. Thread-safe; no method blocks.
  */
 public final class SharePartitions implements AutoCloseable {
 
@@ -53,11 +53,21 @@ public final class SharePartitions implements AutoCloseable {
      * @throws org.apache.kafka.common.errors.InvalidRecordStateException if it is not loaded, so that there are no locks
      */
     public SharePartition withLocks(String groupId, Partition partition) {
-        SharePartition found = loaded.get(key(groupId, partition));
-        if (found == null || found.partition() != partition) {
-            throw closed ? stopped() : SharePartition.noLocks();
+        SharePartition found = find(groupId, partition);
+        if (found == null) {
+            throw closed ? stopped() : ShareErrors.noLocks();
         }
         return found;
+    }
+
+    /** Null if it is not loaded for this leader epoch. */
+    SharePartition find(String groupId, Partition partition) {
+        SharePartition found = loaded.get(key(groupId, partition));
+        return found == null || found.partition() != partition ? null : found;
+    }
+
+    ShareEnvironment environment() {
+        return environment;
     }
 
     private static ShareKey key(String groupId, Partition partition) {

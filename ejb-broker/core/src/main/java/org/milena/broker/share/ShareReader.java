@@ -2,13 +2,15 @@ package org.milena.broker.share;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.RemoteRead;
+import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.share.PassedTransactions.Transaction;
 
@@ -27,8 +29,14 @@ final class ShareReader {
     private static final int MAX_INSPECTED_BYTES = 4 << 20;
     /** Added to the estimated size of a remote read, which ends at a boundary of the index and may begin just before one. */
     private static final int REMOTE_MARGIN_BYTES = 64 * 1024;
+    /** A fetch looks this far into a backlog, and then takes the best records that are known. The next fetch looks further. */
+    private static final long MAX_LOOK_AHEAD_BYTES = 64 << 20;
+    /** For admitting records without a fetch. */
+    private static final Fetcher NOBODY = new Fetcher("", null, null);
 
     private final SharePartition share;
+    /** Since records were last acquired. */
+    private long lookAheadBytes;
     /** Of the latest read from remote storage. */
     private long remoteBytesPerOffset;
 
@@ -38,13 +46,116 @@ final class ShareReader {
 
     /** See {@link SharePartition#read}. */
     synchronized AcquiredBatches read(Acquisition acquisition, int maxBytes, boolean minOneBatch) {
-        Partition partition = share.partition();
         ReadView view = settledView();
         long bound = view.bound();
-        long offset = share.nextOffset(acquisition.member(), acquisition.selector(), bound);
-        if (offset >= bound) {
+        Fetcher fetcher = acquisition.fetcher();
+        long lowest = share.nextOffset(fetcher, bound);
+        if (lowest < bound && lookAhead(view, fetcher, nextStep(fetcher, bound))) {
+            if (lookAheadBytes < MAX_LOOK_AHEAD_BYTES && isLocal(nextStep(fetcher, bound))) {
+                return null;
+            }
+            lowest = share.nextOffset(fetcher, bound);
+        }
+        if (lowest >= bound) {
             return null;
         }
+        long otherKeys = share.inspect(records -> records.dispatcher().takeOtherKeysTurn(fetcher));
+        if (otherKeys < bound) {
+            acquisition.skipBusyKeys();
+        }
+        AcquiredBatches batches = acquire(acquisition, acquisition.skipsBusyKeys() ? otherKeys : lowest, view, maxBytes, minOneBatch);
+        if (batches != null) {
+            lookAheadBytes = 0;
+            share.step(records -> records.dispatcher().fetched(acquisition));
+        }
+        return batches;
+    }
+
+    private LookAhead.Step nextStep(Fetcher fetcher, long bound) {
+        return share.inspect(records -> records.dispatcher().lookAhead(fetcher, bound, share.now()));
+    }
+
+    /** Reads the expiration times of the backlog, in steps on the log directory's threads. The future tells whether it has reached the end. */
+    CompletableFuture<Boolean> readExpirations() {
+        CompletableFuture<Boolean> complete = new CompletableFuture<>();
+        CompletableFuture<Void> loaded = share.inspect(Objects::isNull) ? share.confirm() : CompletableFuture.completedFuture(null);
+        return loaded.thenRun(() -> readExpirations(complete)).thenCompose(begun -> complete);
+    }
+
+    private void readExpirations(CompletableFuture<Boolean> complete) {
+        share.partition().executeRead(() -> {
+            try {
+                if (!share.isClosed() && readNextExpirations()) {
+                    readExpirations(complete);
+                } else {
+                    long end = share.partition().highWatermark();
+                    complete.complete(share.inspect(records -> records.unfinished().lookAhead.knowsExpirations(end)));
+                }
+            } catch (RuntimeException e) {
+                complete.completeExceptionally(e);
+            } finally {
+                share.proceed();
+            }
+        });
+    }
+
+    /** Returns whether it has read anything. */
+    private synchronized boolean readNextExpirations() {
+        share.partition().ensureLeading();
+        ReadView view = settledView();
+        long fetchBytes = lookAheadBytes;
+        boolean hasRead = lookAhead(view, NOBODY, share.inspect(records -> records.unfinished().lookAhead.forExpiry(view.bound())));
+        lookAheadBytes = fetchBytes;
+        return hasRead;
+    }
+
+    /** A backlog in remote storage is not downloaded before its turn. */
+    private boolean isLocal(LookAhead.Step step) {
+        return step != null && step.offset() >= share.partition().log().localStartOffset();
+    }
+
+    /**
+     * Returns whether it has read anything. A damaged batch ends the look-ahead, so that the records before it are still delivered.
+     *
+     * @param step may be null
+     */
+    private boolean lookAhead(ReadView view, Fetcher fetcher, LookAhead.Step step) {
+        if (!isLocal(step)) {
+            return false;
+        }
+        LogRead read = null;
+        try {
+            read = share.partition().log().read(step.offset(), MAX_INSPECTED_BYTES, view.bound(), true);
+            if (step.admits()) {
+                scan(Acquisition.lookingAhead(fetcher), read, step.offset(), view, abortedProducers(read, step.offset(), view));
+            } else {
+                long startMs = share.now();
+                lookAheadBytes += new BacklogScanner(share).scan(read, step.offset(), () -> isLate(startMs));
+            }
+            return read.sizeInBytes() > 0;
+        } catch (OffsetOutOfRangeException | CorruptRecordException | RemoteReadException e) {
+            return false;
+        } catch (IOException e) {
+            throw storageFailure(step.offset(), e);
+        } finally {
+            if (read != null) {
+                read.release();
+            }
+        }
+    }
+
+    private AbortedProducers abortedProducers(LogRead read, long offset, ReadView view) {
+        return new AbortedProducers(view.readCommitted() ? share.partition().log().abortedTransactions(offset, read, view.bound()) : List.of());
+    }
+
+    private KafkaStorageException storageFailure(long offset, IOException cause) {
+        return new KafkaStorageException("Cannot read " + share.partition().topicPartition() + " at offset " + offset + ": " + cause.getMessage(),
+                cause);
+    }
+
+    private AcquiredBatches acquire(Acquisition acquisition, long offset, ReadView view, int maxBytes, boolean minOneBatch) {
+        Partition partition = share.partition();
+        long bound = view.bound();
         LogRead read = null;
         AcquiredBatches batches = null;
         try {
@@ -56,13 +167,12 @@ final class ShareReader {
             if (read.sizeInBytes() == 0 && !read.more()) {
                 share.foundNoBatch(offset, bound);
             }
-            List<AbortedTransaction> aborted = view.readCommitted() ? partition.log().abortedTransactions(offset, read, bound) : List.of();
-            batches = scan(acquisition, read, offset, view, new AbortedProducers(aborted));
+            batches = scan(acquisition, read, offset, view, abortedProducers(read, offset, view));
             return batches;
         } catch (OffsetOutOfRangeException e) {
             return null; // The log start offset has just advanced. The next attempt begins there.
         } catch (IOException e) {
-            throw new KafkaStorageException("Cannot read " + partition.topicPartition() + " at offset " + offset + ": " + e.getMessage(), e);
+            throw storageFailure(offset, e);
         } finally {
             if (batches == null && read != null) {
                 read.release();
@@ -151,8 +261,8 @@ final class ShareReader {
                     if (undecided) {
                         Transaction transaction = new Transaction(batch.producerId(), view.undecided().get(batch.producerId()));
                         records.unfinished().passed.pass(transaction, batch.firstOffset(), batch.lastOffset());
-                    } else {
-                        records.dispatcher().acquire(acquisition, batch.firstOffset(), batch.lastOffset(), nowMs);
+                    } else if (!acquisition.looksAhead()) {
+                        records.dispatcher().acquire(acquisition, batch.firstOffset(), batch.lastOffset(), inspected, nowMs);
                     }
                 });
                 inspectedBytes += inspected == null ? 0 : batch.size();
@@ -160,6 +270,7 @@ final class ShareReader {
                 yields = inspected == null ? acquisition.count() == 0
                         : inspected.lastOffset() < batch.lastOffset() || inspectedBytes >= MAX_INSPECTED_BYTES || isLate(nowMs);
             }
+            lookAheadBytes += acquisition.looksAhead() ? batch.size() : 0;
             int acquired = acquisition.count() - before;
             if (acquired > 0) {
                 start = start < 0 ? batch.position() : start;
@@ -184,7 +295,7 @@ final class ShareReader {
         }
         try (BatchRecords records = new BatchRecords(batch.copy())) {
             return InspectedRecords.read(records, share.partition().topicId(), share.partition().topicPartition().partition(), first,
-                    batch.lastOffset(), acquisition.selector(), () -> isLate(nowMs));
+                    batch.lastOffset(), acquisition.fetcher().selector(), () -> isLate(nowMs));
         } catch (InvalidRecordException e) {
             throw new CorruptRecordException("The batch at offset " + batch.firstOffset() + " cannot be read: " + e.getMessage());
         }

@@ -58,7 +58,7 @@ final class StateRestorer {
         QueueOptions mode = records.mode;
         long dueMs = deliveryCount > 0 || mode.delayed() ? storedDueMs : 0;
         for (long offset = first; offset <= last; offset++) {
-            if (mode.ordered() || mode.passing() || mode.delayed() && deliveryCount == 0 && dueMs == 0) {
+            if (mode.ordered() || mode.passing() || mode.prioritized() || mode.delayed() && deliveryCount == 0 && dueMs == 0) {
                 records.waiting.add(offset, Stage.UNREAD, deliveryCount, dueMs);
             } else {
                 records.waiting.addUnblocked(offset, deliveryCount, dueMs, wallMs);

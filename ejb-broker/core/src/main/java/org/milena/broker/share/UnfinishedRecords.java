@@ -20,13 +20,17 @@ final class UnfinishedRecords {
     final RunMap runs;
     final WaitingRecords waiting = new WaitingRecords();
     final KeyOrder keys = new KeyOrder();
+    final FollowedKeys followed = new FollowedKeys(this);
+    final LookAhead lookAhead = new LookAhead(this);
+    final Expiry expiry = new Expiry(this);
     final PassedTransactions passed = new PassedTransactions(this);
     final DurableChanges changes = new DurableChanges();
-    /** With order per key: offsets that the stored state had in a transaction or awaiting a dead letter, until their keys are read. */
+    /** Offsets that the stored state had in a transaction or awaiting a dead letter, until their keys and priorities are read. */
     final OffsetTable unlinked = new OffsetTable(0);
-    /** As they were when the state was loaded. Only {@code delayed}, {@code ordered} and {@code passing} are used, and they must not change. */
+    /** As they were when the state was loaded. Only the switches are used, and they must not change. */
     final QueueOptions mode;
     private final LongSupplier wallClock;
+    private boolean hasSkipped;
 
     UnfinishedRecords(long startOffset, QueueOptions mode, LongSupplier wallClock) {
         this.runs = new RunMap(startOffset);
@@ -68,11 +72,15 @@ final class UnfinishedRecords {
         runs.move(run, FINISHED);
     }
 
-    /** Frees the locks of a run, whose records then wait until a time. */
+    /** Frees the locks of a run, whose records then wait until a time, and followers also for their keys. */
     void park(Run run, long dueMs) {
         long wallMs = wallMs();
         for (long offset = run.first; offset <= run.last; offset++) {
-            waiting.addUnblocked(offset, run.deliveryCount, dueMs, wallMs);
+            if (run.follows && keys.isBlocked(offset)) {
+                waiting.add(offset, Stage.BLOCKED, run.deliveryCount, dueMs);
+            } else {
+                waiting.addUnblocked(offset, run.deliveryCount, dueMs, wallMs);
+            }
         }
         runs.move(run, FINISHED);
     }
@@ -119,6 +127,7 @@ final class UnfinishedRecords {
         unlinked.remove(first, last, null);
         int removed = waiting.remove(from, last);
         if (removed > 0) { // as few ranges as possible, not one for each record
+            hasSkipped = true;
             for (Run inUse : runs.carve(from, last)) {
                 finished(from, inUse.first - 1);
                 from = inUse.last + 1;
@@ -126,6 +135,19 @@ final class UnfinishedRecords {
             finished(from, last);
         }
         return count + removed;
+    }
+
+    /** Whether a record has been finished without a delivery since the last call. */
+    boolean takeSkipped() {
+        boolean skipped = hasSkipped;
+        hasSkipped = false;
+        return skipped;
+    }
+
+    /** The dead letters or copies of these records are written. */
+    void archived(Run run) {
+        hasSkipped = true;
+        finish(run);
     }
 
     private void finished(long first, long last) {
@@ -137,8 +159,13 @@ final class UnfinishedRecords {
     /** Lets the records follow that have waited for these. */
     void durablyFinished(long first, long last) {
         if (mode.ordered()) {
-            keys.finish(first, last, offset -> waiting.unblock(offset, wallMs()));
+            keys.finish(first, last, followed::removed, offset -> {
+                followed.withdraw(offset);
+                waiting.unblock(offset, wallMs());
+            });
         }
+        waiting.priorities.finished(first, last);
+        expiry.finished(first, last);
     }
 
     /** Frees the locks of all available runs, which a selector may never take. */
@@ -149,6 +176,6 @@ final class UnfinishedRecords {
     }
 
     long heapBytes() {
-        return waiting.heapBytes() + keys.heapBytes() + (mode.passing() ? passed.heapBytes() : 0);
+        return waiting.heapBytes() + keys.heapBytes() + expiry.heapBytes() + (mode.passing() ? passed.heapBytes() : 0);
     }
 }

@@ -21,6 +21,13 @@ final class WaitingBudget {
         usedBytes.addAndGet(bytes);
     }
 
+    /** How many of them may be read ahead. That takes at most half of the budget, so that a plain backlog displaces no record that must wait. */
+    int lookAheadLimit(QueueOptions options) {
+        long used = usedBytes.get();
+        boolean halfUsed = used > 0 && used >= environment.config().get().longValue(QueueOptions.MAX_WAITING_BYTES) / 2;
+        return Math.min(limit(options), halfUsed ? GUARANTEED_RECORDS : Integer.MAX_VALUE);
+    }
+
     /** How many records of a share-partition may wait without a lock now. None may while a coordinator could be unable to store them. */
     int limit(QueueOptions options) {
         if (!environment.features().isFinal(Feature.QUEUE_OPTIONS)) {

@@ -4,20 +4,15 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
-import org.milena.protocol.selector.Selector;
+import java.util.function.Predicate;
 
 /** The fetches that wait for records of one share-partition, in their order of arrival. Not thread-safe. */
 final class WaitingFetches {
 
-    /** The member of a fetch, and its selector or null. */
-    private record Fetch(String member, Selector selector) {
-    }
+    private final Map<Runnable, Fetcher> fetches = new LinkedHashMap<>();
 
-    private final Map<Runnable, Fetch> fetches = new LinkedHashMap<>();
-
-    void add(Runnable wake, String member, Selector selector) {
-        fetches.put(wake, new Fetch(member, selector));
+    void add(Runnable wake, Fetcher fetcher) {
+        fetches.put(wake, fetcher);
     }
 
     void remove(Runnable wake) {
@@ -28,18 +23,18 @@ final class WaitingFetches {
         return fetches.isEmpty();
     }
 
-    /** Removes and returns the first fetch that has work to do, or null. All fetches without a selector have the same. */
-    Runnable takeFirst(BiPredicate<String, Selector> hasWork) {
-        boolean askedWithoutSelector = false;
-        for (Iterator<Map.Entry<Runnable, Fetch>> waiting = fetches.entrySet().iterator(); waiting.hasNext();) {
-            Map.Entry<Runnable, Fetch> each = waiting.next();
+    /** Removes and returns the first fetch that has work to do, or null. All fetches that neither select nor follow have the same. */
+    Runnable takeFirst(Predicate<Fetcher> hasWork) {
+        boolean askedPlain = false;
+        for (Iterator<Map.Entry<Runnable, Fetcher>> waiting = fetches.entrySet().iterator(); waiting.hasNext();) {
+            Map.Entry<Runnable, Fetcher> each = waiting.next();
             Runnable wake = each.getKey();
-            Selector selector = each.getValue().selector();
-            if ((selector != null || !askedWithoutSelector) && hasWork.test(each.getValue().member(), selector)) {
+            boolean isPlain = each.getValue().selector() == null && !each.getValue().follows();
+            if (!(isPlain && askedPlain) && hasWork.test(each.getValue())) {
                 waiting.remove();
                 return wake;
             }
-            askedWithoutSelector |= selector == null;
+            askedPlain |= isPlain;
         }
         return null;
     }

@@ -46,6 +46,7 @@ final class WaitingRecords {
     private final OffsetTable undecided = new OffsetTable(1);
     private final OffsetTable delayed = new OffsetTable(1);
     private final OffsetTable ready = new OffsetTable(1);
+    final Priorities priorities = new Priorities(ready);
     private final Map<String, SelectorCursor> cursorsByMember = new HashMap<>();
     private final OffsetTable.Visitor uncount = (offset, value) -> count(value, -1);
     private int size;
@@ -83,7 +84,7 @@ final class WaitingRecords {
 
     /** An estimate. */
     long heapBytes() {
-        return (long) RECORD_BYTES * size;
+        return (long) RECORD_BYTES * size + priorities.heapBytes();
     }
 
     /** The first record from an offset on, or {@link OffsetTable#NONE}. */
@@ -133,8 +134,11 @@ final class WaitingRecords {
         count(value, 1);
         if (stage == Stage.DELAYED) {
             nextDueMs = Math.min(nextDueMs, dueMs);
-        } else if (stage == Stage.READY && !cursorsByMember.isEmpty()) {
-            cursorsByMember.values().forEach(cursor -> cursor.becameReady(offset));
+        } else if (stage == Stage.READY) {
+            priorities.becameReady(offset);
+            if (!cursorsByMember.isEmpty()) {
+                cursorsByMember.values().forEach(cursor -> cursor.becameReady(offset));
+            }
         }
     }
 
@@ -218,7 +222,7 @@ final class WaitingRecords {
     SelectorCursor cursor(String member, Selector selector, long nowMs) {
         SelectorCursor cursor = cursorsByMember.get(member);
         if (cursor == null || !cursor.hasSelector(selector)) {
-            cursor = new SelectorCursor(selector, ready);
+            cursor = new SelectorCursor(selector, ready, priorities);
             cursorsByMember.put(member, cursor);
         }
         cursor.lastUsedMs = nowMs;

@@ -85,6 +85,39 @@ class QueueOptionsTest {
         return offsets;
     }
 
+    /** Returns the keys in the order of their arrival, up to the wanted one. */
+    private static List<String> keysUpTo(ShareQueue queue, String wanted) {
+        List<String> keys = new ArrayList<>();
+        try (var consumer = new KafkaShareConsumer<>(broker.properties("group.id", queue.name), new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(queue.name));
+            Wait.until("the key " + wanted, () -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> keys.add(record.key()));
+                return keys.contains(wanted);
+            });
+        }
+        return keys;
+    }
+
+    @Test
+    void kafkasShareConsumerGetsHigherPrioritiesFirst() throws Exception {
+        ShareQueue queue = new ShareQueue(broker, admin, QueueOptions.PRIORITY, "true");
+        queue.append(Compression.NONE, record("last", "JMSPriority", 0), record("plain"), record("malformed", "JMSPriority", "12"));
+        queue.append(Compression.gzip().build(), record("second", "JMSPriority", 5), record("first", "JMSPriority", 9));
+
+        assertThat(keysUpTo(queue, "last")).containsExactly("first", "second", "plain", "malformed", "last");
+    }
+
+    @Test
+    void aBusyKeyDoesNotHideAnotherFromASingleConsumer() throws Exception {
+        ShareQueue queue = new ShareQueue(broker, admin, QueueOptions.KEY_ORDER, "true");
+        for (int batch = 0; batch < 20; batch++) {
+            queue.append(Compression.NONE, IntStream.range(0, 1_000).mapToObj(index -> record("busy")).toArray(SimpleRecord[]::new));
+        }
+        queue.append(Compression.NONE, record("other"));
+
+        assertThat(keysUpTo(queue, "other")).hasSizeLessThan(10);
+    }
+
     @Test
     void kafkasShareConsumerGetsNoRecordBeforeItsTime() throws Exception {
         ShareQueue queue = new ShareQueue(broker, admin, QueueOptions.DELAYED_DELIVERY, "true");

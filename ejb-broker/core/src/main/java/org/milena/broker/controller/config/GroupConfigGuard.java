@@ -7,6 +7,7 @@ import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.GroupKeys;
+import org.milena.broker.config.JmsKeys;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.protocol.jms.SubscriptionDefinition;
@@ -28,7 +29,11 @@ final class GroupConfigGuard {
         if (subscribed != null && !subscribed.isBlank()) {
             sender.require(Operation.READ, Resource.topic(subscribed.trim()));
         }
-        // The broker writes dead letters under its own principal, so the permission is checked here.
+        // The broker writes expired records and dead letters under its own principal, so the permission is checked here.
+        String expiryTopic = changes.get(JmsKeys.PERMITTED_EXPIRY_TOPIC);
+        if (expiryTopic != null && !expiryTopic.isBlank()) {
+            sender.require(Operation.WRITE, Resource.topic(expiryTopic.trim()));
+        }
         String deadLetterTopic = changes.get(ShareKeys.DEAD_LETTER_TOPIC);
         if (deadLetterTopic != null && !deadLetterTopic.isBlank()) {
             sender.require(Operation.WRITE, Resource.topic(deadLetterTopic.trim()));

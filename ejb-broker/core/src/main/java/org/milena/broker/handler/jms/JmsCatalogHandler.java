@@ -37,6 +37,7 @@ import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.jms.ClientIds;
 import org.milena.broker.jms.Destination;
 import org.milena.broker.jms.DestinationTopics;
+import org.milena.broker.jms.ExpiryPermissions;
 import org.milena.broker.jms.JmsCaller;
 import org.milena.broker.jms.JmsEnvironment;
 import org.milena.broker.jms.JmsReview;
@@ -70,6 +71,7 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
     private final Queues queues;
     private final Subscriptions subscriptions;
     private final ClientIds clientIds;
+    private final ExpiryPermissions expiry;
 
     private JmsCatalogHandler(JmsEnvironment environment, RequestProcessor processor, BrokerClock clock) {
         this.environment = environment;
@@ -79,6 +81,7 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         this.queues = new Queues(environment, topics);
         this.subscriptions = new Subscriptions(environment, topics);
         this.clientIds = new ClientIds(clock::monotonicMillis);
+        this.expiry = new ExpiryPermissions(environment, topics);
     }
 
     /** Returns the task that the caller must run periodically. */
@@ -130,9 +133,9 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         JmsCaller caller = new RequestCaller(context, processor, environment);
         return switch (action) {
             case SEND_TO_QUEUE -> sendToQueue(caller, topic(request, true));
-            case RECEIVE_FROM_QUEUE -> queues.resolve(caller, topic(request, true), true).thenApply(JmsCatalogHandler::response);
+            case RECEIVE_FROM_QUEUE -> queues.resolve(caller, topic(request, true), true).thenCompose(queue -> respond(caller, queue));
             case SEND_TO_TOPIC, RECEIVE_FROM_TOPIC -> topics.resolveTopic(caller, topic(request, false)).thenApply(JmsCatalogHandler::response);
-            case SUBSCRIBE -> subscribe(context, caller, request).thenApply(JmsCatalogHandler::response);
+            case SUBSCRIBE -> subscribe(context, caller, request).thenCompose(subscription -> respond(caller, subscription));
             case UNSUBSCRIBE -> subscriptions.unsubscribe(subscription(request)).thenApply(done -> JmsCatalogSchemas.response(Errors.NONE, null));
             case REPLY_TOPIC -> {
                 context.authorization().require(Operation.READ, Resource.topic(ReplyTopics.of(context.authorization().principal().identity())));
@@ -142,13 +145,17 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         };
     }
 
+    private CompletableFuture<Struct> respond(JmsCaller caller, Destination withGroup) {
+        return expiry.grant(caller, withGroup).thenApply(JmsCatalogHandler::response);
+    }
+
     private CompletableFuture<Struct> sendToQueue(JmsCaller caller, String name) {
         Destination ready = queues.readyForSending(name);
         if (ready != null) {
-            return completedFuture(response(ready));
+            return respond(caller, ready);
         }
         return environment.topics().internalTopic(OffsetsTopic.NAME).thenCompose(offsets -> environment.groups().coordinates(name)
-                ? queues.resolve(caller, name, false).thenApply(JmsCatalogHandler::response)
+                ? queues.resolve(caller, name, false).thenCompose(queue -> respond(caller, queue))
                 : completedFuture(JmsCatalogSchemas.response(Errors.NOT_COORDINATOR, null).set(JmsCatalogSchemas.COORDINATOR.name,
                         offsets == null ? -1 : offsets.partitions().get(environment.groups().partitionFor(name)).leader())));
     }

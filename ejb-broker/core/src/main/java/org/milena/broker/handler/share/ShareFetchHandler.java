@@ -1,7 +1,10 @@
 package org.milena.broker.handler.share;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.ShareSessionLimitReachedException;
@@ -24,6 +27,7 @@ import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.fetch.CopyBudget;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
+import org.milena.broker.share.Fetcher;
 import org.milena.broker.share.SharePartitions;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateAcknowledgeTypes;
@@ -38,6 +42,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
 
     /** The {@code ShareAcquireMode} in which {@code MaxRecords} is exact (KIP-1206). */
     static final byte RECORD_LIMIT = 1;
+    private static final int MAX_UNFOLLOWED_KEYS = 100_000;
 
     /**
      * What all share fetches of a broker use.
@@ -93,6 +98,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
         validate(request, acknowledgements);
 
         Selector selector = selector(request, key);
+        Fetcher fetcher = new Fetcher(key.memberId(), selector, unfollowedKeys(request));
         int epoch = request.shareSessionEpoch();
         ShareSession session;
         try {
@@ -106,7 +112,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
         boolean closes = epoch == ShareSessions.FINAL_EPOCH;
         List<SessionPartition> wanted = closes ? List.of() : session.update(named, forgotten(request), lookup::exists);
         ShareFetchResponse response = new ShareFetchResponse(session, lookup, named, acknowledgements);
-        ShareFetchOperation fetch = new ShareFetchOperation(parts, context, request, session, selector, lookup,
+        ShareFetchOperation fetch = new ShareFetchOperation(parts, context, request, session, fetcher, lookup,
                 request.maxRecords() > 0 ? wanted : List.of(), response);
         if (acknowledgements.isEmpty() && !closes) {
             fetch.start();
@@ -126,6 +132,23 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
                 } catch (InvalidSelectorException e) {
                     throw new InvalidRequestException(e.getMessage());
                 }
+            }
+        }
+        return null;
+    }
+
+    /** Returns null unless the member follows its keys. */
+    private static Set<Long> unfollowedKeys(ShareFetchRequestData request) {
+        for (RawTaggedField field : request.unknownTaggedFields()) {
+            if (field.tag() == PrivateAcknowledgeTypes.FOLLOW_TAG) {
+                if (field.size() % Long.BYTES != 0 || field.size() > MAX_UNFOLLOWED_KEYS * Long.BYTES) {
+                    throw new InvalidRequestException("A fetch can name up to " + MAX_UNFOLLOWED_KEYS + " keys, with 8 bytes each");
+                }
+                Set<Long> hashes = new HashSet<>();
+                for (ByteBuffer content = ByteBuffer.wrap(field.data()); content.hasRemaining();) {
+                    hashes.add(content.getLong());
+                }
+                return hashes;
             }
         }
         return null;

@@ -20,10 +20,10 @@ import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.share.AcquiredBatches;
 import org.milena.broker.share.Acquisition;
+import org.milena.broker.share.Fetcher;
 import org.milena.broker.share.SharePartition;
 import org.milena.broker.time.Timer;
 import org.milena.protocol.PrivateAcknowledgeTypes;
-import org.milena.protocol.selector.Selector;
 
 /**
  * The fetching part of a ShareFetch. It passes over the session's partitions and acquires records until the request's limits are reached. If there
@@ -49,8 +49,7 @@ final class ShareFetchOperation {
     private final RequestContext context;
     private final ShareFetchRequestData request;
     private final ShareSession session;
-    /** Null for none. */
-    private final Selector selector;
+    private final Fetcher fetcher;
     private final LeaderLookup lookup;
     private final List<SessionPartition> wanted;
     private final ShareFetchResponse response;
@@ -71,7 +70,7 @@ final class ShareFetchOperation {
     private volatile boolean expired;
     /** Whether the current pass has left out a partition that may have records. */
     private boolean incomplete;
-    /** Whether a probe's current pass has read a partition before the markers that it waits for. */
+    /** Whether a probe's current pass has read a partition before the markers or the write that it waits for. */
     private boolean lacksMarkers;
     private Timer.Task markerWait;
     /** Null until a read has needed remote storage in vain. */
@@ -83,12 +82,12 @@ final class ShareFetchOperation {
     private long waitingSinceNanos;
 
     ShareFetchOperation(ShareFetchHandler.Parts parts, RequestContext context, ShareFetchRequestData request, ShareSession session,
-                        Selector selector, LeaderLookup lookup, List<SessionPartition> wanted, ShareFetchResponse response) {
+                        Fetcher fetcher, LeaderLookup lookup, List<SessionPartition> wanted, ShareFetchResponse response) {
         this.parts = parts;
         this.context = context;
         this.request = request;
         this.session = session;
-        this.selector = selector;
+        this.fetcher = fetcher;
         this.lookup = lookup;
         this.wanted = wanted;
         this.response = response;
@@ -188,15 +187,15 @@ final class ShareFetchOperation {
         }
         if (probe) { // before the records are looked at, which a marker may make available at any time
             probedOffsets[i] = probedOffsets[i] == 0 ? partition.highWatermark() : probedOffsets[i];
-            lacksMarkers |= partition.lastStableOffset() < probedOffsets[i];
+            lacksMarkers |= partition.lastStableOffset() < probedOffsets[i] || share.isSettling();
         }
         if (remote != null) {
             remote.remove(i);
         }
-        if (!share.hasRecordsOrWait(session.memberId(), selector, wake)) {
+        if (!share.hasRecordsOrWait(fetcher, wake)) {
             return true;
         }
-        Acquisition acquisition = new Acquisition(session.memberId(), selector, request.maxRecords() - records,
+        Acquisition acquisition = new Acquisition(fetcher, request.maxRecords() - records,
                 request.shareAcquireMode() == ShareFetchHandler.RECORD_LIMIT);
         if (partition.inContext() && !partition.log().directory().filesScarce()) {
             readInPlace(entry.id(), share, acquisition);
@@ -353,10 +352,21 @@ final class ShareFetchOperation {
         if (session.isClosed() || !context.quota().admitFetch(bytes)) {
             cancelDeliveries();
         }
+        if (records == 0) {
+            reportLockStalls();
+        }
         end();
         deliveries.forEach(each -> parts.metrics().fetched(each.share().partition().counters(), each.batches().sizeInBytes()));
         context.reply(response.build(deliveries));
         deliveries.clear();
+    }
+
+    private void reportLockStalls() {
+        for (int i = 0; i < shares.length; i++) {
+            if (shares[i] != null && shares[i].checkLockStall() && fetcher.follows()) {
+                response.reportLockLimit(wanted.get(i).id());
+            }
+        }
     }
 
     private void abandon() {

@@ -8,8 +8,10 @@ import org.apache.kafka.common.message.ShareFetchResponseData.NodeEndpoint;
 import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
 import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ApiError;
+import org.milena.protocol.PrivateAcknowledgeTypes;
 
 /** Builds the response to a ShareFetch. It lists the partitions that the request names, and those of the session that have records or an error. */
 final class ShareFetchResponse {
@@ -43,6 +45,10 @@ final class ShareFetchResponse {
         partition(id).setErrorCode(code.code()).setErrorMessage(error.message());
         hasErrors = true;
         return code;
+    }
+
+    void reportLockLimit(PartitionId id) {
+        partition(id).unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.LOCK_LIMIT_TAG, new byte[0]));
     }
 
     /** Whether a partition could not be fetched. */

@@ -1,17 +1,21 @@
 package org.milena.broker.handler.share;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.ShareSessionLimitReachedException;
 import org.apache.kafka.common.errors.ShareSessionNotFoundException;
 import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.share.SharePartition;
 import org.milena.broker.share.SharePartitions;
 import org.milena.protocol.selector.Selector;
 
@@ -20,6 +24,8 @@ import org.milena.protocol.selector.Selector;
  * connection, and the member's locks are then released at once. Thread-safe.
  */
 public final class ShareSessions {
+
+    private static final Logger LOG = System.getLogger(ShareSessions.class.getName());
 
     static final int INITIAL_EPOCH = 0;
     static final int FINAL_EPOCH = -1;
@@ -33,6 +39,8 @@ public final class ShareSessions {
     private final Map<ShareSession.Key, ShareSession> sessions = new ConcurrentHashMap<>();
     /** An entry stays until its connection closes, so that each connection is watched once. */
     private final Map<String, List<ShareSession>> byConnection = new HashMap<>();
+    /** From a refusal until a tenth of the sessions is free again. */
+    private boolean atLimit;
 
     /** @param maxSessions {@code group.share.max.share.sessions} */
     public ShareSessions(SharePartitions partitions, IntSupplier maxSessions, FeatureGate features) {
@@ -69,6 +77,7 @@ public final class ShareSessions {
         synchronized (this) {
             replaced = sessions.get(key);
             if (replaced == null && sessions.size() >= maxSessions.getAsInt()) {
+                warnOfLimit(context);
                 throw new ShareSessionLimitReachedException("The broker has " + sessions.size() + " share sessions (group.share.max.share.sessions)");
             }
             if (replaced == null && byConnection.getOrDefault(context.connectionId(), List.of()).size() >= MAX_PER_CONNECTION) {
@@ -80,10 +89,25 @@ public final class ShareSessions {
             sessions.put(key, session);
         }
         if (replaced != null) {
-            replaced.close().forEach(session::mayLockIn);
+            for (SharePartition share : replaced.close()) {
+                session.mayLockIn(share);
+                share.stopFollowing(key.memberId());
+            }
         }
         attach(context, session);
         return session;
+    }
+
+    /** Once each time that the limit is reached. */
+    private void warnOfLimit(RequestContext refused) {
+        if (!atLimit) {
+            atLimit = true;
+            String group = sessions.keySet().stream().collect(Collectors.groupingBy(ShareSession.Key::groupId, Collectors.counting())).entrySet()
+                    .stream().max(Map.Entry.comparingByValue()).map(most -> most.getKey() + " has " + most.getValue()).orElse("-");
+            LOG.log(Level.WARNING, ("The broker has " + sessions.size() + " share sessions, of which group " + group + ". Further consumers, such as "
+                    + "one at " + refused.clientAddress() + ", get no records. Close consumers, or raise group.share.max.share.sessions.")
+                    .replaceAll("\\p{Cntrl}", " "));
+        }
     }
 
     /** Returns the session of a later request. With the final epoch it is removed, and the caller must close it. */
@@ -130,6 +154,7 @@ public final class ShareSessions {
     private synchronized void remove(ShareSession session) {
         sessions.remove(session.key(), session);
         detach(session);
+        atLimit &= sessions.size() >= maxSessions.getAsInt() - maxSessions.getAsInt() / 10;
     }
 
     private void disconnected(String connectionId) {

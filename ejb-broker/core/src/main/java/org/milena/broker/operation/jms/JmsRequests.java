@@ -2,7 +2,6 @@ package org.milena.broker.operation.jms;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.TopicConfig;
@@ -31,9 +31,11 @@ import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.JmsKeys;
 import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupLag;
+import org.milena.broker.jms.SizeLimits;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.operation.group.ShareStatistics;
@@ -59,11 +61,14 @@ public final class JmsRequests implements JmsOperations {
     private final BacklogCounter.Sources sources;
     private final AclAuthorizer authorizer;
     private final LongFunction<CompletableFuture<Void>> delay;
+    private final Supplier<BrokerConfig> config;
     private volatile DestinationIndex latest;
 
     /** @param delay returns a future that completes after the given number of milliseconds */
     public JmsRequests(RequestRouter router, Overviews overviews, ShareStatistics statistics, TopicOperations topics, GroupOperations groups,
-                       ShareGroupOperations shares, RecordOperations records, AclAuthorizer authorizer, LongFunction<CompletableFuture<Void>> delay) {
+                       ShareGroupOperations shares, RecordOperations records, AclAuthorizer authorizer, LongFunction<CompletableFuture<Void>> delay,
+                       Supplier<BrokerConfig> config) {
+        this.config = config;
         this.router = router;
         this.overviews = overviews;
         this.statistics = statistics;
@@ -210,7 +215,7 @@ public final class JmsRequests implements JmsOperations {
     public CompletionStage<Destination> create(Caller caller, boolean queue, NewTopic topic) {
         String kind = queue ? "queue" : "topic";
         return Failures.wrap("JMS " + kind + " " + topic.name() + " can't be created", () -> {
-            Map<String, String> configs = new HashMap<>(topic.settings());
+            Map<String, String> configs = SizeLimits.withDefault(config.get(), topic.settings());
             if (!configs.computeIfAbsent(DESTINATION_CONFIG, key -> kind).equals(kind)) {
                 throw new InvalidConfigurationException(DESTINATION_CONFIG + " must be " + kind + ", or omitted");
             }

@@ -245,20 +245,6 @@ class ProviderTest {
         }
 
         @Test
-        void aGroupHasOneMessageInDeliveryAtATime() {
-            try (JMSContext context = shop.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
-                Queue queue = context.createQueue("shop.groups");
-                for (String text : List.of("a1", "a2", "b1")) {
-                    context.createProducer().setProperty("JMSXGroupID", text.substring(0, 1)).send(queue, text);
-                }
-                JMSConsumer consumer = context.createConsumer(queue);
-                assertThat(drain(consumer)).containsExactly("a1", "b1");
-                context.acknowledge();
-                assertThat(drain(consumer)).containsExactly("a2");
-            }
-        }
-
-        @Test
         void onlyAPersistentMessageIsFlushed() {
             try (JMSContext context = shop.createContext()) {
                 Queue queue = context.createQueue("shop.flushed");
@@ -271,8 +257,10 @@ class ProviderTest {
         @Test
         void aMessageAboveTheTopicsLimitIsRefusedBeforeTheCommit() throws Exception {
             String large = "x".repeat(3_000_000);
-            try (JMSContext context = shop.createContext(JMSContext.SESSION_TRANSACTED)) {
-                Queue queue = context.createQueue("shop.large");
+            try (JMSContext context = cluster.factory("shop").createContext(JMSContext.SESSION_TRANSACTED)) {
+                Queue queue = filled("shop.large", "first");
+                assertThat(drained(queue)).containsExactly("first");
+                cluster.set(ConfigResource.Type.TOPIC, "shop.large", "max.message.bytes", "2000000");
                 assertThatThrownBy(() -> send(context, queue, large)).hasMessageContaining("max.message.bytes");
                 cluster.set(ConfigResource.Type.TOPIC, "shop.large", "max.message.bytes", "4000000");
                 send(context, queue, "small", large);

@@ -55,8 +55,9 @@ final class TestCluster implements AutoCloseable {
         }
         if (size > 1) {
             Wait.until("all brokers", () -> brokers.stream().allMatch(each -> each.broker().metadata().image().brokers().size() == size));
-            store.raiseLevel(Feature.JMS.level(), Set.of()); // the brokers would take 30 s
-            Wait.until("the feature level", () -> brokers.stream().allMatch(b -> b.broker().topics().features().isFinal(Feature.JMS)));
+            store.raiseLevel(Feature.PRIORITY_AND_EXPIRY.level(), Set.of()); // the brokers would take 30 s
+            Wait.until("the feature level",
+                    () -> brokers.stream().allMatch(b -> b.broker().topics().features().isFinal(Feature.PRIORITY_AND_EXPIRY)));
         }
         admin = Admin.create(kafkaConfig("root"));
         List<AclBinding> acls = new ArrayList<>();

@@ -46,8 +46,6 @@ class JmsOnMilenaIT {
 
     /** Every line of Artemis' transcripts that differs on Milena. */
     private static final Map<String, String> DIFFERENCES = Map.of(
-            // Priority is carried, but no message overtakes another.
-            "order: [priority 9, priority 4, priority 1]", "order: [priority 1, priority 9, priority 4]",
             // Outside a JTA transaction, Artemis refuses SESSION_TRANSACTED and CLIENT_ACKNOWLEDGE. Milena takes them as AUTO_ACKNOWLEDGE.
             "mode 0: jakarta.jms.JMSException", "mode 0: allowed",
             "mode 2: jakarta.jms.JMSException", "mode 2: allowed",

@@ -51,6 +51,15 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
         T extract(Message message) throws JMSException;
     }
 
+    /** What a consumer knows of the broker's report that all locks are in use. A message resets it. */
+    private enum LockLimit {
+        UNSEEN,
+        /** Reported during a receive with a timeout. That returns null, after which the application may commit. */
+        SEEN,
+        /** The application would wait without committing, so the next report is an exception. */
+        FATAL
+    }
+
     private record Listener(MessageListener listener, ClassLoader classes) {
     }
 
@@ -65,10 +74,12 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
     private final ReentrantLock delivering = new ReentrantLock();
     private final AtomicBoolean sourceClosed = new AtomicBoolean();
     private volatile Listener listener;
+    private volatile boolean waitsForever;
     private volatile boolean halted;
     private volatile boolean closed;
     /** Guarded by {@link #delivering}. */
     private String reportedFailure;
+    private volatile LockLimit lockLimit = LockLimit.UNSEEN;
 
     MilenaConsumer(MilenaSession session, Subscriptions.Request request) throws JMSException {
         this.session = session;
@@ -77,6 +88,7 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
         this.request = request;
         this.opened = new Subscriptions(connection).open(request, this::wake);
         this.source = opened.source();
+        source.deliverTo(work::unit);
     }
 
     void wake() {
@@ -99,6 +111,7 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
                 checkLockLimit();
                 return null;
             }
+            lockLimit = LockLimit.UNSEEN;
             if (!drop(receipt)) {
                 return receipt;
             }
@@ -113,6 +126,14 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
 
     /** The broker would deliver nothing more until this session acknowledges, which it does not do while it waits. */
     private void checkLockLimit() throws ResourceAllocationException {
+        if (source.takeLockLimit() && work.holds(source, 1)) {
+            if (lockLimit == LockLimit.FATAL || listener != null || waitsForever) {
+                throw new ResourceAllocationException("The consumers of " + request.destination() + " together have " + opened.resolved().maxLocks()
+                        + " unacknowledged messages, and get no more until one of them commits or acknowledges. Do that more often, or raise "
+                        + "share.partition.max.record.locks of group " + opened.resolved().groupId());
+            }
+            lockLimit = LockLimit.SEEN;
+        }
         if (source.fetchesOnDemand() && work.holds(source, opened.resolved().maxLocks())) {
             throw new ResourceAllocationException("A session cannot have more than " + opened.resolved().maxLocks() + " unacknowledged messages of "
                     + request.destination() + ". Commit or acknowledge more often, or raise share.partition.max.record.locks of group "
@@ -166,6 +187,10 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
         checkOpen();
         if (listener != null) {
             throw new IllegalStateException("A consumer that has a MessageListener cannot also receive");
+        }
+        waitsForever = timeoutMs == 0;
+        if (lockLimit == LockLimit.SEEN) {
+            lockLimit = LockLimit.FATAL;
         }
         try {
             if (timeoutMs == NO_WAIT) {
@@ -222,13 +247,14 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
         delivering.lock();
         try {
             wakeups.drainPermits();
-            Receipt receipt = next(endNanos);
-            if (receipt == null) {
+            Receipt taken = next(endNanos);
+            if (taken == null) {
                 return null;
             }
+            Receipt receipt = taken.toKeep();
             T result;
             try {
-                result = extractor.extract(decode(receipt));
+                result = extractor.extract(decode(taken));
             } catch (JMSException | RuntimeException e) { // as the specification of receiveBody requires
                 if (work.isAutomatic()) {
                     source.redeliver(List.of(receipt), false);
@@ -262,6 +288,7 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
             Receipt receipt = current == null ? null : next(System.nanoTime() + SLICE_NANOS);
             if (receipt != null) {
                 Message message = decode(receipt);
+                receipt = receipt.toKeep();
                 work.received(receipt);
                 reportedFailure = null;
                 Throwable thrown = Callbacks.run(current.classes, () -> current.listener.onMessage(message));

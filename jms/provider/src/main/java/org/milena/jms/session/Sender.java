@@ -7,6 +7,8 @@ import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageFormatException;
+import jakarta.jms.Queue;
+import jakarta.jms.TemporaryQueue;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
@@ -125,9 +127,10 @@ final class Sender {
         message.setJMSTimestamp(nowMs);
         message.setJMSExpiration(options.expiration(nowMs));
         message.setJMSDeliveryTime(options.delay() > 0 ? options.deliveryTime(nowMs) : Math.max(nowMs, scheduledMs));
-        if (options.priority() != Message.DEFAULT_PRIORITY && WARNED_OF_PRIORITY.compareAndSet(false, true)) {
-            LOG.log(Level.WARNING, "A message for " + to + " has priority " + options.priority() + ". Milena carries the priority, and selectors "
-                    + "can use it, but the message overtakes no other. Use a queue of its own for urgent messages. This is logged once");
+        boolean mayOvertake = to instanceof Queue && !(to instanceof TemporaryQueue);
+        if (options.priority() != Message.DEFAULT_PRIORITY && !mayOvertake && WARNED_OF_PRIORITY.compareAndSet(false, true)) {
+            LOG.log(Level.WARNING, "A message for " + to + " has priority " + options.priority() + ". Selectors can use it, but a message overtakes "
+                    + "others only in a queue that is not temporary. This is logged once");
         }
     }
 
@@ -139,7 +142,10 @@ final class Sender {
         if (resolved != null && record.value() != null && record.value().length > resolved.maxMessageBytes()
                 && client.cluster().config().compression() == CompressionType.NONE) {
             client.forget(destination); // so that a higher limit applies at once
-            throw tooLarge("The body has " + record.value().length + " bytes, and " + destination + " takes " + resolved.maxMessageBytes());
+            int maxBytes = resolve(destination).maxMessageBytes();
+            if (record.value().length > maxBytes) {
+                throw tooLarge("The body has " + record.value().length + " bytes, and " + destination + " takes " + maxBytes);
+            }
         }
         return destination.isQueue() ? record : record.header(JmsHeaders.CONNECTION, connection.token());
     }

@@ -91,6 +91,12 @@ final class SessionWork {
         return (mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE) && !isInGlobalTransaction();
     }
 
+    /** See {@link org.milena.jms.source.UnitOfWork}. A local transaction has ended before the session's next one begins. */
+    Object unit() throws JMSException {
+        Branch global = enlistment == null ? null : enlistment.branch();
+        return global == null ? this : global;
+    }
+
     /** The transaction that a send or a receipt belongs to now; null for none. */
     Branch branch() throws JMSException {
         Branch global = enlistment == null ? null : enlistment.branch();

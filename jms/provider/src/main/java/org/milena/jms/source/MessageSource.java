@@ -14,6 +14,15 @@ public interface MessageSource {
      */
     Receipt poll() throws JMSException;
 
+    /** Called once, before the first poll. A source that keeps message groups in order asks for the unit of work when it polls. */
+    default void deliverTo(UnitOfWork unit) {
+    }
+
+    /** Whether the broker has reported, since the last call, that the destination's consumers hold all its locks and free none. */
+    default boolean takeLockLimit() {
+        return false;
+    }
+
     /** The consumer no longer waits for a record. */
     void cancel();
 

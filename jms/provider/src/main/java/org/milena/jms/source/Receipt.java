@@ -16,6 +16,18 @@ import org.milena.client.RecordLock;
  */
 public record Receipt(MessageSource source, Uuid topicId, ConsumedRecord record, int deliveryCount, RecordLock lock, long sequence) {
 
+    /** A smaller value is not worth a copy of the record. */
+    private static final int KEPT_VALUE_BYTES = 1024;
+
+    /** What a session must keep until it settles the record. The broker redelivers a locked record, so its value need not stay in memory. */
+    public Receipt toKeep() {
+        if (lock == null || record.value() == null || record.value().length <= KEPT_VALUE_BYTES) {
+            return this;
+        }
+        return new Receipt(source, topicId, new ConsumedRecord(record.topic(), record.partition(), record.offset(), record.next(), record.timestamp(),
+                record.key(), null, List.of(), null), deliveryCount, lock, sequence);
+    }
+
     /** Keeps the order of each source's receipts. */
     public static Map<MessageSource, List<Receipt>> bySource(List<Receipt> receipts) {
         return receipts.stream().collect(Collectors.groupingBy(Receipt::source));

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.milena.client.ClientException;
@@ -29,6 +30,9 @@ public final class Receivers implements AutoCloseable {
 
     /** A receiver for a selector is short-lived in request and reply, so it should not have to connect and log in. */
     private static final int MAX_SPARE_CLIENTS = 16;
+
+    /** Beyond this, the receiver of a selector ends while its consumers are idle. Spring's cache keeps a consumer open for every selector. */
+    private static final int MAX_IDLE_RECEIVERS = 16;
 
     private static final int FETCH_WAIT_MS = 1_000;
     private static final int FETCH_BYTES = 1 << 20;
@@ -59,6 +63,10 @@ public final class Receivers implements AutoCloseable {
 
     /** @param selector a valid one, or null */
     public MessageSource openQueue(String name, JmsDestination queue, String selector, Runnable available) throws JMSException {
+        return new ShareSource(() -> queueReceiver(name, queue, selector), available);
+    }
+
+    private ShareReceiver queueReceiver(String name, JmsDestination queue, String selector) throws JMSException {
         QueueKey key = new QueueKey(queue.groupId(), selector);
         ShareReceiver receiver = shared.get(key);
         if (receiver == null || !receiver.addUser()) {
@@ -67,7 +75,7 @@ public final class Receivers implements AutoCloseable {
             receiver = start(key, consumer, fetching, queue, () -> catalog.resolve(true, name, JmsCatalog.Use.RECEIVE),
                     selector == null ? Afterlife.LINGERS : Afterlife.ENDS);
         }
-        return new ShareSource(receiver, available);
+        return receiver;
     }
 
     /** A source for a subscription, and how the broker describes it. */
@@ -76,6 +84,11 @@ public final class Receivers implements AutoCloseable {
 
     /** Creates the subscription, or joins it. The source does not apply its selector. */
     public Subscribed subscribe(JmsSubscription subscription, Runnable available) throws JMSException {
+        ShareSource source = new ShareSource(() -> subscriptionReceiver(subscription), available);
+        return new Subscribed(source, source.destination());
+    }
+
+    private ShareReceiver subscriptionReceiver(JmsSubscription subscription) throws JMSException {
         ShareReceiver receiver = shared.get(subscription);
         if (receiver == null || !receiver.addUser()) {
             Uuid memberId = Uuid.randomUuid();
@@ -90,7 +103,7 @@ public final class Receivers implements AutoCloseable {
             receiver = start(subscription, consumer, fetching, destination, () -> catalog.subscribe(subscription, memberId.toString()),
                     Afterlife.LEAVES);
         }
-        return new Subscribed(new ShareSource(receiver, available), receiver.destination());
+        return receiver;
     }
 
     private static ConsumerConfig config(JmsDestination destination) {
@@ -101,7 +114,8 @@ public final class Receivers implements AutoCloseable {
 
     private ShareReceiver start(Object key, ShareConsumer consumer, Cluster fetching, JmsDestination destination,
                                 ShareReceiver.Declaration declaration, Afterlife afterlife) throws JMSException {
-        ShareReceiver receiver = new ShareReceiver(consumer, destination, declaration, afterlife, ended -> {
+        BooleanSupplier isDispensable = () -> afterlife == Afterlife.ENDS && running.size() > MAX_IDLE_RECEIVERS;
+        ShareReceiver receiver = new ShareReceiver(consumer, destination, declaration, afterlife, isDispensable, ended -> {
             shared.remove(key, ended);
             running.remove(ended);
             giveBack(fetching);

@@ -2,12 +2,10 @@ package org.milena.jms.source;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -32,6 +30,7 @@ final class ShareReceiver implements Runnable {
     private static final Logger LOG = System.getLogger(ShareReceiver.class.getName());
 
     private static final int MAX_READ_AHEAD = 1_000;
+    private static final long MAX_READ_AHEAD_BYTES = 8 << 20;
 
     /** What was read ahead is released when no record has been taken for this long, or when the first one is older than the other limit. */
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -66,24 +65,27 @@ final class ShareReceiver implements Runnable {
 
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private record Buffered(AcquiredRecord record, long arrivalNanos) {
-    }
+    /** A dispensable receiver ends when no consumer has waited for this long. */
+    private static final long DISPENSE_MS = 50;
 
     private final ShareConsumer consumer;
     private final JmsDestination destination;
     private final Declaration declaration;
     private final Afterlife afterlife;
+    private final BooleanSupplier isDispensable;
     private final Consumer<ShareReceiver> onEnd;
     private final ReadAhead readAhead;
     private final RedeliveryOrder order = new RedeliveryOrder(ORDER_PATIENCE_MS);
-    private final Deque<Buffered> buffer = new ArrayDeque<>();
-    private final Set<ShareSource> waiters = new LinkedHashSet<>();
+    private final AcquiredBuffer buffer = new AcquiredBuffer();
+    /** The unit of work of each waiting consumer; null if it began to wait before {@link #hasGroups}. */
+    private final Map<ShareSource, Object> waiters = new LinkedHashMap<>();
     /** The locks whose release must be stored before the next fetch. */
     private final List<RecordLock> releasing = new ArrayList<>();
     private boolean givingBack;
     private int users = 1;
     private int awaiting;
     private long lastUseNanos = System.nanoTime();
+    private long lastWaitNanos = lastUseNanos;
     private boolean demandSent;
     private boolean probing;
     private long probesBegun;
@@ -91,12 +93,20 @@ final class ShareReceiver implements Runnable {
     private boolean left;
     private boolean stopped;
     private boolean ended;
+    private volatile boolean dispensed;
+    private volatile boolean hasGroups;
     private volatile ClientException outage;
     /** Only for the polling thread. */
     private long declareAtNanos = System.nanoTime();
 
-    /** It begins with one user. */
-    ShareReceiver(ShareConsumer consumer, JmsDestination destination, Declaration declaration, Afterlife afterlife, Consumer<ShareReceiver> onEnd) {
+    /**
+     * It begins with one user.
+     *
+     * @param isDispensable whether it is to end when its users are idle. They open another one when they receive again
+     */
+    ShareReceiver(ShareConsumer consumer, JmsDestination destination, Declaration declaration, Afterlife afterlife, BooleanSupplier isDispensable,
+                  Consumer<ShareReceiver> onEnd) {
+        this.isDispensable = isDispensable;
         this.consumer = consumer;
         this.destination = destination;
         this.declaration = declaration;
@@ -135,20 +145,23 @@ final class ShareReceiver implements Runnable {
         await(() -> (accepted == null || accepted.isEnded()) && (!last || users > 0 || !givingBack && (left || afterlife != Afterlife.LEAVES)));
     }
 
-    /** Returns null, and registers the user as waiting, if no record is here. */
-    AcquiredRecord take(ShareSource user) {
-        AcquiredRecord taken = null;
+    /**
+     * Returns null, and registers the user as waiting, if no record is here for it.
+     *
+     * @param unit null if the user has not seen {@link #hasGroups}. If that has become true since, the user is woken to try again
+     */
+    AcquiredRecord take(ShareSource user, Object unit) {
+        AcquiredRecord taken;
         boolean wake;
         synchronized (this) {
-            while (taken == null && !buffer.isEmpty()) {
-                AcquiredRecord next = buffer.remove().record;
-                taken = next.lock().isHeld() ? next : null;
-            }
+            taken = unit == null && hasGroups ? null : buffer.take(unit);
             if (taken == null) {
-                wake = waiters.add(user);
+                wake = !waiters.containsKey(user) || waiters.get(user) != unit;
+                waiters.put(user, unit);
             } else {
                 waiters.remove(user);
                 lastUseNanos = System.nanoTime();
+                lastWaitNanos = lastUseNanos;
                 readAhead.taken(lastUseNanos);
                 wake = !demandSent && demand(lastUseNanos) > 0;
                 demandSent |= wake;
@@ -163,11 +176,22 @@ final class ShareReceiver implements Runnable {
     void cancel(ShareSource user) {
         boolean waited;
         synchronized (this) {
-            waited = waiters.remove(user);
+            waited = waiters.keySet().remove(user);
+            lastWaitNanos = System.nanoTime();
         }
         if (waited) {
             consumer.wakeup();
         }
+    }
+
+    /** Whether a record with a key has arrived. From then on, {@link #take} needs the unit of work. */
+    boolean hasGroups() {
+        return hasGroups;
+    }
+
+    /** Whether it has ended although it has users, because they were idle. */
+    boolean isDispensed() {
+        return dispensed;
     }
 
     /** The number of the next probe. One begins when a waiting consumer needs it. */
@@ -193,7 +217,22 @@ final class ShareReceiver implements Runnable {
         consumer.wakeup();
     }
 
-    void redeliver(List<RecordLock> locks, boolean counted) {
+    /** A record has been accepted or committed, so other consumers may take the next one of its group. */
+    void settled(Receipt receipt) {
+        if (!hasGroups) {
+            return;
+        }
+        boolean mayServeWaiter;
+        synchronized (this) {
+            mayServeWaiter = buffer.settled(receipt) && !waiters.isEmpty();
+        }
+        if (mayServeWaiter) {
+            consumer.wakeup();
+        }
+    }
+
+    void redeliver(List<Receipt> receipts, boolean counted) {
+        List<RecordLock> locks = receipts.stream().map(Receipt::lock).toList();
         locks.stream().filter(RecordLock::isInTransaction).findFirst().ifPresent(order::await);
         synchronized (this) {
             for (RecordLock lock : locks) {
@@ -205,6 +244,7 @@ final class ShareReceiver implements Runnable {
             }
             releasing.addAll(locks);
             giveBack();
+            receipts.forEach(buffer::settled);
         }
         consumer.wakeup();
     }
@@ -242,8 +282,7 @@ final class ShareReceiver implements Runnable {
 
     private void giveBack() {
         givingBack = true;
-        buffer.forEach(each -> release(each.record));
-        buffer.clear();
+        buffer.clear().forEach(this::release);
     }
 
     private void release(AcquiredRecord record) {
@@ -252,7 +291,7 @@ final class ShareReceiver implements Runnable {
     }
 
     private int demand(long now) {
-        int ahead = readAhead.size(now);
+        int ahead = buffer.bytes() > MAX_READ_AHEAD_BYTES ? 0 : readAhead.size(now);
         return givingBack || buffer.size() > ahead / 2 + waiters.size() ? 0 : Math.max(0, waiters.size() + ahead - buffer.size());
     }
 
@@ -274,7 +313,7 @@ final class ShareReceiver implements Runnable {
                 ended = true;
                 notifyAll();
             }
-            wakeWaiters(Integer.MAX_VALUE, null);
+            wakeWaiters(true, null, false);
         }
     }
 
@@ -292,19 +331,28 @@ final class ShareReceiver implements Runnable {
                 long now = System.nanoTime();
                 stopped |= users == 0 && (afterlife != Afterlife.LINGERS || now - lastUseNanos > LINGER_NANOS) && !consumer.hasLocks()
                         && !consumer.isFetching();
+                boolean mayEndSoon = waiters.isEmpty() && isDispensable.getAsBoolean();
+                if (!stopped && mayEndSoon && isIdle(now)) {
+                    dispensed = true;
+                    stopped = true;
+                }
                 if (stopped) {
                     return false;
                 }
                 demand = plan(now);
-                waitMs = buffer.isEmpty() ? IDLE_POLL_MS : BUSY_POLL_MS;
+                waitMs = !buffer.isEmpty() ? BUSY_POLL_MS : mayEndSoon ? DISPENSE_MS : IDLE_POLL_MS;
             }
             List<AcquiredRecord> records = consumer.poll(demand, waitMs);
-            wakeWaiters(arrived(records), check(consumer.takeFailure(), records));
+            wakeWaiters(arrived(records), check(consumer.takeFailure(), records), consumer.takeLockLimit());
         } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "Receiving failed, and is retried", e);
             LockSupport.parkNanos(DECLARE_PAUSE_NANOS);
         }
         return true;
+    }
+
+    private boolean isIdle(long now) {
+        return now - lastWaitNanos > TimeUnit.MILLISECONDS.toNanos(DISPENSE_MS) && awaiting == 0 && !consumer.hasLocks() && !consumer.isFetching();
     }
 
     private void leaveGroupIfUnused() {
@@ -322,24 +370,37 @@ final class ShareReceiver implements Runnable {
 
     /** Returns how many records to fetch. */
     private int plan(long now) {
-        if (!buffer.isEmpty() && (now - buffer.peek().arrivalNanos > MAX_AGE_NANOS
-                || Math.min(now - buffer.peek().arrivalNanos, now - lastUseNanos) > IDLE_NANOS)) {
+        if (!buffer.isEmpty() && (now - buffer.firstArrivalNanos() > MAX_AGE_NANOS
+                || Math.min(now - buffer.firstArrivalNanos(), now - lastUseNanos) > IDLE_NANOS)) {
             readAhead.reset();
             giveBack();
         }
         finishGivingBack();
+        List<Object> starving = starving();
+        boolean fetchesForWaiters = hasGroups && !waiters.isEmpty() && buffer.isEmpty() && readAhead.size(now) == 0;
+        consumer.follow(fetchesForWaiters ? buffer.ownedByOthers(waiters.values()) : buffer.unfollowed(starving));
         // The response to an acknowledgement waits behind a fetch.
-        int demand = awaiting > 0 ? 0 : demand(now);
+        int demand = awaiting > 0 || givingBack ? 0 : Math.max(demand(now), starving.size());
         if (givingBack || awaiting > 0 || waiters.isEmpty() && readAhead.size(now) == 0) {
             consumer.endFetches();
         }
-        if (!probing && demand > 0 && waiters.stream().anyMatch(ShareSource::awaitsProbe)) {
+        if (!probing && demand > 0 && waiters.keySet().stream().anyMatch(ShareSource::awaitsProbe)) {
             probing = true;
             probesBegun++;
             consumer.probe();
         }
         demandSent = demand > 0;
         return demand;
+    }
+
+    /** The units of work that wait although records are here, because those belong to the message groups of others. */
+    private List<Object> starving() {
+        if (!hasGroups || buffer.isEmpty()) {
+            return List.of();
+        }
+        Map<ShareSource, Object> unserved = new LinkedHashMap<>(waiters);
+        buffer.servable(waiters).forEach(unserved::remove);
+        return new ArrayList<>(unserved.values());
     }
 
     private void finishGivingBack() {
@@ -350,8 +411,8 @@ final class ShareReceiver implements Runnable {
         }
     }
 
-    /** Returns how many waiters to wake. A probe that has brought records is repeated for the consumers that do not get one of them. */
-    private synchronized int arrived(List<AcquiredRecord> records) {
+    /** Returns whether a probe has ended. One that has brought records is repeated for the consumers that do not get one of them. */
+    private synchronized boolean arrived(List<AcquiredRecord> records) {
         long now = System.nanoTime();
         if (givingBack) {
             records.forEach(this::release);
@@ -360,7 +421,8 @@ final class ShareReceiver implements Runnable {
             records.forEach(record -> releasing.add(record.lock()));
             giveBack();
         } else {
-            records.forEach(record -> buffer.add(new Buffered(record, now)));
+            hasGroups = hasGroups || records.stream().anyMatch(each -> each.record().key() != null);
+            records.forEach(record -> buffer.add(record, now));
         }
         if (awaiting > 0) {
             notifyAll();
@@ -372,9 +434,9 @@ final class ShareReceiver implements Runnable {
             probing = false;
             probesDone = probesBegun;
             outage = null;
-            return Integer.MAX_VALUE;
+            return true;
         }
-        return buffer.size();
+        return false;
     }
 
     /** Returns the failure that consumers must hear of, or null. */
@@ -388,7 +450,7 @@ final class ShareReceiver implements Runnable {
         if (failure.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION || failure.error() == Errors.UNKNOWN_TOPIC_ID) {
             return declareAgain();
         }
-        return failure.isTemporary() ? null : failure;
+        return failure.isTemporary() && failure.error() != Errors.SHARE_SESSION_LIMIT_REACHED ? null : failure;
     }
 
     private ClientException declareAgain() {
@@ -408,15 +470,15 @@ final class ShareReceiver implements Runnable {
     }
 
     /** A waiter that is woken for a record stops waiting, so that the next ones get their turn if it is busy. */
-    private void wakeWaiters(int count, ClientException failure) {
-        if (count == 0 && failure == null) {
-            return;
-        }
+    private void wakeWaiters(boolean all, ClientException failure, boolean atLockLimit) {
         List<ShareSource> woken;
         synchronized (this) {
-            woken = waiters.stream().limit(failure == null ? count : Integer.MAX_VALUE).toList();
+            woken = all || failure != null || atLockLimit ? List.copyOf(waiters.keySet()) : buffer.servable(waiters);
             woken.forEach(waiters::remove);
+            if (!woken.isEmpty()) {
+                lastWaitNanos = System.nanoTime();
+            }
         }
-        woken.forEach(waiter -> waiter.wake(failure));
+        woken.forEach(waiter -> waiter.wake(failure, atLockLimit));
     }
 }

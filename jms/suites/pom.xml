@@ -4,11 +4,12 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>org.milena</groupId><artifactId>milena-jms-parent</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-jms-suites</artifactId>
-  <name>Milena: Jakarta Messaging, tests with JORAM and Spring</name>
-  <description>Runs the JORAM conformance tests, Spring JMS and a Spring Boot application on milena-jms.jar.</description>
+  <name>Milena: Jakarta Messaging, tests with JORAM, Spring and Artemis</name>
+  <description>Runs the JORAM conformance tests, Spring JMS and a Spring Boot application on milena-jms.jar, and compares it with Artemis.</description>
   <properties>
     <milena.second-tier-only>true</milena.second-tier-only>
     <milena.second-tier.groups>any() | none()</milena.second-tier.groups>
+    <version.artemis>2.43.0</version.artemis>
     <version.spring>7.1.1</version.spring>
   </properties>
   <dependencies>
@@ -37,6 +38,21 @@
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><version>${version.byteman}</version><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
+    <!-- The judge of generated programs. It runs without a cluster, a database or sockets, and with the broker's versions of Netty and Caffeine. -->
+    <dependency>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-server</artifactId><version>${version.artemis}</version><scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>org.jgroups</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.github.ben-manes.caffeine</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-kqueue</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-client</artifactId><version>${version.artemis}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>

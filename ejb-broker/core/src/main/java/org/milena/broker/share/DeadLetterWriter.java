@@ -141,8 +141,8 @@ final class DeadLetterWriter {
             boolean expired = run.failure == Run.Failure.EXPIRED;
             String remedy = expired ? "Check the topic that " + JmsKeys.EXPIRY_TOPIC + " names, or remove that topic config to discard them."
                     : "Check the topic that " + ShareKeys.DEAD_LETTER_TOPIC + " names, or remove that group config to discard them.";
-            LOG.log(Level.WARNING, "Cannot write the " + (expired ? "expired record" : "dead letter") + " for offset {0} of {1} in share group {2}: "
-                    + "{3}. {4} record(s) keep their locks until this succeeds. {5}", Long.toString(run.first), partition.topicPartition(), groupId,
+            LOG.log(Level.WARNING, "Cannot write the {0} for offset {1} of {2} in share group {3}: {4}. {5} record(s) keep their locks until this "
+                    + "succeeds. {6}", expired ? "expired record" : "dead letter", Long.toString(run.first), partition.topicPartition(), groupId,
                     cause.getMessage(), records.count(RecordState.ARCHIVING),
                     cause instanceof RemoteReadException ? "Check the bucket of tiered storage." : remedy);
         }

@@ -53,12 +53,13 @@ public final class JmsReview {
             scanned = image;
         }
         groups.stream().filter(environment.groups()::coordinates).filter(busy::add).forEach(this::review);
-        lowLimits.keySet().stream().filter(environment.groups()::coordinates).filter(raising::add).forEach(this::raiseLimit);
+        lowLimits.entrySet().stream().filter(low -> environment.groups().coordinates(low.getKey()) && raising.add(low.getKey()))
+                .forEach(low -> raiseLimit(low.getKey(), low.getValue()));
     }
 
     /** The broker that would coordinate a group of the topic's name does it, so that only one does. */
-    private void raiseLimit(String topic) {
-        sizes.raise(topic, lowLimits.get(topic)).whenComplete((done, error) -> {
+    private void raiseLimit(String topic, int bytes) {
+        sizes.raise(topic, bytes).whenComplete((done, error) -> {
             raising.remove(topic);
             if (error != null) {
                 LOG.log(Level.DEBUG, () -> "The size limit of topic " + topic + " was not raised, which will be tried again", error);

@@ -9,6 +9,7 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.ObjectMessage;
@@ -74,6 +75,9 @@ public class MilenaContext implements JMSContext {
     @Override
     public JMSContext createContext(int sessionMode) {
         JmsErrors.run(connection()::use);
+        if (connection.options().container() != null) {
+            throw new JMSRuntimeException("An application server allows one session for each connection. Call createContext of the factory instead");
+        }
         JmsErrors.run(() -> MilenaConnection.checkMode(sessionMode));
         contexts.incrementAndGet();
         return new MilenaContext(connection, contexts, sessionMode);

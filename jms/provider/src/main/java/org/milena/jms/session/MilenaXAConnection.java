@@ -8,7 +8,7 @@ import jakarta.jms.XATopicConnection;
 import jakarta.jms.XATopicSession;
 import org.milena.client.BranchAssociation;
 
-/** A connection whose XA sessions a transaction manager outside of an application server can enlist. */
+/** A connection whose XA sessions a transaction manager can enlist. In an application server they also join the caller's JTA transaction. */
 public final class MilenaXAConnection extends MilenaConnection implements XAQueueConnection, XATopicConnection {
 
     /** See {@link MilenaConnection#MilenaConnection}. */
@@ -18,8 +18,8 @@ public final class MilenaXAConnection extends MilenaConnection implements XAQueu
 
     MilenaXASession openXASession(Domain domain) throws JMSException {
         use();
-        return add(new MilenaXASession(this, domain,
-                new BranchAssociation(client().resourceManager(), client().cluster(), client().transactionTimeoutMs())));
+        BranchAssociation resource = new BranchAssociation(client().resourceManager(), client().cluster(), client().transactionTimeoutMs());
+        return add(new MilenaXASession(this, domain, resource, options().container() == null ? null : options().container().enlist()));
     }
 
     @Override

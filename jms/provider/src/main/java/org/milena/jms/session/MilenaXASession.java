@@ -14,23 +14,36 @@ import org.milena.client.BranchAssociation;
 /** A session with an XA resource. Outside of a branch it sends at once and acknowledges automatically. */
 final class MilenaXASession extends MilenaSession implements XAQueueSession, XATopicSession {
 
-    private record Association(BranchAssociation resource) implements Enlistment {
+    /** A branch that was started on the session's own resource precedes the container's. */
+    private record Association(BranchAssociation resource, Enlistment container) implements Enlistment {
 
         @Override
-        public Branch branch() {
-            return resource.branch();
+        public Branch branch() throws JMSException {
+            Branch own = resource.branch();
+            return own != null || container == null ? own : container.branch();
         }
 
         @Override
-        public void close() {
-            // The transaction manager ends an open branch.
+        public void failed(JMSException failure) {
+            if (container != null) {
+                container.failed(failure);
+            }
+        }
+
+        /** The transaction manager ends an open branch. */
+        @Override
+        public void close() throws JMSException {
+            if (container != null) {
+                container.close();
+            }
         }
     }
 
     private final BranchAssociation resource;
 
-    MilenaXASession(MilenaConnection connection, Domain domain, BranchAssociation resource) {
-        super(connection, domain, AUTO_ACKNOWLEDGE, new Association(resource));
+    /** @param container null outside of an application server */
+    MilenaXASession(MilenaConnection connection, Domain domain, BranchAssociation resource, Enlistment container) {
+        super(connection, domain, AUTO_ACKNOWLEDGE, new Association(resource, container));
         this.resource = resource;
     }
 

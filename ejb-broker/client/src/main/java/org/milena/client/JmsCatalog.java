@@ -9,6 +9,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.jms.DestinationDefaults;
 import org.milena.protocol.jms.JmsNames;
 import org.milena.protocol.jms.ReplyTopics;
 import org.milena.protocol.jms.SubscriptionId;
@@ -35,6 +36,7 @@ public final class JmsCatalog {
 
     private final Cluster cluster;
     private final int patienceMs;
+    private final String addressSettings;
     /** The connection of each claimed client id, by its key. The broker releases the id when that connection closes. */
     private final Map<String, BrokerConnection> claims = new ConcurrentHashMap<>();
 
@@ -44,20 +46,49 @@ public final class JmsCatalog {
 
     /** @param patienceMs how long to retry, instead of {@code delivery.timeout.ms} */
     public JmsCatalog(Cluster cluster, int patienceMs) {
+        this(cluster, patienceMs, System.getProperty(JmsAddressSettings.PROPERTY, ""));
+    }
+
+    /** @param addressSettings instead of the system property {@value JmsAddressSettings#PROPERTY} */
+    public JmsCatalog(Cluster cluster, int patienceMs, String addressSettings) {
         this.cluster = cluster;
         this.patienceMs = patienceMs;
+        this.addressSettings = addressSettings;
+    }
+
+    /** Checks that a broker serves this client as a JMS provider, and that its configs allow the address settings. Changes nothing. */
+    public void check() throws ClientException {
+        requireCatalog(cluster.any(Deadline.after(patienceMs)));
+        for (DestinationDefaults each : addressSettings().all()) {
+            if (!each.equals(DestinationDefaults.NONE)) {
+                call("An address setting", JmsCatalogSchemas.withDefaults(JmsCatalogSchemas.request(Action.CHECK_DEFAULTS, "", ""), each),
+                        Needs.UNKNOWN, cluster::any);
+            }
+        }
+    }
+
+    private JmsAddressSettings addressSettings() throws ClientException {
+        try {
+            return new JmsAddressSettings(addressSettings);
+        } catch (IllegalArgumentException e) {
+            throw ClientException.refused("The system property " + JmsAddressSettings.PROPERTY + " is invalid: " + e.getMessage(),
+                    Errors.INVALID_CONFIG);
+        }
     }
 
     /** Creates the destination if necessary. For RECEIVE, a queue's share group then has start offsets and a dead-letter topic. */
     public JmsDestination resolve(boolean queue, String jmsName, Use use) throws ClientException {
         String topic = valid(() -> JmsNames.topic(queue, jmsName));
         String what = (queue ? "Queue " : "Topic ") + jmsName;
+        Action sends = queue ? Action.SEND_TO_QUEUE : Action.SEND_TO_TOPIC;
+        Action receives = queue ? Action.RECEIVE_FROM_QUEUE : Action.RECEIVE_FROM_TOPIC;
+        Struct request = JmsCatalogSchemas.withDefaults(JmsCatalogSchemas.request(use == Use.SEND ? sends : receives, topic, ""),
+                addressSettings().of(queue, jmsName));
         if (use == Use.SEND) { // a sender has no right on the group, and so cannot look up its coordinator
-            return destination(call(what, JmsCatalogSchemas.request(queue ? Action.SEND_TO_QUEUE : Action.SEND_TO_TOPIC, topic, ""),
-                    Needs.toWrite(topic), cluster::any));
+            return destination(call(what, request, Needs.toWrite(topic), cluster::any));
         }
-        return destination(queue ? call(what, JmsCatalogSchemas.request(Action.RECEIVE_FROM_QUEUE, topic, ""), toReceive(topic).inGroup(topic),
-                coordinator(topic)) : call(what, JmsCatalogSchemas.request(Action.RECEIVE_FROM_TOPIC, topic, ""), toReceive(topic), cluster::any));
+        return destination(queue ? call(what, request, toReceive(topic).inGroup(topic), coordinator(topic))
+                : call(what, request, toReceive(topic), cluster::any));
     }
 
     /**
@@ -75,7 +106,8 @@ public final class JmsCatalog {
         Struct request = JmsCatalogSchemas.request(Action.SUBSCRIBE, topic, group).set(JmsCatalogSchemas.MEMBER.name, memberId)
                 .set(JmsCatalogSchemas.SELECTOR.name, selector).set(JmsCatalogSchemas.NO_LOCAL.name, subscription.noLocal())
                 .set(JmsCatalogSchemas.SHARED.name, subscription.shared());
-        return destination(call("The " + id, request, toReceive(topic).inGroup(group), coordinator(group)));
+        return destination(call("The " + id, JmsCatalogSchemas.withDefaults(request, addressSettings().of(false, subscription.topicJmsName())),
+                toReceive(topic).inGroup(group), coordinator(group)));
     }
 
     /** @param clientId null if there is none */
@@ -174,10 +206,18 @@ public final class JmsCatalog {
                 : response;
     }
 
-    private static Struct send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
+    private static void requireCatalog(BrokerConnection broker) throws ClientException {
         if (!broker.serves(PrivateApiKey.JMS_CATALOG)) {
             throw ClientException.refused(broker.endpoint() + " does not support Jakarta Messaging: it is Apache Kafka, or Milena 0.3 or earlier. "
                     + "Connect to a cluster whose brokers all run Milena 0.4 or later", Errors.UNSUPPORTED_VERSION);
+        }
+    }
+
+    private static Struct send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
+        requireCatalog(broker);
+        if (!broker.serves(PrivateApiKey.JMS_CATALOG, PrivateApiKey.JMS_CATALOG.versionOf(request))) {
+            throw ClientException.refused(broker.endpoint() + " runs Milena 0.4, which cannot apply the system property "
+                    + JmsAddressSettings.PROPERTY + ". Upgrade the brokers", Errors.UNSUPPORTED_VERSION);
         }
         return broker.send(PrivateApiKey.JMS_CATALOG, request, response -> response).await(deadline);
     }

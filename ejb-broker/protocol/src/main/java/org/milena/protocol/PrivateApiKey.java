@@ -98,7 +98,8 @@ public enum PrivateApiKey {
     ALTER_SHARE_RECORD(30_026, "AlterShareRecord", GROUP_OPERATIONS,
             new Version(ShareRecordSchemas.ALTER_REQUEST, ShareRecordSchemas.ALTER_RESPONSE)),
     /** Finds or creates the topics and share groups of JMS destinations and subscriptions, and guards client ids. */
-    JMS_CATALOG(30_027, "JmsCatalog", CONNECTOR, new Version(JmsCatalogSchemas.REQUEST, JmsCatalogSchemas.RESPONSE)),
+    JMS_CATALOG(30_027, "JmsCatalog", CONNECTOR, new Version(JmsCatalogSchemas.REQUEST, JmsCatalogSchemas.RESPONSE),
+            new Version(JmsCatalogSchemas.REQUEST_WITH_DEFAULTS, JmsCatalogSchemas.RESPONSE)),
     /** Stores or removes the status of an application's listener at its group's coordinator. */
     REPORT_LISTENER(30_023, "ReportListener", CONNECTOR, new Version(ListenerSchemas.REPORT_REQUEST, ListenerSchemas.REPORT_RESPONSE)),
     /** Returns the offsets of groups to a partition's leader, and the recent deletions of partitions to a group's coordinator. */

@@ -89,7 +89,7 @@ public final class DestinationTopics {
                     + "dead-letter queue. Use a shorter name, or set " + ShareKeys.DEAD_LETTER_TOPIC + " for the group");
         }
         int sourceBytes = environment.logConfig(source).maxMessageBytes();
-        String maxBytes = String.valueOf(Math.min(Integer.MAX_VALUE, (long) sourceBytes + DEAD_LETTER_HEADER_BYTES));
+        String maxBytes = withRoomForHeaders(sourceBytes);
         return lookUp(name, topic -> isQueue(topic) || !name.equals(standard))
                 .thenCompose(found -> found != null ? completedFuture(found) : createDeadLetterQueue(caller, name, maxBytes))
                 .thenCompose(found -> !name.equals(standard) ? completedFuture(null) : asQueue(caller, found).thenCompose(queue ->
@@ -109,10 +109,14 @@ public final class DestinationTopics {
         return lookUp(name, topic -> true).thenCompose(found -> found != null ? completedFuture(found) : create(caller, name, configs));
     }
 
-    /** The broker's own writes request no flush, so a single replica flushes each of them. A dry run reports the replication factor. */
     private CompletableFuture<TopicImage> createDeadLetterQueue(JmsCaller caller, String name, String maxBytes) {
         Map<String, String> configs = new HashMap<>(destinationConfigs("queue"));
         configs.put(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, maxBytes);
+        return createForDeadLetters(caller, name, configs);
+    }
+
+    /** The broker's own writes request no flush, so a single replica flushes each of them. A dry run reports the replication factor. */
+    private CompletableFuture<TopicImage> createForDeadLetters(JmsCaller caller, String name, Map<String, String> configs) {
         configs.put(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, TimestampType.CREATE_TIME.name);
         CreateTopicsRequestData dryRun = request(name, configs).setValidateOnly(true);
         return environment.topics().createAtController(() -> dryRun).thenCompose(planned -> {
@@ -171,7 +175,22 @@ public final class DestinationTopics {
         if (!caller.authorization().wouldAllow(Operation.CREATE, Resource.CLUSTER)) {
             caller.authorization().require(Operation.CREATE, Resource.topic(name));
         }
-        return create(caller, name, destinationConfigs(kind));
+        return createWithDefaults(caller, name, new HashMap<>(destinationConfigs(kind)));
+    }
+
+    /** The expiry queue is created too, because the destination may never have a receiver. */
+    private CompletableFuture<TopicImage> createWithDefaults(JmsCaller caller, String name, Map<String, String> configs) {
+        String expiryTopic = ClientDefaults.expiryTopicOfNew(caller, name);
+        if (!expiryTopic.isEmpty()) {
+            configs.put(JmsKeys.EXPIRY_TOPIC, expiryTopic);
+        }
+        boolean takesDeadLetters = name.equals(caller.defaults().deadLetterTopic());
+        return (takesDeadLetters ? createForDeadLetters(caller, name, configs) : create(caller, name, configs)).thenCompose(topic ->
+                expiryQueue(caller, topic, withRoomForHeaders(environment.logConfig(topic).maxMessageBytes())).thenApply(ready -> topic));
+    }
+
+    private static String withRoomForHeaders(int maxMessageBytes) {
+        return String.valueOf(Math.min(Integer.MAX_VALUE, (long) maxMessageBytes + DEAD_LETTER_HEADER_BYTES));
     }
 
     private static Map<String, String> destinationConfigs(String kind) {
@@ -199,7 +218,7 @@ public final class DestinationTopics {
         return request;
     }
 
-    private CompletableFuture<TopicImage> alter(JmsCaller caller, String name, String key, String value) {
+    CompletableFuture<TopicImage> alter(JmsCaller caller, String name, String key, String value) {
         return caller.alterConfigs(new ConfigChanges().topic(name, key, OpType.SET, value).request()).thenAccept(ConfigChanges::check)
                 .thenCompose(stored -> current(name));
     }

@@ -29,13 +29,17 @@ final class JmsGroupConfigs {
         values.putAll(own);
         values.entrySet().removeIf(entry -> entry.getValue().equals(current.getOrDefault(entry.getKey(), "").trim()));
         if (!current.containsKey(ShareKeys.DELIVERY_COUNT_LIMIT)) {
-            values.put(ShareKeys.DELIVERY_COUNT_LIMIT, String.valueOf(Math.max(broker.intValue("group.share.min.delivery.count.limit"),
-                    Math.min(DELIVERY_LIMIT, broker.intValue("group.share.max.delivery.count.limit")))));
+            values.putIfAbsent(ShareKeys.DELIVERY_COUNT_LIMIT, String.valueOf(standardDeliveryLimit(broker)));
         }
         if (!current.containsKey(ShareKeys.PARTITION_MAX_RECORD_LOCKS)) {
             values.put(ShareKeys.PARTITION_MAX_RECORD_LOCKS, String.valueOf(broker.intValue("group.share.max.partition.max.record.locks")));
         }
         return values;
+    }
+
+    static int standardDeliveryLimit(BrokerConfig broker) {
+        return Math.max(broker.intValue("group.share.min.delivery.count.limit"),
+                Math.min(DELIVERY_LIMIT, broker.intValue("group.share.max.delivery.count.limit")));
     }
 
     /** Empty if the group has none. */

@@ -14,6 +14,7 @@ import org.milena.broker.config.ShareKeys;
 import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.group.share.ShareGroupSummary;
 import org.milena.broker.group.share.ShareGroupSummary.Kind;
+import org.milena.broker.jms.ClientDefaults.Adopted;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
@@ -25,10 +26,12 @@ public final class Queues {
 
     private final JmsEnvironment environment;
     private final DestinationTopics topics;
+    private final ClientDefaults defaults;
 
     public Queues(JmsEnvironment environment, DestinationTopics topics) {
         this.environment = environment;
         this.topics = topics;
+        this.defaults = new ClientDefaults(environment, topics);
     }
 
     /** The queue if the image shows that it is ready for senders; otherwise null. Works on any broker. */
@@ -43,8 +46,10 @@ public final class Queues {
     public CompletableFuture<Destination> resolve(JmsCaller caller, String name, boolean receives) {
         return environment.groups().shareGroups().summary(name).thenCompose(group -> {
             refuseForeignGroup(name, group);
-            return topics.queue(caller, name).thenCompose(topic -> configure(caller, topic, group, receives)
-                    .thenApply(ready -> Destination.of(environment, topic, name)));
+            return topics.queue(caller, name)
+                    .thenCompose(topic -> receives ? defaults.adopt(caller, topic, name) : completedFuture(new Adopted(topic, Map.of())))
+                    .thenCompose(adopted -> configure(caller, adopted, group, receives)
+                            .thenApply(ready -> Destination.of(environment, adopted.topic(), name)));
         });
     }
 
@@ -60,11 +65,13 @@ public final class Queues {
         }
     }
 
-    private CompletableFuture<Void> configure(JmsCaller caller, TopicImage topic, ShareGroupSummary group, boolean receives) {
+    private CompletableFuture<Void> configure(JmsCaller caller, Adopted adopted, ShareGroupSummary group, boolean receives) {
+        TopicImage topic = adopted.topic();
         String name = topic.name();
-        Map<String, String> own = new HashMap<>(Map.of(JmsKeys.QUEUE_TOPIC_ID, topic.id().toString()));
+        Map<String, String> own = new HashMap<>(adopted.groupConfigs());
+        own.put(JmsKeys.QUEUE_TOPIC_ID, topic.id().toString());
         CompletableFuture<Void> deadLetters = !receives ? completedFuture(null)
-                : topics.deadLetterQueue(caller, topic, JmsGroupConfigs.deadLetterTopic(environment.groupConfigs(name)))
+                : topics.deadLetterQueue(caller, topic, adopted.deadLetterTopic(JmsGroupConfigs.deadLetterTopic(environment.groupConfigs(name))))
                         .thenAccept(deadLetterTopic -> own.put(ShareKeys.DEAD_LETTER_TOPIC, deadLetterTopic));
         return deadLetters.thenCompose(ready -> group.hasStarted(topic) ? completedFuture(null) : environment.start(name, topic, Readable::start))
                 .thenCompose(started -> missing(name, own).isEmpty() ? completedFuture(null) : environment.catchUp().get()

@@ -27,6 +27,7 @@ import org.milena.broker.group.RequestInfo;
 import org.milena.broker.group.ShareGroupService;
 import org.milena.broker.group.share.ShareGroupSummary;
 import org.milena.broker.group.share.ShareGroupSummary.Kind;
+import org.milena.broker.jms.ClientDefaults.Adopted;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.protocol.jms.SubscriptionDefinition;
 import org.milena.protocol.jms.SubscriptionId;
@@ -43,6 +44,7 @@ public final class Subscriptions {
 
     private final JmsEnvironment environment;
     private final DestinationTopics topics;
+    private final ClientDefaults defaults;
     private final ShareGroupService groups;
     /** The end of the last operation of each group that has one in progress. */
     private final Map<String, CompletableFuture<Void>> lastOperations = new ConcurrentHashMap<>();
@@ -50,6 +52,7 @@ public final class Subscriptions {
     public Subscriptions(JmsEnvironment environment, DestinationTopics topics) {
         this.environment = environment;
         this.topics = topics;
+        this.defaults = new ClientDefaults(environment, topics);
         this.groups = environment.groups().shareGroups();
     }
 
@@ -64,13 +67,16 @@ public final class Subscriptions {
                 .setSubscribedTopicNames(List.of(wanted.topic()));
         return exclusively(groupId, group -> {
             boolean continues = continues(id, wanted, memberId, group);
-            return topics.jmsTopic(caller, wanted.topic()).thenCompose(topic -> prepare(caller, id, topic)
-                    .thenCompose(deadLetterTopic -> clear(groupId, wanted, memberId, group, continues)
-                            .thenCompose(cleared -> configure(id, wanted, deadLetterTopic)))
-                    .thenCompose(configured -> continues && group.hasStarted(topic) ? completedFuture(null)
-                            : environment.start(groupId, topic, continues ? Readable::start : Readable::end))
-                    .thenCompose(started -> id.durable() ? environment.flushGroup().apply(groupId) : completedFuture(null))
-                    .thenCompose(stored -> groups.heartbeat(info, join)).thenApply(joined -> Destination.of(environment, topic, groupId)));
+            return topics.jmsTopic(caller, wanted.topic()).thenCompose(found -> defaults.adopt(caller, found, groupId)).thenCompose(adopted -> {
+                TopicImage topic = adopted.topic();
+                return prepare(caller, id, adopted)
+                        .thenCompose(deadLetterTopic -> clear(groupId, wanted, memberId, group, continues)
+                                .thenCompose(cleared -> configure(id, wanted, adopted, deadLetterTopic)))
+                        .thenCompose(configured -> continues && group.hasStarted(topic) ? completedFuture(null)
+                                : environment.start(groupId, topic, continues ? Readable::start : Readable::end))
+                        .thenCompose(started -> id.durable() ? environment.flushGroup().apply(groupId) : completedFuture(null))
+                        .thenCompose(stored -> groups.heartbeat(info, join)).thenApply(joined -> Destination.of(environment, topic, groupId));
+            });
         });
     }
 
@@ -99,7 +105,8 @@ public final class Subscriptions {
     }
 
     /** Does everything that can be refused before an existing subscription is replaced, and returns the dead-letter topic. */
-    private CompletableFuture<String> prepare(JmsCaller caller, SubscriptionId id, TopicImage topic) {
+    private CompletableFuture<String> prepare(JmsCaller caller, SubscriptionId id, Adopted adopted) {
+        TopicImage topic = adopted.topic();
         if (id.durable()) {
             topics.refuseCompacted(topic, "a durable subscription");
             List<String> holders = RetentionKeys.groups(topic.configs());
@@ -109,7 +116,7 @@ public final class Subscriptions {
             }
         }
         SubscriptionDefinition stored = stored(id.groupId());
-        String configured = JmsGroupConfigs.deadLetterTopic(environment.groupConfigs(id.groupId()));
+        String configured = adopted.deadLetterTopic(JmsGroupConfigs.deadLetterTopic(environment.groupConfigs(id.groupId())));
         return topics.deadLetterQueue(caller, topic,
                 stored != null && configured.equals(topics.defaultDeadLetterTopic(stored.topic())) ? "" : configured);
     }
@@ -122,9 +129,10 @@ public final class Subscriptions {
         return continues || group.kind() == Kind.NONE ? done : done.thenCompose(empty -> deleteGroup(groupId));
     }
 
-    private CompletableFuture<Void> configure(SubscriptionId id, SubscriptionDefinition wanted, String deadLetterTopic) {
+    private CompletableFuture<Void> configure(SubscriptionId id, SubscriptionDefinition wanted, Adopted adopted, String deadLetterTopic) {
         String groupId = id.groupId();
         Map<String, String> own = new HashMap<>(wanted.configs(id.durable()));
+        own.putAll(adopted.groupConfigs());
         own.put(ShareKeys.DEAD_LETTER_TOPIC, deadLetterTopic);
         ConfigChanges changes = new ConfigChanges()
                 .group(groupId, JmsGroupConfigs.missing(environment.config().get(), environment.groupConfigs(groupId), own));

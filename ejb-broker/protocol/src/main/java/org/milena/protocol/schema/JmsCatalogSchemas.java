@@ -1,17 +1,21 @@
 package org.milena.protocol.schema;
 
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.BoundField;
 import org.apache.kafka.common.protocol.types.Field;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.protocol.types.Type;
+import org.milena.protocol.jms.DestinationDefaults;
 
 /** JmsCatalog: the destinations, subscriptions, reply topics and client ids of the Jakarta Messaging provider. Error codes are Kafka's. */
 public final class JmsCatalogSchemas {
 
     /** What a request does. The ordinals are sent, so constants are only appended. */
     public enum Action {
-        SEND_TO_QUEUE, RECEIVE_FROM_QUEUE, SEND_TO_TOPIC, RECEIVE_FROM_TOPIC, SUBSCRIBE, UNSUBSCRIBE, REPLY_TOPIC, CLAIM_CLIENT_ID, RELEASE_CLIENT_ID;
+        SEND_TO_QUEUE, RECEIVE_FROM_QUEUE, SEND_TO_TOPIC, RECEIVE_FROM_TOPIC, SUBSCRIBE, UNSUBSCRIBE, REPLY_TOPIC, CLAIM_CLIENT_ID, RELEASE_CLIENT_ID,
+        /** Only checks the request's defaults against the broker's configs. */
+        CHECK_DEFAULTS;
 
         /** Null if the request's action is unknown. */
         public static Action of(Struct request) {
@@ -38,7 +42,16 @@ public final class JmsCatalogSchemas {
     public static final Field MAX_LOCKS = new Field("max_locks", Type.INT32, "Per partition; 0 without a group");
     public static final Field DELIVERY_LIMIT = new Field("delivery_limit", Type.INT32, "0 without a group");
 
+    private static final Field DEFAULT_DEAD_LETTER_TOPIC = new Field("default_dead_letter_topic", Type.STRING);
+    private static final Field DEFAULT_EXPIRY_TOPIC = new Field("default_expiry_topic", Type.STRING);
+    private static final Field DEFAULT_DELIVERY_LIMIT = new Field("default_delivery_limit", Type.INT32);
+    private static final Field DEFAULT_BACKOFF_MS = new Field("default_backoff_ms", Type.INT32);
+    private static final Field DEFAULT_MAX_BACKOFF_MS = new Field("default_max_backoff_ms", Type.INT32);
+
     public static final Schema REQUEST = new Schema(ACTION, TOPIC, GROUP, MEMBER, SELECTOR, NO_LOCAL, SHARED);
+    /** Version 1. A client without {@link DestinationDefaults} sends version 0. */
+    public static final Schema REQUEST_WITH_DEFAULTS = new Schema(ACTION, TOPIC, GROUP, MEMBER, SELECTOR, NO_LOCAL, SHARED,
+            DEFAULT_DEAD_LETTER_TOPIC, DEFAULT_EXPIRY_TOPIC, DEFAULT_DELIVERY_LIMIT, DEFAULT_BACKOFF_MS, DEFAULT_MAX_BACKOFF_MS);
     public static final Schema RESPONSE = new Schema(ERROR, MESSAGE, COORDINATOR, TOPIC, GROUP, FOREIGN_TEXT, MAX_MESSAGE_BYTES, DEAD_LETTER_TOPIC,
             EXPIRY_TOPIC, MAX_LOCKS, DELIVERY_LIMIT);
 
@@ -49,6 +62,27 @@ public final class JmsCatalogSchemas {
     public static Struct request(Action action, String topic, String group) {
         return new Struct(REQUEST).set(ACTION.name, (byte) action.ordinal()).set(TOPIC.name, topic).set(GROUP.name, group).set(MEMBER.name, "")
                 .set(SELECTOR.name, "").set(NO_LOCAL.name, false).set(SHARED.name, false);
+    }
+
+    /** Returns a request of version 0 in the lowest version that can carry the defaults. */
+    public static Struct withDefaults(Struct request, DestinationDefaults defaults) {
+        if (defaults.equals(DestinationDefaults.NONE)) {
+            return request;
+        }
+        Struct longer = new Struct(REQUEST_WITH_DEFAULTS);
+        for (BoundField field : REQUEST.fields()) {
+            longer.set(field.def.name, request.get(field));
+        }
+        return longer.set(DEFAULT_DEAD_LETTER_TOPIC.name, defaults.deadLetterTopic()).set(DEFAULT_EXPIRY_TOPIC.name, defaults.expiryTopic())
+                .set(DEFAULT_DELIVERY_LIMIT.name, defaults.deliveryLimit()).set(DEFAULT_BACKOFF_MS.name, defaults.backoffMs())
+                .set(DEFAULT_MAX_BACKOFF_MS.name, defaults.maxBackoffMs());
+    }
+
+    public static DestinationDefaults defaults(Struct request) {
+        return !request.hasField(DEFAULT_DEAD_LETTER_TOPIC.name) ? DestinationDefaults.NONE
+                : new DestinationDefaults(request.getString(DEFAULT_DEAD_LETTER_TOPIC.name), request.getString(DEFAULT_EXPIRY_TOPIC.name),
+                        request.getInt(DEFAULT_DELIVERY_LIMIT.name), request.getInt(DEFAULT_BACKOFF_MS.name),
+                        request.getInt(DEFAULT_MAX_BACKOFF_MS.name));
     }
 
     /** A response without a destination. */

@@ -7,6 +7,7 @@ import static org.milena.protocol.schema.JmsCatalogSchemas.TOPIC;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.ApiException;
@@ -34,6 +35,7 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.jms.ClientDefaults;
 import org.milena.broker.jms.ClientIds;
 import org.milena.broker.jms.Destination;
 import org.milena.broker.jms.DestinationTopics;
@@ -45,6 +47,7 @@ import org.milena.broker.jms.Subscriptions;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
+import org.milena.protocol.jms.DestinationDefaults;
 import org.milena.protocol.jms.JmsNames;
 import org.milena.protocol.jms.ReplyTopics;
 import org.milena.protocol.jms.SubscriptionDefinition;
@@ -103,7 +106,7 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
             check.require(Operation.WRITE, Resource.topic(topic));
         } else if (action == Action.RECEIVE_FROM_TOPIC) {
             check.require(Operation.READ, Resource.topic(topic));
-        } else if (action != Action.REPLY_TOPIC) {
+        } else if (action != Action.REPLY_TOPIC && action != Action.CHECK_DEFAULTS) {
             check.require(Operation.READ, Resource.group(action == Action.RECEIVE_FROM_QUEUE ? topic : message.struct().getString(GROUP.name)));
             if (action == Action.RECEIVE_FROM_QUEUE || action == Action.SUBSCRIBE) {
                 check.require(Operation.READ, Resource.topic(topic));
@@ -127,7 +130,7 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         if (action == null) {
             throw new InvalidRequestException("The action is unknown");
         }
-        JmsCaller caller = new RequestCaller(context, processor, environment);
+        JmsCaller caller = new RequestCaller(context, processor, environment, defaults(request));
         return switch (action) {
             case SEND_TO_QUEUE -> sendToQueue(caller, topic(request, true));
             case RECEIVE_FROM_QUEUE -> queues.resolve(caller, topic(request, true), true).thenApply(JmsCatalogHandler::response);
@@ -139,6 +142,10 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
                 yield topics.resolveReplyTopic(caller).thenApply(JmsCatalogHandler::response);
             }
             case CLAIM_CLIENT_ID, RELEASE_CLIENT_ID -> completedFuture(clientId(context, request, action == Action.CLAIM_CLIENT_ID));
+            case CHECK_DEFAULTS -> {
+                ClientDefaults.check(environment.config().get(), caller.defaults());
+                yield completedFuture(JmsCatalogSchemas.response(Errors.NONE, null));
+            }
         };
     }
 
@@ -177,9 +184,23 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         return JmsCatalogSchemas.response(Errors.NONE, null);
     }
 
-    /** The client has mapped the name, but the broker does not rely on its checks. */
+    private static DestinationDefaults defaults(Struct request) {
+        DestinationDefaults defaults = JmsCatalogSchemas.defaults(request);
+        for (String target : List.of(defaults.deadLetterTopic(), defaults.expiryTopic())) {
+            if (!target.isEmpty()) {
+                topic(target, true);
+            }
+        }
+        return defaults;
+    }
+
     private static String topic(Struct request, boolean queue) {
-        String name = JmsNames.jmsName(request.getString(TOPIC.name));
+        return topic(request.getString(TOPIC.name), queue);
+    }
+
+    /** The client has mapped the name, but the broker does not rely on its checks. */
+    private static String topic(String mapped, boolean queue) {
+        String name = JmsNames.jmsName(mapped);
         if (name == null) {
             throw new InvalidTopicException("The topic is reserved, or no JMS name maps to it");
         }

@@ -16,9 +16,11 @@ import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.jms.JmsCaller;
 import org.milena.broker.jms.JmsEnvironment;
+import org.milena.protocol.jms.DestinationDefaults;
 
 /** Passes the broker's requests for a JMS client through the {@link RequestProcessor}, so that the audit and the client's quota apply to them. */
-record RequestCaller(RequestContext context, RequestProcessor processor, JmsEnvironment environment) implements JmsCaller {
+record RequestCaller(RequestContext context, RequestProcessor processor, JmsEnvironment environment, DestinationDefaults defaults)
+        implements JmsCaller {
 
     @Override
     public Authorization authorization() {

@@ -24,8 +24,11 @@ record DestinationLookup(String destinationLookup, String destination, boolean u
 
     private static final Logger LOG = System.getLogger(DestinationLookup.class.getName());
 
-    /** @throws IllegalArgumentException naming the property that is wrong */
-    MilenaDestination find(Class<?> bean) {
+    /**
+     * @param boundTo the JNDI name that the server's descriptor gives the bean, or null
+     * @throws IllegalArgumentException naming the property that is wrong
+     */
+    MilenaDestination find(Class<?> bean, String boundTo) {
         if (destinationLookup != null) {
             return boundOrNamed("destinationLookup", destinationLookup);
         }
@@ -34,7 +37,8 @@ record DestinationLookup(String destinationLookup, String destination, boolean u
         }
         // Servers do not pass mappedName. With it, OpenMQ's property destination is the name of the same destination, and no JNDI name.
         MessageDriven annotation = bean.getAnnotation(MessageDriven.class);
-        String mappedName = annotation == null || annotation.mappedName().isBlank() ? null : annotation.mappedName().strip();
+        String annotated = annotation == null || annotation.mappedName().isBlank() ? null : annotation.mappedName().strip();
+        String mappedName = boundTo == null ? annotated : boundTo;
         if (mappedName != null
                 && (destination == null || resolve("destination", destination) == null && resolve("mappedName", mappedName) != null)) {
             return bound("mappedName", mappedName, resolve("mappedName", mappedName));

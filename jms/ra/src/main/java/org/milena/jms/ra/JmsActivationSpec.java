@@ -1,5 +1,6 @@
 package org.milena.jms.ra;
 
+import jakarta.jms.JMSException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -7,6 +8,8 @@ import org.apache.kafka.common.Uuid;
 import org.milena.client.JmsSubscription;
 import org.milena.connector.ra.DeclaredQueue;
 import org.milena.jms.destination.MilenaDestination;
+import org.milena.jms.destination.MilenaTopic;
+import org.milena.jms.error.ForeignFeatures;
 import org.milena.protocol.selector.Selector;
 
 /**
@@ -40,8 +43,40 @@ public class JmsActivationSpec extends ForeignProperties {
     private String redeliveryBackoffMs;
     private String redeliveryBackoffMaxMs;
     private String endpointExceptionRedeliveryAttempts;
+    /** From Payara's descriptor of the bean. */
+    private String boundTo;
+    private int poolSize;
 
     public JmsActivationSpec() {
+    }
+
+    /** Takes from Payara's descriptor what the activation properties leave open. */
+    final void complete(PayaraBean bean) {
+        boundTo = bean.jndiName();
+        poolSize = bean.poolSize();
+        if (subscriptionName == null) {
+            subscriptionName = bean.subscriptionName();
+        }
+        if (connectionFactoryLookup == null && bean.factory() != null
+                && DestinationLookup.lookUp("mdb-connection-factory", bean.factory()) instanceof PooledConnectionFactory) {
+            connectionFactoryLookup = bean.factory();
+        }
+    }
+
+    /** Sessions beyond the server's pool of beans would get no bean, and postpone their messages out of order. */
+    private int sessions() {
+        boolean poolIsChosen = poolSize > 0 && poolSize != PayaraBean.DEFAULT_POOL_SIZE;
+        int sessions = number("maxSession", 1, maxSession, poolIsChosen ? poolSize : DEFAULT_SESSIONS);
+        return poolSize > 0 ? Math.min(sessions, poolSize) : sessions;
+    }
+
+    /** @throws IllegalArgumentException for a mistake that shows without a lookup and without a broker */
+    final void checkAlone() {
+        limits();
+        flag("useJNDI", useJNDI, true);
+        if (destinationType != null && destinationType.endsWith("Topic")) {
+            subscription(new MilenaTopic("topic"), null);
+        }
     }
 
     @Override
@@ -64,7 +99,7 @@ public class JmsActivationSpec extends ForeignProperties {
         selector();
         int redeliveries = number("endpointExceptionRedeliveryAttempts", 0, endpointExceptionRedeliveryAttempts, -1);
         int backoffMs = number("redeliveryBackoffMs", 0, redeliveryBackoffMs, 0);
-        return new Limits(number("maxSession", 1, maxSession, DEFAULT_SESSIONS),
+        return new Limits(sessions(),
                 number("deliveryCountLimit", 1, deliveryCountLimit, (int) Math.min(Integer.MAX_VALUE, redeliveries + 1L)), backoffMs,
                 number("redeliveryBackoffMaxMs", 0, redeliveryBackoffMaxMs, Math.max(backoffMs, DEFAULT_MAX_BACKOFF_MS)),
                 number("transactionTimeout", 0, transactionTimeout, 0));
@@ -87,10 +122,22 @@ public class JmsActivationSpec extends ForeignProperties {
             packages = packages == null ? factory.getAllowedPackages() : packages;
         }
         MilenaDestination found = new DestinationLookup(destinationLookup, destination, flag("useJNDI", useJNDI, true), destinationType, defined)
-                .find(bean);
+                .find(bean, boundTo);
         Selector selector = selector();
+        checkForeignSyntax(found);
         return new BeanQueue(found, found.isQueue() ? null : subscription(found, selector == null ? null : selector.text()), selector,
                 JmsResourceAdapter.filter(packages, getResourceAdapter()));
+    }
+
+    private void checkForeignSyntax(MilenaDestination found) {
+        try {
+            ForeignFeatures.checkDestination(found.name());
+            if (messageSelector != null) {
+                ForeignFeatures.checkSelector(messageSelector, found.toString());
+            }
+        } catch (JMSException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     private JmsManagedConnectionFactory lookUpFactory() {

@@ -1,8 +1,12 @@
 package org.milena.jms.ra;
 
+import jakarta.resource.ResourceException;
+import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
+import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.ManagedConnectionFactory;
 import jakarta.resource.spi.ResourceAdapter;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.System.Logger.Level;
 import org.milena.common.Build;
 import org.milena.connector.ra.BaseResourceAdapter;
@@ -25,6 +29,18 @@ public class JmsResourceAdapter extends BaseResourceAdapter {
     public void start(BootstrapContext context) {
         System.getLogger(JmsResourceAdapter.class.getName()).log(Level.INFO, "Starting Milena''s JMS adapter {0}", Build.description());
         super.start(context);
+    }
+
+    @Override
+    public void endpointActivation(MessageEndpointFactory factory, ActivationSpec spec) throws ResourceException {
+        if (spec instanceof JmsActivationSpec own) {
+            try {
+                PayaraBean.of(factory).ifPresent(own::complete);
+            } catch (IllegalArgumentException e) {
+                throw new InvalidPropertyException(e.getMessage(), e);
+            }
+        }
+        super.endpointActivation(factory, spec);
     }
 
     @Override

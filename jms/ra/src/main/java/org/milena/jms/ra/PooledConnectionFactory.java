@@ -4,9 +4,13 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.QueueConnection;
-import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
-import jakarta.jms.TopicConnectionFactory;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XAJMSContext;
+import jakarta.jms.XAQueueConnection;
+import jakarta.jms.XAQueueConnectionFactory;
+import jakarta.jms.XATopicConnection;
+import jakarta.jms.XATopicConnectionFactory;
 import jakarta.resource.Referenceable;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
@@ -20,9 +24,14 @@ import org.milena.jms.session.Domain;
 import org.milena.jms.session.JmsClient;
 import org.milena.jms.session.MilenaConnection;
 import org.milena.jms.session.MilenaContext;
+import org.milena.jms.session.MilenaXAConnection;
+import org.milena.jms.session.MilenaXAContext;
 
-/** What applications look up or have injected. Its connections are cheap, and work in the JTA transactions of their callers. Thread-safe. */
-public final class PooledConnectionFactory implements QueueConnectionFactory, TopicConnectionFactory, Serializable, Referenceable {
+/**
+ * What applications look up or have injected. Its connections are cheap, and work in the JTA transactions of their callers. As with Artemis, so do
+ * its XA connections, without the application enlisting them. Thread-safe.
+ */
+public final class PooledConnectionFactory implements XAQueueConnectionFactory, XATopicConnectionFactory, Serializable, Referenceable {
 
     private static final long serialVersionUID = 1L;
 
@@ -32,6 +41,11 @@ public final class PooledConnectionFactory implements QueueConnectionFactory, To
         public void close() {
             jms.close();
         }
+    }
+
+    /** The constructor of a kind of connection. */
+    private interface Kind<T extends MilenaConnection> {
+        T create(JmsClient client, ConnectionOptions options, Runnable onClose);
     }
 
     private final JmsManagedConnectionFactory properties;
@@ -48,6 +62,10 @@ public final class PooledConnectionFactory implements QueueConnectionFactory, To
     }
 
     private MilenaConnection connect(Domain domain, String userName, String password) throws JMSException {
+        return connect(MilenaConnection::new, domain, userName, password);
+    }
+
+    private <T extends MilenaConnection> T connect(Kind<T> kind, Domain domain, String userName, String password) throws JMSException {
         ObjectFilter filter = properties.filter();
         boolean honoursModes = properties.honoursSessionModes();
         BranchClient client;
@@ -62,7 +80,7 @@ public final class PooledConnectionFactory implements QueueConnectionFactory, To
         boolean plain = honoursModes && !client.isTransactional();
         ConnectionOptions options = new ConnectionOptions(domain, properties.getClientId(), filter,
                 plain ? null : new JtaEnlistment(client, honoursModes));
-        MilenaConnection connection = new MilenaConnection(shared.jms(), options, client::close);
+        T connection = kind.create(shared.jms(), options, client::close);
         try {
             connection.open();
         } catch (JMSException e) {
@@ -121,6 +139,46 @@ public final class PooledConnectionFactory implements QueueConnectionFactory, To
     public JMSContext createContext(String userName, String password, int sessionMode) {
         JmsErrors.run(() -> MilenaConnection.checkMode(sessionMode));
         return new MilenaContext(JmsErrors.get(() -> connect(Domain.ANY, userName, password)), sessionMode);
+    }
+
+    @Override
+    public XAConnection createXAConnection() throws JMSException {
+        return createXAConnection(null, null);
+    }
+
+    @Override
+    public XAConnection createXAConnection(String userName, String password) throws JMSException {
+        return connect(MilenaXAConnection::new, Domain.ANY, userName, password);
+    }
+
+    @Override
+    public XAQueueConnection createXAQueueConnection() throws JMSException {
+        return createXAQueueConnection(null, null);
+    }
+
+    @Override
+    public XAQueueConnection createXAQueueConnection(String userName, String password) throws JMSException {
+        return connect(MilenaXAConnection::new, Domain.QUEUES, userName, password);
+    }
+
+    @Override
+    public XATopicConnection createXATopicConnection() throws JMSException {
+        return createXATopicConnection(null, null);
+    }
+
+    @Override
+    public XATopicConnection createXATopicConnection(String userName, String password) throws JMSException {
+        return connect(MilenaXAConnection::new, Domain.TOPICS, userName, password);
+    }
+
+    @Override
+    public XAJMSContext createXAContext() {
+        return createXAContext(null, null);
+    }
+
+    @Override
+    public XAJMSContext createXAContext(String userName, String password) {
+        return new MilenaXAContext(JmsErrors.get(() -> connect(MilenaXAConnection::new, Domain.ANY, userName, password)));
     }
 
     @Override

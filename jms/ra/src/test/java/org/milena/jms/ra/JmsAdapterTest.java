@@ -13,7 +13,11 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XAConnectionFactory;
+import jakarta.jms.XASession;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -24,6 +28,8 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -43,6 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.client.BranchXid;
 import org.milena.connector.DeadLetter;
 import org.milena.jms.destination.MilenaQueue;
 import org.milena.jms.destination.MilenaTopic;
@@ -157,6 +164,39 @@ class JmsAdapterTest {
         send("cached", "last");
 
         assertThat(List.of(nextText("cached"), nextText("cached"), nextText("cached"))).containsExactlyInAnyOrder("first", "nested", "last");
+    }
+
+    @Test
+    void anXaSessionJoinsTheCallersTransactionUnlessItsOwnResourceHasABranch() throws Exception {
+        try (XAConnection connection = ((XAConnectionFactory) factory).createXAConnection()) {
+            XASession session = connection.createXASession();
+            MessageProducer producer = session.createProducer(new MilenaQueue("xa"));
+            for (boolean commit : List.of(false, true)) {
+                server.begin();
+                producer.send(session.createTextMessage("joined " + commit));
+                server.end(commit);
+            }
+            assertThat(nextText("xa")).isEqualTo("joined true");
+
+            Xid xid = BranchXid.local(new byte[] {1});
+            session.getXAResource().start(xid, XAResource.TMNOFLAGS);
+            producer.send(session.createTextMessage("own"));
+            session.getXAResource().end(xid, XAResource.TMSUCCESS);
+            session.getXAResource().rollback(xid);
+            producer.send(session.createTextMessage("outside"));
+        }
+        assertThat(nextText("xa")).isEqualTo("outside");
+    }
+
+    @Test
+    void aContextCreatesNoOtherContext() {
+        assertThatThrownBy(() -> context.createContext(JMSContext.AUTO_ACKNOWLEDGE)).isInstanceOf(JMSRuntimeException.class);
+    }
+
+    @Test
+    void theSwitchCommandLearnsWhetherItCanUseTheBroker() {
+        assertThat(SwitchChecks.broker(broker.bootstrap("PLAINTEXT"), "", "#:max-delivery-attempts=3")).isEmpty();
+        assertThat(SwitchChecks.broker(broker.bootstrap("PLAINTEXT"), "", "#:max-delivery-attempts=1").orElseThrow()).contains("allows 2 to 10");
     }
 
     @Test

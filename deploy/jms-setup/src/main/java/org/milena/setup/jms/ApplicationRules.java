@@ -1,5 +1,6 @@
 package org.milena.setup.jms;
 
+import java.util.List;
 import java.util.Set;
 import org.milena.setup.jms.Application.Bean;
 import org.milena.setup.jms.Application.Definition;
@@ -27,10 +28,13 @@ record ApplicationRules(boolean payara, Set<String> oldAdapters) {
     void check(Application application, Findings findings) {
         application.beans().forEach(bean -> check(application.name(), bean, findings));
         application.definitions().forEach(definition -> check(application.name(), definition, findings));
+        if (!payara) {
+            application.artemisDestinations().forEach(definition -> check(application.name(), definition, findings));
+        }
         if (application.usesJms()) {
             findings.affects(application.name(), "uses jakarta.jms; the default factory and the old provider's JNDI names lead to Milena");
         }
-        for (String file : application.providerFiles()) {
+        for (String file : payara ? application.providerFiles() : List.<String>of()) {
             findings.refuse(application.name() + ": " + file + " defines resources of the old provider. Remove them from the application, "
                     + "and pass each destination as --queue JNDI=NAME or --topic JNDI=NAME.");
         }
@@ -44,7 +48,7 @@ record ApplicationRules(boolean payara, Set<String> oldAdapters) {
         } else if (adapter.isEmpty() && !bean.messageListener()) {
             findings.refuse(subject + " is no MessageListener and names no adapter, so its adapter would change. Name the one that it uses, "
                     + "such as Milena's connector: " + binding(bean, "milena-connector"));
-        } else if (adapter.isEmpty() && bean.properties().keySet().stream().anyMatch(ADDRESS_PROPERTIES::contains)) {
+        } else if (adapter.isEmpty() && ADDRESS_PROPERTIES.stream().anyMatch(bean.properties(payara)::containsKey)) {
             findings.refuse(subject + " has the address of another broker in its activation properties, but would receive from Milena. "
                     + "Remove the address, or give the bean an adapter of its own.");
         } else {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -41,11 +42,13 @@ final class ApplicationScanner {
     /** By module and bean name. */
     private final Map<List<String>, BeanParts> beans = new LinkedHashMap<>();
     private final Map<List<String>, String> wildFlyAdapters = new HashMap<>();
-    private final Map<List<String>, String> payaraAdapters = new HashMap<>();
+    private final Map<List<String>, Xml> payaraBeans = new HashMap<>();
     /** By scope and JNDI name. */
     private final Map<List<String>, Definition> definitions = new LinkedHashMap<>();
     private final Map<String, byte[]> descriptors = new LinkedHashMap<>();
     private final List<String> providerFiles = new ArrayList<>();
+    private final List<Definition> artemisDestinations = new ArrayList<>();
+    private final Mentions mentions = new Mentions();
     private boolean usesJms;
 
     /** A bean while its annotation and its descriptors are merged. */
@@ -54,6 +57,7 @@ final class ApplicationScanner {
         private String className = "";
         private String listener = "";
         private String annotatedAdapter = "";
+        private boolean mapped;
     }
 
     private ApplicationScanner() {
@@ -62,7 +66,7 @@ final class ApplicationScanner {
     static Application scan(String name, Path content) throws IOException {
         ApplicationScanner scanner = new ApplicationScanner();
         if (name.endsWith("-jms.xml")) {
-            scanner.providerFiles.add(name);
+            scanner.readArtemisFile(name, Files.readAllBytes(content));
         } else if (Files.isDirectory(content)) {
             scanner.readDirectory(content);
         } else {
@@ -72,7 +76,7 @@ final class ApplicationScanner {
         }
         scanner.descriptors.forEach(scanner::readDescriptor);
         return new Application(name, scanner.usesJms, scanner.beans.keySet().stream().map(scanner::bean).toList(),
-                List.copyOf(scanner.definitions.values()), scanner.providerFiles);
+                List.copyOf(scanner.definitions.values()), scanner.artemisDestinations, scanner.providerFiles, scanner.mentions.all());
     }
 
     private void readDirectory(Path directory) throws IOException {
@@ -110,6 +114,7 @@ final class ApplicationScanner {
         String constants = new String(content, ISO_8859_1);
         boolean refersToJms = constants.contains("jakarta/jms/");
         usesJms |= refersToJms;
+        mentions.read(path, constants);
         ClassInfo type;
         try {
             type = Index.singleClass(new ByteArrayInputStream(content));
@@ -132,9 +137,10 @@ final class ApplicationScanner {
             case "jakarta.jms.JMSDestinationDefinitions", "jakarta.jms.JMSConnectionFactoryDefinitions" ->
                     nested(annotation, "value").forEach(each -> readAnnotation(module, type, each));
             case "jakarta.jms.JMSDestinationDefinition" -> define(module, new Definition(value(annotation, "name"), false,
-                    value(annotation, "resourceAdapter"), value(annotation, "interfaceName"), value(annotation, "destinationName")));
+                    value(annotation, "resourceAdapter"), value(annotation, "interfaceName"), value(annotation, "destinationName"),
+                    propertyNames(annotation)));
             case "jakarta.jms.JMSConnectionFactoryDefinition" -> define(module, new Definition(value(annotation, "name"), true,
-                    value(annotation, "resourceAdapter"), value(annotation, "interfaceName"), ""));
+                    value(annotation, "resourceAdapter"), value(annotation, "interfaceName"), "", propertyNames(annotation)));
             default -> { }
         }
     }
@@ -145,6 +151,7 @@ final class ApplicationScanner {
         BeanParts bean = beans.computeIfAbsent(List.of(module, name), key -> new BeanParts());
         bean.className = className;
         bean.listener = value(annotation, "messageListenerInterface");
+        bean.mapped = !value(annotation, "mappedName").isEmpty();
         bean.annotatedAdapter = value(type.declaredAnnotation("org.jboss.ejb3.annotation.ResourceAdapter"), "value");
         nested(annotation, "activationConfig").forEach(each -> bean.properties.put(value(each, "propertyName"), value(each, "propertyValue")));
     }
@@ -152,10 +159,11 @@ final class ApplicationScanner {
     private void readDescriptor(String path, byte[] content) {
         String module = module(path);
         String file = path.substring(path.lastIndexOf('/') + 1);
+        mentions.read(path, new String(content, ISO_8859_1).replaceAll("(?s)<!--.*?-->", ""));
         switch (file) {
             case "application.xml", "ejb-jar.xml", "jboss-ejb3.xml", "web.xml", "web-fragment.xml" -> readStandard(module, Xml.parse(path, content));
             case "glassfish-ejb-jar.xml", "sun-ejb-jar.xml" -> Xml.parse(path, content).all("ejb")
-                    .forEach(each -> payaraAdapters.put(List.of(module, each.text("ejb-name")), each.text("resource-adapter-mid")));
+                    .forEach(each -> payaraBeans.put(List.of(module, each.text("ejb-name")), each));
             case "glassfish-resources.xml", "payara-resources.xml" -> {
                 if (new String(content, ISO_8859_1).contains("jmsra")) {
                     providerFiles.add(path);
@@ -163,8 +171,20 @@ final class ApplicationScanner {
             }
             default -> {
                 if (file.endsWith("-jms.xml") && new String(content, ISO_8859_1).contains("messaging-deployment")) {
-                    providerFiles.add(path);
+                    readArtemisFile(path, content);
                 }
+            }
+        }
+    }
+
+    private void readArtemisFile(String path, byte[] content) {
+        Xml file = Xml.parse(path, content);
+        Map<String, String> interfaces = Map.of("jms-queue", "jakarta.jms.Queue", "jms-topic", "jakarta.jms.Topic");
+        for (String tag : List.of("jms-queue", "jms-topic")) {
+            for (Xml destination : file.all(tag)) {
+                Set<String> properties = destination.all("selector").isEmpty() ? Set.of() : Set.of("selector");
+                destination.all("entry").forEach(entry -> artemisDestinations.add(
+                        new Definition(entry.attribute("name"), false, "", interfaces.get(tag), destination.attribute("name"), properties)));
             }
         }
     }
@@ -174,15 +194,16 @@ final class ApplicationScanner {
             BeanParts bean = beans.computeIfAbsent(List.of(module, each.text("ejb-name")), key -> new BeanParts());
             bean.className = or(each.text("ejb-class"), bean.className);
             bean.listener = or(each.text("messaging-type"), bean.listener);
-            each.all("activation-config-property").forEach(property ->
-                    bean.properties.put(property.text("activation-config-property-name"), property.text("activation-config-property-value")));
+            bean.mapped |= !or(each.text("mapped-name"), each.text("message-destination-link")).isEmpty();
+            bean.properties.putAll(activationProperties(each));
         }
         for (Xml each : descriptor.all("resource-adapter-binding")) {
             wildFlyAdapters.put(List.of(module, each.text("ejb-name")), each.text("resource-adapter-name"));
         }
         for (String tag : List.of("jms-destination", "jms-connection-factory")) {
             descriptor.all(tag).forEach(each -> define(module, new Definition(each.text("name"), tag.endsWith("factory"),
-                    each.text("resource-adapter"), each.text("interface-name"), each.text("destination-name"))));
+                    each.text("resource-adapter"), each.text("interface-name"), each.text("destination-name"),
+                    each.all("property").stream().map(property -> property.text("name")).collect(Collectors.toSet()))));
         }
     }
 
@@ -190,15 +211,40 @@ final class ApplicationScanner {
         boolean local = !definition.jndiName().startsWith("java:") || definition.jndiName().matches("java:(comp|module)/.*");
         definitions.merge(List.of(local ? module : "", definition.jndiName()), definition, (earlier, later) -> new Definition(later.jndiName(),
                 later.factory(), or(later.adapter(), earlier.adapter()), or(later.interfaceName(), earlier.interfaceName()),
-                or(later.destinationName(), earlier.destinationName())));
+                or(later.destinationName(), earlier.destinationName()),
+                Stream.concat(earlier.properties().stream(), later.properties().stream()).collect(Collectors.toSet())));
     }
 
     private Bean bean(List<String> key) {
         BeanParts parts = beans.get(key);
         boolean listener = parts.listener.isEmpty() ? isMessageListener(parts.className, new HashSet<>()) : parts.listener.equals(MESSAGE_LISTENER);
         String wildFly = wildFlyAdapters.getOrDefault(key, wildFlyAdapters.getOrDefault(List.of(key.get(0), "*"), parts.annotatedAdapter));
-        String payara = or(payaraAdapters.getOrDefault(key, ""), parts.properties.getOrDefault("resourceAdapter", ""));
-        return new Bean(key.get(1), listener, wildFly, payara, parts.properties);
+        String annotatedForPayara = parts.properties.getOrDefault("resourceAdapter", "");
+        Xml payara = payaraBeans.get(key);
+        if (payara == null) {
+            return new Bean(key.get(1), listener, wildFly, annotatedForPayara, parts.properties, Map.of(), parts.mapped);
+        }
+        Map<String, String> added = activationProperties(payara);
+        String subscription = payara.text("jms-durable-subscription-name");
+        if (!subscription.isEmpty() && !parts.properties.containsKey("subscriptionName")) {
+            added.putIfAbsent("subscriptionName", subscription);
+        }
+        boolean hasJndiName = payara.all("jndi-name").stream().anyMatch(each -> payara.element().equals(each.element().getParentNode()));
+        return new Bean(key.get(1), listener, wildFly, or(payara.text("resource-adapter-mid"), annotatedForPayara), parts.properties, added,
+                parts.mapped || hasJndiName);
+    }
+
+    private static Map<String, String> activationProperties(Xml bean) {
+        Map<String, String> properties = new HashMap<>();
+        bean.all("activation-config-property")
+                .forEach(each -> properties.put(each.text("activation-config-property-name"), each.text("activation-config-property-value")));
+        return properties;
+    }
+
+    private static Set<String> propertyNames(AnnotationInstance definition) {
+        AnnotationValue properties = definition.value("properties");
+        return properties == null ? Set.of()
+                : Stream.of(properties.asStringArray()).map(each -> each.split("=", 2)[0].strip()).collect(Collectors.toSet());
     }
 
     private boolean isMessageListener(String type, Set<String> seen) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The Artemis that WildFly's applications use: the embedded servers, and the connections to a remote broker if the default factory is one of
@@ -24,10 +25,25 @@ final class Artemis {
     private final List<Factory> factories = new ArrayList<>();
     private final Set<String> adapters = new TreeSet<>();
     private final List<String> removals = new ArrayList<>();
+    private final Set<String> removedNames = new TreeSet<>();
     private final boolean remote;
+    private final String addressSettings;
 
-    /** A connection factory under one JNDI name. {@code enlisted} factories join JTA transactions. */
-    record Factory(String jndiName, boolean enlisted, String clientId, int maxPoolSize) {
+    /**
+     * A connection factory under one JNDI name.
+     *
+     * @param enlisted          whether it joins JTA transactions
+     * @param localTransactions whether its sessions may be transacted outside of them
+     */
+    record Factory(String jndiName, boolean enlisted, boolean localTransactions, String clientId, int maxPoolSize) {
+
+        Factory(String jndiName, boolean enlisted) {
+            this(jndiName, enlisted, !enlisted, "", 0);
+        }
+
+        Factory named(String other) {
+            return new Factory(other, enlisted, localTransactions, clientId, maxPoolSize);
+        }
     }
 
     Artemis(JsonNode subsystem, String defaultFactory, Findings findings) {
@@ -39,13 +55,19 @@ final class Artemis {
             for (String kind : List.of("divert", "bridge", "cluster-connection", "ha-policy")) {
                 refuseAny(server, kind, findings);
             }
+            if (!server.path("incoming-interceptors").isEmpty() || !server.path("outgoing-interceptors").isEmpty()) {
+                findings.refuse("The Artemis server " + name + " has interceptors, which cannot be carried over. Replace or remove them first.");
+            }
         });
+        addressSettings = AddressSettings.of(servers.values(), findings);
         List<String> external = List.of("external-jms-queue", "external-jms-topic", "pooled-connection-factory", "connection-factory");
         remote = external.stream().flatMap(kind -> subsystem.path(kind).properties().stream())
                 .anyMatch(each -> entries(each.getValue()).contains(defaultFactory));
         if (remote) {
             read(subsystem, "external-jms-", findings);
             findings.change("remove the factories and destinations of the remote Artemis from the configuration");
+            findings.differs("The address settings of the remote Artemis cannot be read. Each destination gets a dead-letter queue of its own and "
+                    + "no expiry queue, unless you set the system property " + AddressSettings.PROPERTY + ".");
         }
         for (String kind : external) {
             subsystem.path(kind).fieldNames().forEachRemaining(name -> {
@@ -58,7 +80,7 @@ final class Artemis {
         }
         if (!removals.isEmpty()) {
             refuseAny(subsystem, "jms-bridge", findings);
-            findings.note("Artemis' address settings and roles are not copied. Milena has a dead-letter topic for each queue, and ACLs.");
+            findings.note("Artemis' logins and roles are not copied. Milena has ACLs.");
         }
     }
 
@@ -85,6 +107,31 @@ final class Artemis {
 
     List<String> removals() {
         return removals;
+    }
+
+    /** The JNDI names that are not bound again. */
+    Set<String> removedNames() {
+        return removedNames;
+    }
+
+    /** The value for {@link AddressSettings#PROPERTY}; empty if there are none. */
+    String addressSettings() {
+        return addressSettings;
+    }
+
+    /** A factory of an embedded server may lead to another broker, and would lead to Milena afterwards. */
+    void refuseOtherBrokers(Set<String> outboundSocketBindings, Findings findings) {
+        for (JsonNode server : servers.values()) {
+            Set<String> outbound = new TreeSet<>();
+            Stream.of("connector", "http-connector", "remote-connector").flatMap(kind -> server.path(kind).properties().stream())
+                    .filter(each -> outboundSocketBindings.contains(each.getValue().path("socket-binding").asText()))
+                    .forEach(each -> outbound.add(each.getKey()));
+            Stream.of("pooled-connection-factory", "connection-factory").flatMap(kind -> server.path(kind).properties().stream())
+                    .filter(each -> !removedNames.containsAll(entries(each.getValue())))
+                    .filter(each -> each.getValue().path("connectors").valueStream().map(JsonNode::asText).anyMatch(outbound::contains))
+                    .forEach(each -> findings.abandons("The factory " + each.getKey() + " has a connector to another broker, but would lead to "
+                            + "Milena. Move it out of the server, to the top level of the subsystem"));
+        }
     }
 
     void readBacklog(JBossCli cli, Findings findings) throws IOException {
@@ -116,7 +163,8 @@ final class Artemis {
     private void read(JsonNode parent, String prefix, Findings findings) {
         for (String kind : List.of("queue", "topic")) {
             parent.path(prefix + kind).properties().forEach(each -> {
-                entries(each.getValue()).forEach(entry -> destinations.add(new Destination(entry, each.getKey(), kind.equals("queue"))));
+                String name = each.getKey().replaceFirst("^jms\\." + kind + "\\.", "");
+                entries(each.getValue()).forEach(entry -> destinations.add(new Destination(entry, name, kind.equals("queue"))));
                 if (each.getValue().hasNonNull("selector")) {
                     findings.refuse("The queue " + each.getKey() + " has a selector, which Milena's queues lack. Move it to the receivers.");
                 }
@@ -132,9 +180,17 @@ final class Artemis {
     private void readFactory(JsonNode factory, boolean enlisted, Findings findings) {
         for (String entry : entries(factory)) {
             if (entry.startsWith("java:jboss/exported/")) {
+                removedNames.add(entry);
                 findings.note(entry + " is removed. Remote clients need Milena's JMS client and its MilenaConnectionFactory.");
             } else {
-                factories.add(new Factory(entry, enlisted, factory.path("client-id").asText(""), factory.path("max-pool-size").asInt(0)));
+                factories.add(new Factory(entry, enlisted, !enlisted || factory.path("allow-local-transactions").asBoolean(),
+                        factory.path("client-id").asText(""), factory.path("max-pool-size").asInt(0)));
+                if (factory.hasNonNull("group-id") || factory.path("auto-group").asBoolean()) {
+                    findings.refuse("The factory " + entry + " puts its messages into a group. Remove that, and let the senders set JMSXGroupID.");
+                }
+                if (factory.path("pre-acknowledge").asBoolean()) {
+                    findings.differs("The factory " + entry + " has pre-acknowledge. Milena redelivers a message that is not acknowledged.");
+                }
             }
         }
     }

@@ -11,6 +11,7 @@ final class Findings {
     private final Set<String> deployments = new LinkedHashSet<>();
     private final Set<String> backlog = new LinkedHashSet<>();
     private final Set<String> changes = new LinkedHashSet<>();
+    private final Set<String> differences = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> refusals = new LinkedHashSet<>();
     private final boolean abandonMessages;
@@ -60,6 +61,11 @@ final class Findings {
         changes.add(description);
     }
 
+    /** A behaviour that changes, or may change, and that does not prevent the switch. */
+    void differs(String difference) {
+        differences.add(difference);
+    }
+
     void note(String note) {
         notes.add(note);
     }
@@ -84,6 +90,7 @@ final class Findings {
         print(out, "Affected deployments", deployments);
         print(out, "The old provider", backlog);
         print(out, "Changes", changes);
+        print(out, "Different with Milena", differences);
         print(out, "Notes", notes);
         print(out, "Refused", refusals);
     }

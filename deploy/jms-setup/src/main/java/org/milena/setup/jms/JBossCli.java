@@ -48,16 +48,17 @@ record JBossCli(Tool tool) {
         return results;
     }
 
-    /** The timeout applies to the wait for a reload, which includes the recovery of a broker's logs. */
+    /** The timeout applies to the wait for a reload. */
     String run(List<String> commands) throws IOException {
         Path script = Files.createTempFile("milena-jms", ".cli");
         try {
             Files.write(script, commands);
-            Tool.Result result = tool.run("--output-json", "--no-color-output", "--timeout=900000", "--file=" + script);
+            Tool.Result result = tool.run("--output-json", "--no-color-output", "--timeout=" + tool.timeout().toMillis(), "--file=" + script);
             if (!result.succeeded()) {
                 // The responses before the failed one may contain passwords.
-                int failure = Math.max(0, result.output().lastIndexOf("\"outcome\""));
-                throw new SwitchException("jboss-cli failed. The server must be a running standalone server. " + result.output().substring(failure));
+                int failure = result.output().lastIndexOf("\"outcome\"");
+                throw new SwitchException(failure < 0 ? "jboss-cli failed. The server must be a running standalone server. " + result.output()
+                        : "jboss-cli failed: { " + result.output().substring(failure).replaceAll("\\s+", " "));
             }
             return result.output();
         } finally {

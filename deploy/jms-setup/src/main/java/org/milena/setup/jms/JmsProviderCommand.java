@@ -62,11 +62,34 @@ public final class JmsProviderCommand {
             out.println("Nothing was changed. Run the command without --check to make these changes.");
         } else {
             Path configuration = server.configurationFile();
-            out.println("To go back, stop the server and copy " + backUp(configuration) + " to " + configuration + ".");
-            server.apply();
+            Path backup = backUp(configuration);
+            out.println("To go back, stop the server and copy " + backup + " to " + configuration + ".");
+            server.stopSenders();
+            applyOrRestore(server, backup);
             out.println("Milena is the default provider.");
         }
         return 0;
+    }
+
+    static void applyOrRestore(Server server, Path backup) {
+        try {
+            server.apply();
+        } catch (IOException | RuntimeException e) {
+            throw new SwitchException("The change has failed. " + reason(e) + "\n" + restore(server, backup));
+        }
+    }
+
+    private static String restore(Server server, Path backup) {
+        try {
+            return "The old configuration is restored. " + server.restore(backup) + "\nA message that was sent to Milena meanwhile stays there.";
+        } catch (IOException | RuntimeException e) {
+            return "Going back has failed too. " + reason(e) + "\nStop the server, copy " + backup + " to " + server.configurationFile()
+                    + ", and start it.";
+        }
+    }
+
+    private static String reason(Exception failure) {
+        return failure instanceof SwitchException ? failure.getMessage() : failure.toString();
     }
 
     /** Never overwrites a backup, so the first one remains the configuration with the old provider. */

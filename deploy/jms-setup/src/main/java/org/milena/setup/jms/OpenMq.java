@@ -22,7 +22,7 @@ record OpenMq(Path payara, String address, String user, String password, Path pa
             if (passwordFile == null) {
                 Files.writeString(file, "imq.imqcmd.password=" + password + "\n");
             }
-            read(list("dst", file), list("dur", file), list("txn", file), list("cxn", file), findings);
+            read(list("dst", file), subscriptions(file, findings), list("txn", file), list("cxn", file), findings);
         } catch (SwitchException e) {
             findings.abandons("OpenMQ's messages cannot be counted: " + e.getMessage() + "\n  Check the broker and --openmq-password-file");
         } finally {
@@ -43,6 +43,16 @@ record OpenMq(Path payara, String address, String user, String password, Path pa
                 .forEach(row -> findings.subscription(row.group(1).replaceAll(" +", " "), row.group(2), Long.parseLong(row.group(3)), 0));
         findings.inDoubt(rows(transactions, Pattern.compile("\\d+ +PREPARED .*")).size());
         findings.remoteClients(rows(connections, REMOTE_CONNECTION).size());
+    }
+
+    /** OpenMQ fails to list them while a bean is subscribed. The table of destinations counts their messages too. */
+    private String subscriptions(Path file, Findings findings) throws IOException {
+        try {
+            return list("dur", file);
+        } catch (SwitchException e) {
+            findings.note("OpenMQ did not list its durable subscriptions. They are not copied, and begin again when their subscribers connect.");
+            return "";
+        }
     }
 
     private String list(String kind, Path file) throws IOException {

@@ -89,10 +89,10 @@ final class Options {
     Map<String, String> missingProperties(UnaryOperator<String> current, boolean hasBroker, Findings findings) {
         Map<String, String> properties = new LinkedHashMap<>();
         if (bootstrapServers != null) {
-            properties.put("milena.connector.bootstrap.servers", bootstrapServers);
+            properties.put(SystemProperties.BOOTSTRAP_SERVERS, bootstrapServers);
         }
         if (clientConfigFile != null) {
-            properties.put("milena.connector.client.config.file", clientConfigFile.toAbsolutePath().toString());
+            properties.put(SystemProperties.CLIENT_CONFIG_FILE, clientConfigFile.toAbsolutePath().toString());
         }
         properties.entrySet().removeIf(each -> each.getValue().equals(current.apply(each.getKey())));
         properties.forEach((name, value) -> {

@@ -11,16 +11,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The {@code asadmin} commands that a domain lacks for Milena to be its provider. After a failure, a new plan has the remaining ones. */
+/** The {@code asadmin} commands that a domain lacks for Milena to be its provider. */
 final class PayaraPlan {
 
     static final String OLD_ADAPTER = "jmsra";
     private static final String DEFAULT_FACTORY = "jms/__defaultConnectionFactory";
+    private static final String DEAD_MESSAGE_QUEUE = "mq.sys.dmq";
     private static final String DEFAULT_POOL_SIZE = "32";
     private static final String DEFAULT_ADAPTER_PROPERTY = "com.sun.enterprise.connectors.inbound.ramid";
 
     private final List<List<String>> commands = new ArrayList<>();
     private final Set<String> pools = new HashSet<>();
+    private final List<Destination> wanted = new ArrayList<>();
     private final Xml domain;
     private final Findings findings;
 
@@ -31,10 +33,8 @@ final class PayaraPlan {
             findings.refuse("The domain has further instances, whose OpenMQ brokers this command cannot check. It supports only a single server.");
         }
         domain.all("connector-connection-pool").forEach(each -> pools.add(each.attribute("name")));
-        options.missingProperties(name -> systemProperty(name).stream().findFirst().orElse(""),
-                !domain.all("application", "name", "milena").isEmpty(), findings)
-                .forEach((name, value) -> commands.add(List.of("create-system-properties", properties(Map.of(name, value)))));
-        if (domain.all("application", "name", ADAPTER).isEmpty()) {
+        setFirst(options.missingProperties(this::property, hasApplication("milena"), findings));
+        if (!hasApplication(ADAPTER)) {
             add("deploy " + options.rar, "deploy", "--name", ADAPTER, options.rar.toAbsolutePath().toString());
         }
         moveFactories();
@@ -44,6 +44,32 @@ final class PayaraPlan {
 
     List<List<String>> commands() {
         return commands;
+    }
+
+    /** Sets system properties before the adapter is deployed. */
+    void setFirst(Map<String, String> systemProperties) {
+        systemProperties.forEach((name, value) -> commands.add(0, List.of("create-system-properties", properties(Map.of(name, value)))));
+    }
+
+    /** The value of a system property, or the empty string. */
+    String property(String name) {
+        return systemProperty(name).stream().findFirst().orElse("");
+    }
+
+    boolean hasApplication(String name) {
+        return !domain.all("application", "name", name).isEmpty();
+    }
+
+    /** The destinations that the plan binds to Milena. */
+    List<Destination> destinations() {
+        return wanted;
+    }
+
+    /** OpenMQ has one queue for dead and expired messages. It is carried over only if something can receive from it. */
+    String addressSettings(List<Application> applications) {
+        boolean isUsed = wanted.stream().anyMatch(each -> each.name().equals(DEAD_MESSAGE_QUEUE)) || applications.stream()
+                .flatMap(each -> each.beans().stream()).anyMatch(each -> DEAD_MESSAGE_QUEUE.equals(each.properties(true).get("destination")));
+        return isUsed ? "#:dead-letter-address=" + DEAD_MESSAGE_QUEUE + ",expiry-address=" + DEAD_MESSAGE_QUEUE : "";
     }
 
     Xml jmsService() {
@@ -113,7 +139,7 @@ final class PayaraPlan {
         List<Destination> bound = domain.all("admin-object-resource", "res-adapter", ADAPTER).stream().map(PayaraPlan::destination).toList();
         Map<String, Destination> old = new LinkedHashMap<>();
         domain.all("admin-object-resource", "res-adapter", OLD_ADAPTER).forEach(each -> old.put(each.attribute("jndi-name"), destination(each)));
-        List<Destination> wanted = new ArrayList<>(old.values());
+        wanted.addAll(old.values());
         wanted.addAll(given);
         for (Destination each : Destination.missing(bound, wanted, findings)) {
             if (each.name().isEmpty()) {

@@ -1,25 +1,34 @@
 package org.milena.setup.jms;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** A Payara domain with one server. The affected applications are disabled while their resources change. */
 final class PayaraServer implements Server {
 
+    /** A thread has this frame until Payara has loaded all applications. No command reports that. */
+    private static final String STARTING_FRAME = "AppServerStartup.doStart";
+    private static final Duration POLL = Duration.ofSeconds(3);
+    private static final Comparator<Xml> LOAD_ORDER = Comparator.comparing(each -> Integer.valueOf(each.attribute("deployment-order", "100")));
+
     private final Options options;
     private final Tool asadmin;
-    private final List<String> affected = new ArrayList<>();
+    /** The applications that run before a switch from OpenMQ, in the order in which Payara loads them. */
+    private final List<Application> enabled = new ArrayList<>();
+    private final Set<String> disabled = new HashSet<>();
     private Path directory;
     private Xml domain;
     private PayaraPlan plan;
@@ -36,21 +45,53 @@ final class PayaraServer implements Server {
         domain = Xml.parse(configurationFile().toString(), Files.readAllBytes(configurationFile()));
         plan = new PayaraPlan(domain, options, findings);
         ApplicationRules rules = new ApplicationRules(true, Set.of(PayaraPlan.OLD_ADAPTER));
-        for (Xml each : domain.all("application", "object-type", "user")) {
+        List<Application> applications = new ArrayList<>();
+        for (Xml each : domain.all("application", "object-type", "user").stream().sorted(LOAD_ORDER).toList()) {
             String name = each.attribute("name");
-            boolean enabled = isEnabled(name);
-            if (name.equals(ApplicationRules.ADAPTER) && !enabled) {
+            if (name.equals(ApplicationRules.ADAPTER) && !isEnabled(name)) {
                 findings.refuse(name + " is disabled. Enable it first.");
             }
             if (!ApplicationRules.isMilenas(name) && !each.property("archiveType").equals("rar")) {
                 Application application = ApplicationScanner.scan(name, location(each));
                 rules.check(application, findings);
-                if (enabled && application.isAffected() && plan.hasOpenMq()) {
-                    affected.add(name);
-                }
+                applications.add(application);
             }
         }
+        if (plan.hasOpenMq()) {
+            applications.stream().filter(each -> isEnabled(each.name())).forEach(enabled::add);
+        }
+        planProperties(applications, findings);
         readBacklog(findings);
+    }
+
+    private void planProperties(List<Application> applications, Findings findings) throws IOException {
+        SystemProperties properties = new SystemProperties(options, plan::property, plan.hasApplication("milena"), findings);
+        boolean usesMilena = SwitchRules.usesMilena(applications)
+                || domain.all("application").stream().anyMatch(each -> ApplicationRules.isMilenas(each.attribute("name")));
+        properties.nameServer(hostName(), usesMilena);
+        if (plan.hasOpenMq()) {
+            properties.replaceOldProvider(plan.addressSettings(applications));
+            Set<String> names = domain.all("*").stream().map(each -> each.attribute("jndi-name")).filter(name -> !name.isEmpty())
+                    .collect(Collectors.toSet());
+            try (ArchiveChecks adapter = new ArchiveChecks(options.rar, options.payara.resolve("glassfish/modules"))) {
+                new SwitchRules(true, adapter, properties, findings).check(applications, plan.destinations(), names, Set.of());
+                properties.requireBroker(adapter, applications.stream().anyMatch(Application::isAffected));
+            }
+            if (applications.stream().anyMatch(each -> !each.beans().isEmpty())) {
+                findings.differs("A message is a dead letter after ten failed deliveries, whether by an exception or a rollback. "
+                        + "A bean can choose fewer with endpointExceptionRedeliveryAttempts.");
+            }
+        }
+        plan.setFirst(properties.missing());
+    }
+
+    /** As Payara determines it. */
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getCanonicalHostName();
+        } catch (UnknownHostException e) {
+            return "localhost";
+        }
     }
 
     @Override
@@ -59,67 +100,85 @@ final class PayaraServer implements Server {
     }
 
     @Override
-    public void apply() throws IOException {
-        forAffected("disable");
-        Findings latest = new Findings(options.abandonMessages);
-        readBacklog(latest);
-        if (latest.isRefused()) {
-            forAffected("enable");
-            throw new SwitchException(latest.refusals() + " The configuration was not changed.");
-        }
+    public void stopSenders() throws IOException {
+        boolean drained = false;
         try {
-            for (List<String> command : plan.commands()) {
-                asadmin.require(command.toArray(String[]::new));
+            disable(Application::isAffected);
+            Findings latest = new Findings(options.abandonMessages);
+            readBacklog(latest);
+            if (latest.isRefused()) {
+                throw new SwitchException(latest.refusals() + " The configuration was not changed.");
             }
-            if (usesOpenMq()) {
-                restart();
-                return;
+            drained = true;
+        } finally {
+            if (!drained) {
+                enableAgain();
             }
-        } catch (SwitchException e) {
-            throw new SwitchException(e.getMessage() + "\nThe switch is incomplete. Go back, "
-                    + "or fix the cause, run this command again and restart the domain."
-                    + (affected.isEmpty() ? "" : " Then enable these applications: " + String.join(", ", affected)));
         }
-        forAffected("enable");
     }
 
     /**
-     * Only a restart stops OpenMQ and clears Payara's cached default factory. An application that is enabled before it would still send to
-     * OpenMQ. One that is enabled after it may be loaded twice, because the restart returns early. So they are enabled in the file, which only
-     * the restarted server reads.
+     * Only a restart stops OpenMQ and clears Payara's cached default factory. Payara does not report an application that fails while it starts, but
+     * it does for {@code enable}. So it restarts with all of them disabled.
      */
-    private void restart() throws IOException {
-        Path edited = Files.copy(configurationFile(), directory.resolve("config/domain.xml.milena-jms"), COPY_ATTRIBUTES, REPLACE_EXISTING);
-        Files.writeString(edited, enable(Files.readString(edited), affected));
-        Files.move(edited, configurationFile(), ATOMIC_MOVE);
-        asadmin.require("restart-domain", "--domaindir", String.valueOf(directory.getParent()), String.valueOf(directory.getFileName()));
-        domain = Xml.parse(configurationFile().toString(), Files.readAllBytes(configurationFile()));
-        if (!affected.stream().allMatch(this::isEnabled)) {
-            throw new SwitchException("Payara has disabled the applications again.");
+    @Override
+    public void apply() throws IOException {
+        for (List<String> command : plan.commands()) {
+            asadmin.require(command.toArray(String[]::new));
         }
+        if (usesOpenMq()) {
+            disable(application -> true);
+            restart();
+        }
+        enableAgain();
     }
 
-    static String enable(String domainXml, List<String> applications) {
-        return Pattern.compile("<application-ref [^>]*>").matcher(domainXml).replaceAll(match -> Matcher.quoteReplacement(
-                applications.stream().anyMatch(name -> match.group().contains(" ref=\"" + name + "\""))
-                        ? match.group().replace(" enabled=\"false\"", "") : match.group()));
+    @Override
+    public String restore(Path backup) throws IOException {
+        if (Files.mismatch(backup, configurationFile()) < 0) {
+            return "Nothing had changed.";
+        }
+        Files.write(configurationFile(), Files.readAllBytes(backup));
+        restart();
+        return "The domain has restarted with its applications.";
+    }
+
+    /** The restart returns before Payara loads the applications, and one that is enabled meanwhile may be loaded twice. */
+    private void restart() throws IOException {
+        asadmin.require("restart-domain", "--domaindir", String.valueOf(directory.getParent()), String.valueOf(directory.getFileName()));
+        long start = System.nanoTime();
+        while (asadmin.require("generate-jvm-report", "--type=thread").contains(STARTING_FRAME)) {
+            if (System.nanoTime() - start > Tool.TIMEOUT.toNanos()) {
+                throw new SwitchException("Payara has not finished its start within " + Tool.TIMEOUT.toMinutes() + " minutes.");
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
     }
 
     private boolean isEnabled(String application) {
         return domain.all("application-ref", "ref", application).stream().noneMatch(ref -> ref.attribute("enabled").equals("false"));
     }
 
+    private void disable(Predicate<Application> which) throws IOException {
+        for (Application application : enabled) {
+            if (which.test(application) && disabled.add(application.name())) {
+                asadmin.require("disable", application.name());
+            }
+        }
+    }
+
     /** Goes on after a failure, so that one application does not keep the others disabled. */
-    private void forAffected(String command) throws IOException {
+    private void enableAgain() throws IOException {
+        ServerLog log = ServerLog.fromNow(directory.resolve("logs/server.log"));
         List<String> failures = new ArrayList<>();
-        for (String application : affected) {
-            Tool.Result result = asadmin.run(command, application);
+        for (String application : enabled.stream().map(Application::name).filter(disabled::contains).toList()) {
+            Tool.Result result = asadmin.run("enable", application);
             if (!result.succeeded()) {
-                failures.add("asadmin " + command + " " + application + " failed: " + result.output());
+                failures.add(application + " did not start: " + result.output());
             }
         }
         if (!failures.isEmpty()) {
-            throw new SwitchException(String.join("\n", failures) + "\nFix the cause in server.log and enable the applications, or go back.");
+            throw new SwitchException(String.join("\n", failures) + log.errors());
         }
     }
 

@@ -55,6 +55,20 @@ final class WildFlyPlan {
         return artemis;
     }
 
+    /** The JNDI names that the server binds besides those of the old provider. */
+    Set<String> otherNames() {
+        Set<String> names = new HashSet<>(adapters.findValuesAsText("jndi-name"));
+        subsystem("naming").path("binding").fieldNames().forEachRemaining(names::add);
+        Stream.of("external-jms-queue", "external-jms-topic").flatMap(kind -> subsystem("messaging-activemq").path(kind).valueStream())
+                .forEach(each -> names.addAll(Artemis.entries(each)));
+        return names;
+    }
+
+    /** Whether the transaction manager has the node identifier that every stock WildFly has. */
+    boolean hasDefaultNodeIdentifier() {
+        return subsystem("transactions").path("node-identifier").asText("1").equals("1");
+    }
+
     private void addSubsystem(String name, String extension, Set<String> extensions, String purpose) {
         if (!extensions.contains(extension)) {
             operations.add("/extension=" + extension + ":add");
@@ -79,8 +93,7 @@ final class WildFlyPlan {
         subsystem("naming").path("binding").properties().stream().filter(each -> each.getValue().path("lookup").asText().equals(DEFAULT_FACTORY))
                 .forEach(each -> bound.add(each.getKey()));
         List<Factory> wanted = new ArrayList<>(artemis.factories());
-        wanted.addAll(List.of(new Factory(DEFAULT_FACTORY, true, "", 0), new Factory("java:/JmsXA", true, "", 0),
-                new Factory("java:/ConnectionFactory", false, "", 0)));
+        wanted.addAll(List.of(new Factory(DEFAULT_FACTORY, true), new Factory("java:/JmsXA", true), new Factory("java:/ConnectionFactory", false)));
         Factory standard = wanted.stream().filter(each -> each.jndiName().equals(DEFAULT_FACTORY)).findFirst().orElseThrow();
         for (Factory factory : wanted) {
             String name = factory.jndiName();
@@ -89,7 +102,7 @@ final class WildFlyPlan {
             }
             requireFree(name);
             String description = "bind " + name + " to a factory that " + (factory.enlisted() ? "joins" : "stays out of") + " JTA transactions";
-            if (name.equals("java:/JmsXA") && factory.equals(new Factory(name, standard.enlisted(), standard.clientId(), standard.maxPoolSize()))) {
+            if (name.equals("java:/JmsXA") && factory.equals(standard.named(name))) {
                 add(description, "/subsystem=naming/binding=" + quote(name) + ":add(binding-type=lookup,lookup=" + quote(DEFAULT_FACTORY) + ")");
                 continue;
             }
@@ -98,7 +111,7 @@ final class WildFlyPlan {
             // The adapter registers itself for recovery. Without no-recovery, WildFly would warn that recovery is disabled.
             add(description, address + ":add(class-name=org.milena.jms.ra.JmsManagedConnectionFactory,security-application=true,jndi-name="
                     + quote(name) + poolSize + (factory.enlisted() ? ",no-recovery=true" : ",use-ccm=false") + ")");
-            if (!factory.enlisted()) {
+            if (factory.localTransactions()) {
                 operations.add(address + property("allowLocalTransactions", "true"));
             }
             if (!factory.clientId().isEmpty()) {

@@ -10,23 +10,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A standalone WildFly: the operator's own, or the one of a Milena installation. All changes are one batch, made while no application runs. */
+/**
+ * A standalone WildFly: the operator's own, or the one of a Milena installation. All changes are one batch, made while no application runs.
+ *
+ * <p>The server then starts suspended. No request or message reaches an application until all are deployed, and a bean that cannot be activated
+ * fails the operation {@code resume}. During a normal start it would end the server's process.
+ */
 final class WildFlyServer implements Server {
 
     private static final String READ_DEPLOYMENTS = "/deployment=*:read-resource(include-runtime=true)";
+    private static final String READ_RUNTIME = "/core-service=platform-mbean/type=runtime:read-attribute(name=";
+    private static final String API_MODULES = "modules/system";
+    /** The adapter also reads these from environment variables. */
+    private static final List<String> VARIABLES = List.of(SystemProperties.BOOTSTRAP_SERVERS, SystemProperties.CLIENT_CONFIG_FILE,
+            SystemProperties.SERVER_NAME, SystemProperties.STRICT, SystemProperties.ALLOWED_PACKAGES);
 
     private final Options options;
-    private final JBossCli cli;
     private final List<String> operations = new ArrayList<>();
+    private final Map<String, String> addedProperties = new LinkedHashMap<>();
+    private JBossCli cli;
     private JsonNode environment;
     private Map<String, JsonNode> deployments;
     private WildFlyPlan plan;
+    private Path createdLink;
 
     WildFlyServer(Options options) {
         this.options = options;
@@ -36,12 +54,36 @@ final class WildFlyServer implements Server {
 
     @Override
     public void inspect(Findings findings) throws IOException {
+        String variables = VARIABLES.stream().map(name -> "${env." + name.replace('.', '_').toUpperCase(Locale.ROOT) + ":}")
+                .collect(Collectors.joining("|"));
         List<JsonNode> results = cli.read(List.of("/core-service=server-environment:read-resource(include-runtime=true)", READ_DEPLOYMENTS,
-                "/subsystem=*:read-resource(recursive=true,resolve-expressions=true)", "/extension=*:read-resource",
-                "/path=*:read-resource(resolve-expressions=true)", "/deployment-overlay=*:read-resource",
-                "/core-service=platform-mbean/type=runtime:read-attribute(name=system-properties)"));
+                "/subsystem=*:read-resource(recursive=true,resolve-expressions=true,include-defaults=false)", "/extension=*:read-resource",
+                "/path=*:read-resource(resolve-expressions=true)", "/deployment-overlay=*:read-resource", READ_RUNTIME + "system-properties)",
+                READ_RUNTIME + "name)", "/socket-binding-group=*/remote-destination-outbound-socket-binding=*:read-resource",
+                ":resolve-expression(expression=\"" + variables + "\")"));
         environment = results.get(0);
         deployments = JBossCli.byName(results.get(1));
+        watchProcess(results.get(7).asText());
+        planDeployment(findings);
+        plan = new WildFlyPlan(JBossCli.byName(results.get(2)), JBossCli.byName(results.get(3)).keySet(), options.destinations(), findings);
+        plan.artemis().refuseOtherBrokers(JBossCli.byName(results.get(8)).keySet(), findings);
+        operations.addAll(plan.operations());
+        List<String> values = List.of(results.get(9).asText().split("\\|", -1));
+        planProperties(name -> results.get(6).path(name).asText(VARIABLES.contains(name) ? values.get(VARIABLES.indexOf(name)) : ""),
+                scan(JBossCli.byName(results.get(4)), findings), findings);
+        JBossCli.byName(results.get(5)).keySet().forEach(name -> findings.note("The descriptors in the overlay " + name + " were not checked."));
+        plan.artemis().readBacklog(cli, findings);
+    }
+
+    /** @param jvmName the process id and the host. The process is not visible from another container */
+    private void watchProcess(String jvmName) {
+        if (jvmName.matches("\\d+@.*")) {
+            ProcessHandle.of(Long.parseLong(jvmName.substring(0, jvmName.indexOf('@'))))
+                    .ifPresent(process -> cli = new JBossCli(cli.tool().endingWith(() -> !process.isAlive())));
+        }
+    }
+
+    private void planDeployment(Findings findings) {
         if (!hasAdapter()) {
             findings.change("deploy " + options.rar);
             if (!isMilenas()) {
@@ -51,22 +93,45 @@ final class WildFlyServer implements Server {
         } else if (!isRunning(WildFlyPlan.RAR)) {
             findings.refuse(WildFlyPlan.RAR + " is disabled or has failed. Enable it, or remove it to have it deployed again.");
         }
-        plan = new WildFlyPlan(JBossCli.byName(results.get(2)), JBossCli.byName(results.get(3)).keySet(), options.destinations(), findings);
-        operations.addAll(plan.operations());
-        options.missingProperties(name -> results.get(6).path(name).asText(""), isRunning("milena.ear"), findings)
-                .forEach((name, value) -> operations.add("/system-property=" + name + ":add(value=" + JBossCli.quote(value) + ")"));
-        ApplicationRules rules = new ApplicationRules(false, plan.artemis().adapters());
+    }
+
+    private List<Application> scan(Map<String, JsonNode> paths, Findings findings) throws IOException {
+        List<Application> applications = new ArrayList<>();
         for (JsonNode deployment : deployments.values()) {
             String name = deployment.path("runtime-name").asText();
-            Path content = content(deployment.at("/content/0"), JBossCli.byName(results.get(4)));
+            Path content = content(deployment.at("/content/0"), paths);
             if (ApplicationRules.isMilenas(name) && !name.endsWith(".rar")) {
-                requireIndependence(name, content, findings);
+                requireRelease(name, content, findings);
             } else if (!name.endsWith(".rar")) {
-                rules.check(ApplicationScanner.scan(name, content), findings);
+                applications.add(ApplicationScanner.scan(name, content));
             }
         }
-        JBossCli.byName(results.get(5)).keySet().forEach(name -> findings.note("The descriptors in the overlay " + name + " were not checked."));
-        plan.artemis().readBacklog(cli, findings);
+        ApplicationRules rules = new ApplicationRules(false, plan.artemis().adapters());
+        applications.forEach(each -> rules.check(each, findings));
+        return applications;
+    }
+
+    private void planProperties(UnaryOperator<String> current, List<Application> applications, Findings findings) throws IOException {
+        boolean hasBroker = isRunning("milena.ear");
+        addedProperties.putAll(options.missingProperties(current, hasBroker, findings));
+        SystemProperties properties = new SystemProperties(options, current, hasBroker, findings);
+        if (plan.hasDefaultNodeIdentifier()) {
+            boolean usesMilena = SwitchRules.usesMilena(applications) || runtimeNames().anyMatch(ApplicationRules::isMilenas);
+            properties.nameServer(environment.path("node-name").asText(), usesMilena);
+        }
+        Artemis artemis = plan.artemis();
+        try (ArchiveChecks adapter = new ArchiveChecks(options.rar, Path.of(environment.path("home-dir").asText(), API_MODULES))) {
+            if (!artemis.removals().isEmpty()) {
+                properties.replaceOldProvider(artemis.addressSettings());
+                List<Destination> destinations = Stream.concat(artemis.destinations().stream(), options.destinations().stream()).toList();
+                new SwitchRules(false, adapter, properties, findings).check(applications, destinations, plan.otherNames(), artemis.removedNames());
+            }
+            if (!artemis.removals().isEmpty() || !hasAdapter()) {
+                properties.requireBroker(adapter, !artemis.removals().isEmpty() && applications.stream().anyMatch(Application::isAffected));
+            }
+        }
+        addedProperties.putAll(properties.missing());
+        addedProperties.forEach((name, value) -> operations.add("/system-property=" + name + ":add(value=" + JBossCli.quote(value) + ")"));
     }
 
     @Override
@@ -76,10 +141,9 @@ final class WildFlyServer implements Server {
 
     @Override
     public void apply() throws IOException {
-        if (!isMilenas()) {
-            WildFlyModule.install(Path.of(environment.path("home-dir").asText()));
-        }
-        suspend();
+        ServerLog log = ServerLog.fromNow(Path.of(environment.path("log-dir").asText(), "server.log"));
+        Set<String> expected = running();
+        expected.add(WildFlyPlan.RAR);
         List<String> script = new ArrayList<>(List.of("reload --admin-only"));
         if (!operations.isEmpty()) {
             script.add("batch");
@@ -87,22 +151,55 @@ final class WildFlyServer implements Server {
             script.add("run-batch");
         }
         try {
+            if (!isMilenas()) {
+                WildFlyModule.install(Path.of(environment.path("home-dir").asText()));
+            }
             cli.run(script);
             linkAdapter();
-        } finally {
-            cli.run(List.of("reload --start-mode=normal"));
-        }
-        Set<String> expected = new HashSet<>(Set.of(WildFlyPlan.RAR));
-        deployments.values().stream().map(each -> each.path("runtime-name").asText()).filter(this::isRunning).forEach(expected::add);
-        deployments = JBossCli.byName(cli.read(List.of(READ_DEPLOYMENTS)).get(0));
-        expected.removeIf(this::isRunning);
-        if (!expected.isEmpty()) {
-            throw new SwitchException("The configuration has changed, but " + expected + " did not start. Fix the cause in server.log, or go back.");
+            cli.run(List.of("reload --start-mode=suspend"));
+            String missing = notRunning(expected);
+            if (!missing.isEmpty()) {
+                throw new SwitchException(missing + " did not start.");
+            }
+            cli.run(List.of(":resume"));
+        } catch (SwitchException e) {
+            throw new SwitchException(e.getMessage() + log.errors());
         }
     }
 
+    /** A reload would keep the system properties that the configuration no longer has, and the next run would take them for the server's own. */
+    @Override
+    public String restore(Path backup) throws IOException {
+        List<String> script = new ArrayList<>(List.of("reload --admin-only"));
+        addedProperties.keySet().forEach(name -> script.addAll(List.of("if (outcome == success) of /system-property=" + name + ":read-resource",
+                "/system-property=" + name + ":remove", "end-if")));
+        boolean responds = true;
+        try {
+            cli.run(script);
+        } catch (SwitchException e) {
+            responds = false;
+        }
+        Files.write(configurationFile(), Files.readAllBytes(backup));
+        if (createdLink != null) {
+            Files.deleteIfExists(createdLink);
+        }
+        if (!responds) {
+            return cli.tool().serverExited().getAsBoolean() ? "Start the server again." : "Restart the server, which does not respond.";
+        }
+        cli.run(List.of("reload --start-mode=normal --use-current-server-config=false"));
+        String missing = notRunning(running());
+        return missing.isEmpty() ? "The server runs with all its applications." : missing + " did not survive a reload. Restart the server.";
+    }
+
+    private String notRunning(Set<String> runtimeNames) throws IOException {
+        Set<String> missing = new TreeSet<>(runtimeNames);
+        missing.removeAll(running(JBossCli.byName(cli.read(List.of(READ_DEPLOYMENTS)).get(0))));
+        return String.join(", ", missing);
+    }
+
     /** A suspended server has no senders, so no message can arrive between the count and the reload. */
-    private void suspend() throws IOException {
+    @Override
+    public void stopSenders() throws IOException {
         cli.run(List.of(":suspend(suspend-timeout=60)"));
         if (plan.artemis().removals().isEmpty()) {
             return;
@@ -129,19 +226,28 @@ final class WildFlyServer implements Server {
             Files.deleteIfExists(Path.of(link + ".undeployed"));
             if (!Files.exists(link)) {
                 Files.deleteIfExists(link);
-                Files.createSymbolicLink(link, options.rar.toAbsolutePath());
+                createdLink = Files.createSymbolicLink(link, options.rar.toAbsolutePath());
             }
         }
     }
 
     /** WildFly makes every component depend on the default factory, unless its deployment excludes the messaging subsystem. */
-    private static void requireIndependence(String name, Path content, Findings findings) throws IOException {
+    private void requireRelease(String name, Path content, Findings findings) throws IOException {
         String descriptor = (name.endsWith(".war") ? "WEB-INF" : "META-INF") + "/jboss-deployment-structure.xml";
+        if (!text(content, descriptor).contains("messaging-activemq")) {
+            findings.refuse(name + " is of an earlier release, and would stop whenever the provider does. Upgrade it first.");
+        }
+        boolean isBrokerOf04 = name.endsWith(".ear") && text(content, JarFile.MANIFEST_NAME).contains("Implementation-Version: 0.4.");
+        if (isBrokerOf04 && !plan.artemis().addressSettings().isEmpty()) {
+            findings.refuse(name + " is of release 0.4, which cannot apply Artemis' address settings. Upgrade it first.");
+        }
+    }
+
+    /** A file of a deployment; empty if it has none. */
+    private static String text(Path content, String name) throws IOException {
         try (FileSystem archive = Files.isDirectory(content) ? null : FileSystems.newFileSystem(content)) {
-            Path file = archive == null ? content.resolve(descriptor) : archive.getPath(descriptor);
-            if (!Files.exists(file) || !new String(Files.readAllBytes(file), UTF_8).contains("messaging-activemq")) {
-                findings.refuse(name + " is of an earlier release, and would stop whenever the provider does. Upgrade it first.");
-            }
+            Path file = archive == null ? content.resolve(name) : archive.getPath(name);
+            return Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
         }
     }
 
@@ -156,12 +262,25 @@ final class WildFlyServer implements Server {
     }
 
     private boolean hasAdapter() {
-        return deployments.values().stream().anyMatch(each -> each.path("runtime-name").asText().equals(WildFlyPlan.RAR));
+        return runtimeNames().anyMatch(WildFlyPlan.RAR::equals);
+    }
+
+    private Stream<String> runtimeNames() {
+        return deployments.values().stream().map(each -> each.path("runtime-name").asText());
     }
 
     private boolean isRunning(String runtimeName) {
-        return deployments.values().stream()
-                .anyMatch(each -> each.path("runtime-name").asText().equals(runtimeName) && each.path("status").asText().equals("OK"));
+        return running().contains(runtimeName);
+    }
+
+    /** The deployments that were running at the inspection. */
+    private Set<String> running() {
+        return running(deployments);
+    }
+
+    private static Set<String> running(Map<String, JsonNode> all) {
+        return all.values().stream().filter(each -> each.path("status").asText().equals("OK")).map(each -> each.path("runtime-name").asText())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private boolean isMilenas() {

@@ -29,17 +29,26 @@ final class DefinedDestination extends InjectionSource {
     @SuppressWarnings("deprecation") // WildFly's signature has the deprecated Injector.
     public void getResourceValue(ResolutionContext context, ServiceBuilder<?> binder, DeploymentPhaseContext phase,
             Injector<ManagedReferenceFactory> injector) {
+        injector.inject(references(phase, name.isEmpty() ? defaultName(context) : name));
+    }
+
+    ManagedReferenceFactory references(DeploymentPhaseContext phase, String destination) {
         ModuleLoader modules = phase.getDeploymentUnit().getAttachment(Attachments.SERVICE_MODULE_LOADER);
-        String destination = name.isEmpty() ? defaultName(context) : name;
-        injector.inject(() -> new ImmediateManagedReference(create(modules, destination)));
+        return () -> new ImmediateManagedReference(create(modules, destination));
     }
 
     /** Includes the scope of the JNDI name, so that two applications do not share a destination by accident. */
     private String defaultName(ResolutionContext context) {
         String path = jndiName.replaceFirst("^java:(global|app|module|comp/env|comp|jboss)?/", "");
-        if (jndiName.matches("java:(global|jboss)?/.*")) {
-            return path;
-        }
+        return isGlobal(jndiName) ? path : scope(jndiName, context) + "/" + path;
+    }
+
+    static boolean isGlobal(String jndiName) {
+        return jndiName.matches("java:(global|jboss)?/.*");
+    }
+
+    /** The application, module or component to which a JNDI name that is not global belongs. */
+    static String scope(String jndiName, ResolutionContext context) {
         String scope = context.getApplicationName();
         if (!jndiName.startsWith("java:app/")) {
             scope += "/" + context.getModuleName();
@@ -47,7 +56,7 @@ final class DefinedDestination extends InjectionSource {
                 scope += "/" + context.getComponentName();
             }
         }
-        return scope + "/" + path;
+        return scope;
     }
 
     private Object create(ModuleLoader modules, String destination) {

@@ -1,9 +1,16 @@
 package org.milena.setup.wildfly;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.function.BiPredicate;
 import org.jboss.as.ee.component.InjectionSource;
+import org.jboss.as.ee.resource.definition.ResourceDefinitionInjectionSource;
 import org.jboss.as.naming.ManagedReferenceFactory;
 import org.jboss.as.server.deployment.Attachments;
 import org.jboss.as.server.deployment.DeploymentPhaseContext;
@@ -20,10 +27,16 @@ import org.jboss.msc.service.ServiceBuilder;
  */
 final class DefinedFactory extends InjectionSource {
 
-    private final InjectionSource definition;
+    private static final Logger LOG = System.getLogger(DefinedFactory.class.getName());
+    private static final String FACTORY_CLASS = "org.milena.jms.ra.JmsManagedConnectionFactory";
 
-    DefinedFactory(InjectionSource definition) {
+    private final InjectionSource definition;
+    private final boolean portable;
+
+    /** @param portable whether the application has named no adapter, so that its properties may be another provider's */
+    DefinedFactory(InjectionSource definition, boolean portable) {
         this.definition = definition;
+        this.portable = portable;
     }
 
     @Override
@@ -38,8 +51,46 @@ final class DefinedFactory extends InjectionSource {
         }
         DeploymentUnit unit = overriding(DeploymentUnit.class, phase.getDeploymentUnit(),
                 (method, arguments) -> method.equals("getAttachment") && arguments[0] == Attachments.MODULE, adapter);
-        definition.getResourceValue(context, binder,
-                overriding(DeploymentPhaseContext.class, phase, (method, arguments) -> method.equals("getDeploymentUnit"), unit), injector);
+        DeploymentPhaseContext view = overriding(DeploymentPhaseContext.class, phase,
+                (method, arguments) -> method.equals("getDeploymentUnit"), unit);
+        try {
+            copy(context, adapter.getClassLoader()).getResourceValue(context, binder, view, injector);
+        } catch (ReflectiveOperationException e) {
+            throw new DeploymentUnitProcessingException("Milena cannot read the JMS definitions of this version of WildFly. "
+                    + "Remove the connection factory from the application, and bind its name in the server.", e);
+        }
+    }
+
+    /**
+     * WildFly names the services of a pool after the JNDI name alone, so two applications could not both define {@code java:app/jms/factory}. The
+     * copy's name includes the scope. The name that is bound does not come from it.
+     */
+    private InjectionSource copy(ResolutionContext context, ClassLoader adapter) throws ReflectiveOperationException {
+        String jndiName = ((ResourceDefinitionInjectionSource) definition).getJndiName();
+        InjectionSource copy = definition.getClass().getConstructor(String.class)
+                .newInstance(DefinedDestination.isGlobal(jndiName) ? jndiName : jndiName + "@" + DefinedDestination.scope(jndiName, context));
+        for (Field each : definition.getClass().getDeclaredFields()) {
+            if (!Modifier.isStatic(each.getModifiers())) {
+                each.setAccessible(true);
+                each.set(copy, each.get(definition));
+            }
+        }
+        Map<String, String> properties = DefinitionsProcessor.properties(copy);
+        Class<?> factory = adapter.loadClass(FACTORY_CLASS);
+        DefinitionsProcessor.properties(definition).forEach((name, value) -> {
+            if (!portable || isKnown(factory, name)) {
+                properties.put(name, value);
+            } else {
+                LOG.log(Level.WARNING, "The connection factory {0} leads to Milena, which ignores its property {1}", jndiName, name);
+            }
+        });
+        return copy;
+    }
+
+    /** WildFly fails a deployment for a property that the factory lacks, such as Artemis' {@code connectors}. It reads the prefixed ones itself. */
+    private static boolean isKnown(Class<?> factory, String property) {
+        return property.matches("(ra|mcf|ironjacamar)\\..*")
+                || Arrays.stream(factory.getMethods()).anyMatch(each -> each.getName().equalsIgnoreCase("set" + property));
     }
 
     /** A view of the target in which the matching calls return another result. */

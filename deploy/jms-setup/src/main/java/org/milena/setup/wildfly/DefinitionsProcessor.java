@@ -32,16 +32,10 @@ final class DefinitionsProcessor implements DeploymentUnitProcessor {
     @Override
     public void deploy(DeploymentPhaseContext context) throws DeploymentUnitProcessingException {
         EEModuleDescription module = context.getDeploymentUnit().getAttachment(EE_MODULE_DESCRIPTION);
-        if (module == null) {
-            return;
-        }
         try {
-            boolean found = redirect(module.getBindingConfigurations());
-            for (EEModuleClassDescription type : module.getClassDescriptions()) {
-                found |= redirect(type.getBindingConfigurations());
-            }
-            for (ComponentDescription component : module.getComponentDescriptions()) {
-                found |= redirect(component.getBindingConfigurations());
+            boolean found = ArtemisDestinations.redirect(context);
+            if (module != null) {
+                found |= redirect(module);
             }
             if (found) {
                 // The application is installed only while the adapter runs.
@@ -54,6 +48,17 @@ final class DefinitionsProcessor implements DeploymentUnitProcessor {
         }
     }
 
+    private static boolean redirect(EEModuleDescription module) throws ReflectiveOperationException, DeploymentUnitProcessingException {
+        boolean found = redirect(module.getBindingConfigurations());
+        for (EEModuleClassDescription type : module.getClassDescriptions()) {
+            found |= redirect(type.getBindingConfigurations());
+        }
+        for (ComponentDescription component : module.getComponentDescriptions()) {
+            found |= redirect(component.getBindingConfigurations());
+        }
+        return found;
+    }
+
     /** Returns whether there was a definition to redirect. */
     private static boolean redirect(List<BindingConfiguration> bindings) throws ReflectiveOperationException, DeploymentUnitProcessingException {
         boolean found = false;
@@ -62,8 +67,9 @@ final class DefinitionsProcessor implements DeploymentUnitProcessor {
             InjectionSource source = binding.getSource();
             String kind = source.getClass().getSimpleName();
             if (kind.equals("JMSConnectionFactoryDefinitionInjectionSource") && REDIRECTED.contains(text(source, "resourceAdapter"))) {
+                boolean portable = text(source, "resourceAdapter").isEmpty();
                 completeFactory(source);
-                each.set(new BindingConfiguration(binding.getName(), new DefinedFactory(source)));
+                each.set(new BindingConfiguration(binding.getName(), new DefinedFactory(source, portable)));
                 found = true;
             } else if (kind.equals("JMSDestinationDefinitionInjectionSource") && REDIRECTED.contains(text(source, "resourceAdapter"))) {
                 each.set(new BindingConfiguration(binding.getName(), destination(binding.getName(), source)));
@@ -88,15 +94,19 @@ final class DefinitionsProcessor implements DeploymentUnitProcessor {
             throws ReflectiveOperationException, DeploymentUnitProcessingException {
         Map<String, String> properties = properties(source);
         if (properties.containsKey("selector")) {
-            throw new DeploymentUnitProcessingException("The definition of " + jndiName + " has a selector, which Milena's queues lack. "
-                    + "Move it to the receivers.");
+            throw selectorRefused(jndiName);
         }
         String name = properties.getOrDefault("Name", text(source, "destinationName"));
         return new DefinedDestination(jndiName, name, text(source, "interfaceName").equals("jakarta.jms.Queue"));
     }
 
+    static DeploymentUnitProcessingException selectorRefused(String name) {
+        return new DeploymentUnitProcessingException("The definition of " + name + " has a selector, which Milena's queues lack. "
+                + "Move it to the receivers.");
+    }
+
     @SuppressWarnings("unchecked")
-    private static Map<String, String> properties(InjectionSource source) throws ReflectiveOperationException {
+    static Map<String, String> properties(InjectionSource source) throws ReflectiveOperationException {
         return (Map<String, String>) field(ResourceDefinitionInjectionSource.class, "properties").get(source);
     }
 
@@ -104,7 +114,7 @@ final class DefinitionsProcessor implements DeploymentUnitProcessor {
         return field(source.getClass(), field).get(source) instanceof String text ? text : "";
     }
 
-    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+    static Field field(Class<?> type, String name) throws NoSuchFieldException {
         Field field = type.getDeclaredField(name);
         field.setAccessible(true);
         return field;

@@ -13,5 +13,6 @@
     <module name="org.jboss.modules"/>
     <module name="org.jboss.msc"/>
     <module name="org.jboss.staxmapper"/>
+    <module name="org.wildfly.extension.messaging-activemq" optional="true"/>
   </dependencies>
 </module>

@@ -46,9 +46,17 @@ class ApplicationRulesTest {
     @Test
     void whatIsTiedToTheOldProviderIsRefused() throws IOException {
         assertThat(check(false, Map.of("Base.class", Applications.Base.class, "Tied.class", Applications.TiedToArtemis.class,
-                "Elsewhere.class", Applications.Elsewhere.class, "META-INF/shop-jms.xml", "<messaging-deployment/>",
-                "META-INF/spring-jms.xml", "<beans/>")).refusals())
-                .contains("Tied names the old provider's adapter activemq-ra", "Elsewhere has the address", "shop-jms.xml").doesNotContain("spring");
+                "Elsewhere.class", Applications.Elsewhere.class)).refusals())
+                .contains("Tied names the old provider's adapter activemq-ra", "Elsewhere has the address");
+    }
+
+    @Test
+    void eachServerReadsOnlyItsOwnProvidersFiles() throws IOException {
+        Map<String, Object> files = Map.of("META-INF/spring-jms.xml", "<beans", "WEB-INF/payara-resources.xml", "<r a='jmsra'/>",
+                "META-INF/shop-jms.xml",
+                "<messaging-deployment><jms-topic name='news'><entry name='/topic/news'/></jms-topic></messaging-deployment>");
+        assertThat(text(check(false, files))).contains("/topic/news leads to Milena").doesNotContain("Refused");
+        assertThat(text(check(true, files))).contains("payara-resources.xml defines resources").doesNotContain("news");
     }
 
     @Test

@@ -2,12 +2,16 @@ package org.milena.setup.jms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import jakarta.annotation.Resource;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConnectionFactoryDefinition;
 import jakarta.jms.JMSDestinationDefinition;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
+import jakarta.jms.ObjectMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,6 +64,17 @@ final class Applications {
     @JMSDestinationDefinition(name = "java:app/orders", interfaceName = "jakarta.jms.Queue", destinationName = "orders")
     @JMSDestinationDefinition(name = "java:app/news", interfaceName = "jakarta.jms.Topic", resourceAdapter = "wmq")
     static class Definitions {
+    }
+
+    /** Code that needs Artemis, or any class in an ObjectMessage. */
+    static class Coupled {
+        @Resource(lookup = "java:jboss/exported/jms/RemoteConnectionFactory")
+        private ConnectionFactory factory;
+
+        void send(ObjectMessage message) throws JMSException {
+            message.setStringProperty("_AMQ_BAD", "jms.queue.orders");
+            message.setStringProperty("_AMQ_GROUP_ID", "a");
+        }
     }
 
     /** @param entries by path: a class, a text or the bytes of a nested archive */

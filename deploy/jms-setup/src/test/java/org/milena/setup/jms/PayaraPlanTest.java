@@ -7,6 +7,7 @@ import static org.milena.setup.jms.Applications.text;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The commands for a domain, and the reading of OpenMQ's backlog. */
@@ -56,10 +57,15 @@ class PayaraPlanTest {
     }
 
     @Test
-    void onlyTheApplicationsThatTheSwitchDisabledAreEnabled() {
-        String other = "<application-ref ref=\"shop2\" enabled=\"false\"/>";
-        assertThat(PayaraServer.enable("<application-ref enabled=\"false\" ref=\"shop\"/>" + other, List.of("shop")))
-                .isEqualTo("<application-ref ref=\"shop\"/>" + other);
+    void theDeadMessageQueueIsCarriedOverOnlyIfItIsBound() {
+        options.rar = Path.of("/milena-jms.rar");
+        assertThat(planOf("EMBEDDED", "").addressSettings(List.of())).isEmpty();
+        PayaraPlan plan = planOf("EMBEDDED", """
+                <admin-object-resource jndi-name="jms/dead" res-adapter="jmsra" res-type="jakarta.jms.Queue">
+                  <property name="Name" value="mq.sys.dmq"/></admin-object-resource>""");
+        plan.setFirst(Map.of("settings", plan.addressSettings(List.of())));
+        assertThat(plan.commands().get(0))
+                .containsExactly("create-system-properties", "settings=#\\:dead-letter-address\\=mq.sys.dmq,expiry-address\\=mq.sys.dmq");
     }
 
     @Test
@@ -82,8 +88,11 @@ class PayaraPlanTest {
     }
 
     private List<String> plan(String openMq, String content) {
+        return planOf(openMq, content).commands().stream().map(command -> String.join(" ", command)).toList();
+    }
+
+    private PayaraPlan planOf(String openMq, String content) {
         String domain = "<domain><config name='server-config'><jms-service type='" + openMq + "'/></config>" + content + "</domain>";
-        return new PayaraPlan(Xml.parse("domain.xml", domain.getBytes(UTF_8)), options, findings).commands().stream()
-                .map(command -> String.join(" ", command)).toList();
+        return new PayaraPlan(Xml.parse("domain.xml", domain.getBytes(UTF_8)), options, findings);
     }
 }

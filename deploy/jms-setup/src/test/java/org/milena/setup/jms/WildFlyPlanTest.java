@@ -52,6 +52,31 @@ class WildFlyPlanTest {
     }
 
     @Test
+    void addressSettingsAreCarriedOverWithTheMostSpecificFirst() throws IOException {
+        subsystem("messaging-activemq", """
+                {'server': {'default': {'address-setting': {
+                  '#': {'dead-letter-address': 'jms.queue.DLQ', 'max-size-bytes': 1, 'redelivery-delay': null},
+                  'jms.queue.#': {'redelivery-delay': 5, 'redelivery-multiplier': 1.5}, 'jms.queue.*': {'expiry-address': 'jms.queue.Late'},
+                  'jms.queue.a': {'max-delivery-attempts': 20}, 'jms.queue.b': {'page-size-bytes': 1}}}}}""");
+        assertThat(artemis().addressSettings().split(";")).containsExactly("jms.queue.a:max-delivery-attempts=20",
+                "jms.queue.*:expiry-address=jms.queue.Late", "jms.queue.#:redelivery-delay=5,redelivery-multiplier=1.5",
+                "#:dead-letter-address=jms.queue.DLQ");
+        assertThat(Applications.text(findings)).contains("the delay doubles", "group.share.max.delivery.count.limit").doesNotContain("Refused");
+    }
+
+    @Test
+    void settingsThatMilenaLacksAreRefused() throws IOException {
+        subsystem("messaging-activemq", """
+                {'server': {'default': {'incoming-interceptors': [{}], 'remote-connector': {'far': {'socket-binding': 'other-host'}},
+                  'pooled-connection-factory': {'away': {'entries': ['java:/Away'], 'connectors': ['far'], 'group-id': 'g'}},
+                  'address-setting': {'#': {'max-delivery-attempts': -1, 'expiry-delay': 5, 'last-value-queue': true,
+                    'dead-letter-address': 'jms.topic.dead'}}}}}""");
+        artemis().refuseOtherBrokers(Set.of("other-host"), findings);
+        assertThat(findings.refusals()).contains("interceptors", "away has a connector to another broker", "into a group", "any number of delivery",
+                "expiry-delay", "last-value-queue", "a topic as its dead-letter-address");
+    }
+
+    @Test
     void aRemoteArtemisIsReplacedOnlyIfItIsTheDefault() throws IOException {
         subsystem("messaging-activemq", "{'pooled-connection-factory': {'remote': {'entries': ['java:/Remote']}}}");
         assertThat(plan()).noneMatch(operation -> operation.contains("emote"));
@@ -63,6 +88,10 @@ class WildFlyPlanTest {
     @Test
     void aNameThatTheCliWouldInterpretIsRefused() {
         assertThatThrownBy(() -> plan(new Destination("q", "a\"b", true))).isInstanceOf(SwitchException.class).hasMessageContaining("a\"b");
+    }
+
+    private Artemis artemis() {
+        return new WildFlyPlan(subsystems, Set.of(), List.of(), findings).artemis();
     }
 
     private List<String> plan(Destination... given) {

@@ -78,7 +78,7 @@ public final class ForeignFeatures {
     }
 
     /** Any value but false counts, so that a misspelt one does not switch the option off unnoticed. */
-    private static boolean isStrict() {
+    public static boolean isStrict() {
         String property = System.getProperty(STRICT_PROPERTY);
         String value = property != null ? property : System.getenv(STRICT_VARIABLE);
         return value != null && !value.isBlank() && !value.strip().equalsIgnoreCase("false");

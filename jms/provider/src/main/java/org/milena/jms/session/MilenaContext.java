@@ -9,6 +9,7 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.ObjectMessage;
@@ -21,6 +22,7 @@ import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
 import java.io.Serializable;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.milena.jms.error.ForeignFeatures;
 import org.milena.jms.error.JmsErrors;
 
 /** The simplified API on a connection and a session. The session is created when it is first needed, so that the client id can be set before. */
@@ -74,6 +76,10 @@ public class MilenaContext implements JMSContext {
     @Override
     public JMSContext createContext(int sessionMode) {
         JmsErrors.run(connection()::use);
+        // The specification forbids this call in a container, but beans that were written for 0.4 may make it.
+        if (connection.options().container() != null && ForeignFeatures.isStrict()) {
+            throw new JMSRuntimeException("An application server allows one session for each connection. Call createContext of the factory instead");
+        }
         JmsErrors.run(() -> MilenaConnection.checkMode(sessionMode));
         contexts.incrementAndGet();
         return new MilenaContext(connection, contexts, sessionMode);

@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -41,14 +43,14 @@ public final class ShareConsumer {
         void declare(String memberId) throws ClientException;
     }
 
-    private final Cluster fetching;
     private final ConsumerConfig config;
     private final ShareOptions options;
     private final ShareAssignment membership;
-    private final ConsumedTopics topics;
     private final Map<Integer, ShareSession> sessions = new HashMap<>();
     private final Map<PartitionId, Retry> retries = new HashMap<>();
     private final ShareSession.Listener outcomes = new Outcomes();
+    private Cluster fetching;
+    private ConsumedTopics topics;
     private List<AcquiredRecord> acquired = new ArrayList<>();
     private boolean probing;
     /** Null unless it follows. */
@@ -199,6 +201,12 @@ public final class ShareConsumer {
 
     /** Sends the outstanding acknowledgements, releases all other records and leaves the group. Each of the two steps takes at most this long. */
     public void leave(long atMostMs) {
+        suspend(atMostMs);
+        membership.leave(Deadline.after(atMostMs));
+    }
+
+    /** Like {@link #leave}, but stays in the group. Until {@link #resume}, the fetching client is not used, and {@link #rest} replaces polls. */
+    public void suspend(long atMostMs) {
         Deadline deadline = Deadline.after(atMostMs);
         while (!deadline.over() && !Thread.currentThread().isInterrupted()) {
             acquired.forEach(record -> record.lock().releaseUncountedAfter(0));
@@ -211,7 +219,44 @@ public final class ShareConsumer {
             sessions.values().forEach(ShareSession::receive);
         }
         sessions.values().forEach(ShareSession::reset);
-        membership.leave(Deadline.after(atMostMs));
+        sessions.clear();
+        retries.clear();
+    }
+
+    /** Begins with a {@link #probe}. */
+    public void resume(Cluster newFetching) {
+        fetching = newFetching;
+        topics = new ConsumedTopics(newFetching);
+        probe();
+    }
+
+    /**
+     * For a consumer {@link #ofWholeTopic} that is suspended: keeps its membership and its {@link #watchTargets} up to date. One with a selector does
+     * not join meanwhile, because a group has room for fewer members than there may be selectors.
+     *
+     * @return the nanoseconds until the next call
+     */
+    public long rest() {
+        return wholeTopic().rest(options.selector() == null);
+    }
+
+    /** Empty while the topic is not known. The leader is -1 where there is none. */
+    public Set<ShareWatches.Target> watchTargets() {
+        Topic topic = wholeTopic().described();
+        return topic == null ? Set.of() : IntStream.range(0, topic.partitions()).mapToObj(index -> new ShareWatches.Target(config.groupId(),
+                options.selector(), topic.id(), index, topic.leaders()[index])).collect(Collectors.toSet());
+    }
+
+    /** Has {@link #rest} soon ask for the leaders. */
+    public void doubtLeaders() {
+        membership.doubt();
+    }
+
+    private WholeTopic wholeTopic() {
+        if (membership instanceof WholeTopic whole) {
+            return whole;
+        }
+        throw new IllegalStateException("Only the consumer of a whole topic can rest");
     }
 
     /** For a consumer {@link #ofWholeTopic}: leaves the group for good, but keeps the locks, which can still be acknowledged. */

@@ -24,6 +24,7 @@ final class WholeTopic implements ShareAssignment {
     private final String topic;
     private final ShareMembership membership;
     private volatile Set<PartitionId> partitions = Set.of();
+    private Topic described;
     private long dueNanos = System.nanoTime();
     private int failures;
     private boolean left;
@@ -71,10 +72,28 @@ final class WholeTopic implements ShareAssignment {
         }
     }
 
+    /** Like {@link #maintain}, and returns the nanoseconds until the next call. A failure is left for a fetch to find. */
+    long rest(boolean joins) {
+        if (dueNanos - System.nanoTime() <= 0) {
+            describe();
+            failure = null;
+        }
+        if (!left && (joins || membership.isMember())) {
+            membership.maintain();
+            return nanosUntilDue();
+        }
+        return Math.max(0, dueNanos - System.nanoTime());
+    }
+
+    /** As last described; null before. */
+    Topic described() {
+        return described;
+    }
+
     private void describe() {
         long pauseMs = REFRESH_MS;
         try {
-            Topic described = cluster.describe(topic, Deadline.after(REQUEST_MS));
+            described = cluster.describe(topic, Deadline.after(REQUEST_MS));
             partitions = IntStream.range(0, described.partitions()).mapToObj(index -> new PartitionId(described.id(), index))
                     .collect(Collectors.toUnmodifiableSet());
             failures = 0;

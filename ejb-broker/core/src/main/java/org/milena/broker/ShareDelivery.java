@@ -11,6 +11,7 @@ import org.milena.broker.handler.share.ShareAcknowledgeHandler;
 import org.milena.broker.handler.share.ShareFetchHandler;
 import org.milena.broker.handler.share.ShareSessions;
 import org.milena.broker.handler.share.TxnShareAcknowledgeHandler;
+import org.milena.broker.handler.share.WatchShareRecordsHandler;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.share.CoalescedCall;
 import org.milena.broker.share.DeadLetterTopicCreation;
@@ -41,6 +42,7 @@ record ShareDelivery(SharePartitions partitions, ShareSessions sessions, QueueBr
         registry.register(new ShareFetchHandler(parts, sessions).api());
         registry.register(new ShareAcknowledgeHandler(replicas, partitions, sessions).api());
         registry.register(new TxnShareAcknowledgeHandler(replicas, partitions).api());
+        registry.register(new WatchShareRecordsHandler(parts, sessions).api());
         ShareRecordApis.register(registry, browsers);
     }
 }

@@ -33,6 +33,7 @@ import org.milena.protocol.schema.SchemaTopicSchemas;
 import org.milena.protocol.schema.ShareRecordSchemas;
 import org.milena.protocol.schema.ShareStateSchemas;
 import org.milena.protocol.schema.ShareStatisticsSchemas;
+import org.milena.protocol.schema.ShareWatchSchemas;
 import org.milena.protocol.schema.SplitTransactionSchemas;
 import org.milena.protocol.schema.StalledFollowerSchemas;
 import org.milena.protocol.schema.StatisticsSchemas;
@@ -119,6 +120,8 @@ public enum PrivateApiKey {
     /** Has a leader delete the objects of displaced records. */
     DISCARD_DISPLACED_RECORDS(30_033, "DiscardDisplacedRecords", GROUP_OPERATIONS,
             new Version(DisplacedRecordSchemas.DISCARD_REQUEST, DisplacedRecordSchemas.DISCARD_RESPONSE)),
+    /** Tells a client for which of its idle share consumers there are records. */
+    WATCH_SHARE_RECORDS(30_034, "WatchShareRecords", CONNECTOR, new Version(ShareWatchSchemas.REQUEST, ShareWatchSchemas.RESPONSE)),
     /** Returns a part of a remote segment's chunk from a broker's segment cache. */
     FETCH_CACHED_CHUNK(30_040, "FetchCachedChunk", BROKER, new Version(CachedChunkSchemas.REQUEST, CachedChunkSchemas.RESPONSE)),
     /** Has a follower flush its replica up to an offset. */
@@ -158,7 +161,7 @@ public enum PrivateApiKey {
             RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
-            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS);
+            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS);
     private static final Set<PrivateApiKey> FORWARDED = EnumSet.of(LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, LIST_DISPLACED_RECORDS,
             EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS);
     private static final PrivateApiKey[] BY_ID = indexById();

@@ -57,6 +57,7 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 import org.milena.protocol.schema.JmsCatalogSchemas;
 import org.milena.protocol.schema.ShareRecordSchemas;
+import org.milena.protocol.schema.ShareWatchSchemas;
 import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
 import org.milena.protocol.schema.XaAdminSchemas;
 import org.milena.protocol.schema.XaBranchSchemas;
@@ -168,6 +169,8 @@ final class MatrixRequests {
         addBoth("group", name -> new StreamsGroupDescribeRequestData().setGroupIds(List.of(name)));
         requests.put("TxnShareAcknowledge", new StructMessage(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
                 .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, OWN).set(TxnShareAcknowledgeSchemas.GROUP.name, OWN)));
+        requests.put("WatchShareRecords", new StructMessage(PrivateApiKey.WATCH_SHARE_RECORDS, new Struct(ShareWatchSchemas.REQUEST)
+                .set(ShareWatchSchemas.ADDED.name, new Object[] {new Struct(ShareWatchSchemas.WATCH).set(ShareWatchSchemas.GROUP.name, OWN)})));
         requests.put("JmsCatalog", new StructMessage(PrivateApiKey.JMS_CATALOG,
                 JmsCatalogSchemas.request(JmsCatalogSchemas.Action.RECEIVE_FROM_QUEUE, OWN, "")));
         requests.put("ReportListener", ListenerReports.request(OWN, ListenerReports.RUNNING));

@@ -51,7 +51,7 @@ final class AuthorizedContext<Q extends ApiMessage, R extends ApiMessage> extend
     @Override
     @SuppressWarnings("unchecked")
     public void fail(Throwable error) {
-        if (check.hasRefusals()) {
+        if (check.hasRefusals() && apiKey() != null) {
             send(() -> (R) AbstractRequest.parseRequest(apiKey(), apiVersion(), serialize(request)).request.getErrorResponse(error).data());
         } else {
             super.fail(error);
@@ -74,6 +74,10 @@ final class AuthorizedContext<Q extends ApiMessage, R extends ApiMessage> extend
     @SuppressWarnings("unchecked")
     private R withRefusals(R response) {
         if (!check.hasRefusals()) {
+            return response;
+        }
+        if (apiKey() == null) { // The Struct of a private response is mutable.
+            check.addRefusals(response);
             return response;
         }
         R copy = (R) apiKey().messageType.newResponse();

@@ -19,6 +19,7 @@ public final class Acquisition {
     /** That of all acquired records, because members process a response in the order of its offsets. */
     private int priority;
     private boolean skipsBusyKeys;
+    private boolean isOnTrial;
 
     /** @param exact whether {@code maxRecords} applies even inside a batch (KIP-1206); otherwise it is rounded up to a whole batch */
     public Acquisition(Fetcher fetcher, int maxRecords, boolean exact) {
@@ -30,6 +31,17 @@ public final class Acquisition {
     /** For a read that admits records and shows them to the fetcher's selector, but acquires none. */
     static Acquisition lookingAhead(Fetcher fetcher) {
         return new Acquisition(fetcher, 0, true);
+    }
+
+    /** For a read that finds out whether a fetch would get a record. It gives that back before another fetch can miss it. */
+    static Acquisition onTrial(Fetcher fetcher) {
+        Acquisition acquisition = new Acquisition(fetcher, 1, true);
+        acquisition.isOnTrial = true;
+        return acquisition;
+    }
+
+    boolean isOnTrial() {
+        return isOnTrial;
     }
 
     boolean looksAhead() {

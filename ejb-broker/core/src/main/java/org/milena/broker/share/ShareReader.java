@@ -264,6 +264,9 @@ final class ShareReader {
                     } else if (!acquisition.looksAhead()) {
                         records.dispatcher().acquire(acquisition, batch.firstOffset(), batch.lastOffset(), inspected, nowMs);
                     }
+                    if (acquisition.isOnTrial()) {
+                        records.undo(acquisition);
+                    }
                 });
                 inspectedBytes += inspected == null ? 0 : batch.size();
                 // Without an acquisition, the next read is better placed than this one to find what is left to do.

@@ -2,8 +2,6 @@ package org.milena.jms.source;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.ResourceAllocationException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,15 +19,13 @@ import org.milena.client.JmsDestination;
 import org.milena.client.JmsSubscription;
 import org.milena.client.ShareConsumer;
 import org.milena.client.ShareOptions;
+import org.milena.client.ShareWatches;
 import org.milena.jms.destination.TemporaryDestination;
 import org.milena.jms.error.JmsErrors;
 import org.milena.jms.source.ShareReceiver.Afterlife;
 
 /** Opens the message sources of one client, and keeps what they share: receivers, and the connections on which fetches wait. Thread-safe. */
 public final class Receivers implements AutoCloseable {
-
-    /** A receiver for a selector is short-lived in request and reply, so it should not have to connect and log in. */
-    private static final int MAX_SPARE_CLIENTS = 16;
 
     /** Beyond this, the receiver of a selector ends while its consumers are idle. Spring's cache keeps a consumer open for every selector. */
     private static final int MAX_IDLE_RECEIVERS = 16;
@@ -42,21 +38,17 @@ public final class Receivers implements AutoCloseable {
     }
 
     private final Cluster cluster;
-    private final Supplier<Cluster> fetchClients;
-    private final Executor threads;
+    private final Parking.Lot lot;
     private final JmsCatalog catalog;
     /** By {@link QueueKey} or {@link JmsSubscription}. */
     private final Map<Object, ShareReceiver> shared = new ConcurrentHashMap<>();
     private final Set<ShareReceiver> running = ConcurrentHashMap.newKeySet();
     private final Tails tails;
-    private final Deque<Cluster> spare = new ArrayDeque<>();
-    private boolean closed;
 
     /** @param fetchClients opens a further client with connections of its own */
     public Receivers(Cluster cluster, Supplier<Cluster> fetchClients, Executor threads, JmsCatalog catalog) {
         this.cluster = cluster;
-        this.fetchClients = fetchClients;
-        this.threads = threads;
+        this.lot = new Parking.Lot(new FetchClients(fetchClients), new ShareWatches(fetchClients, threads), new Turns(threads));
         this.catalog = catalog;
         this.tails = new Tails(cluster, fetchClients, threads, catalog);
     }
@@ -115,18 +107,18 @@ public final class Receivers implements AutoCloseable {
     private ShareReceiver start(Object key, ShareConsumer consumer, Cluster fetching, JmsDestination destination,
                                 ShareReceiver.Declaration declaration, Afterlife afterlife) throws JMSException {
         BooleanSupplier isDispensable = () -> afterlife == Afterlife.ENDS && running.size() > MAX_IDLE_RECEIVERS;
-        ShareReceiver receiver = new ShareReceiver(consumer, destination, declaration, afterlife, isDispensable, ended -> {
+        Parking parking = new Parking(lot, consumer, fetching);
+        ShareReceiver receiver = new ShareReceiver(consumer, parking, destination, declaration, afterlife, isDispensable, ended -> {
             shared.remove(key, ended);
             running.remove(ended);
-            giveBack(fetching);
         });
         running.add(receiver);
         shared.put(key, receiver);
         try {
-            threads.execute(receiver);
+            receiver.start();
         } catch (RejectedExecutionException e) {
             receiver.stop();
-            receiver.run();
+            receiver.takeTurn();
             throw JmsErrors.caused(new ResourceAllocationException("No thread is available for a consumer"), e);
         }
         return receiver;
@@ -147,32 +139,18 @@ public final class Receivers implements AutoCloseable {
         return tails.hasDeleted(destination);
     }
 
-    private synchronized Cluster borrow() throws JMSException {
-        if (closed) {
+    private Cluster borrow() throws JMSException {
+        Cluster fetching = lot.clients().borrow();
+        if (fetching == null) {
             throw new JMSException("The client has been closed");
         }
-        return spare.isEmpty() ? fetchClients.get() : spare.pop();
-    }
-
-    private void giveBack(Cluster fetching) {
-        synchronized (this) {
-            if (!closed && spare.size() < MAX_SPARE_CLIENTS) {
-                spare.push(fetching);
-                return;
-            }
-        }
-        fetching.close();
+        return fetching;
     }
 
     /** Returns when the broker has the outstanding acknowledgements. */
     @Override
     public void close() {
-        List<Cluster> unused;
-        synchronized (this) {
-            closed = true;
-            unused = List.copyOf(spare);
-            spare.clear();
-        }
+        lot.clients().close();
         List<ShareReceiver> receivers = List.copyOf(running);
         for (ShareReceiver receiver : receivers) {
             receiver.stop();
@@ -181,8 +159,6 @@ public final class Receivers implements AutoCloseable {
         for (ShareReceiver receiver : receivers) {
             receiver.awaitEnd();
         }
-        for (Cluster each : unused) {
-            each.close();
-        }
+        lot.watches().close();
     }
 }

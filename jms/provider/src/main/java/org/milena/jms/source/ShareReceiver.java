@@ -24,8 +24,10 @@ import org.milena.client.ShareConsumer;
  *
  * <p>Records that are given back must be delivered again before later ones. So the records that were read ahead are released with them, and nothing
  * is fetched or handed out until the broker has all releases. It then delivers the lowest offsets first.
+ *
+ * <p>Among many receivers, an idle one is {@linkplain Parking parked}, and has a thread only for short turns.
  */
-final class ShareReceiver implements Runnable {
+final class ShareReceiver implements Turns.Task {
 
     private static final Logger LOG = System.getLogger(ShareReceiver.class.getName());
 
@@ -69,6 +71,8 @@ final class ShareReceiver implements Runnable {
     private static final long DISPENSE_MS = 50;
 
     private final ShareConsumer consumer;
+    private final Parking parking;
+    private final Turns.Ticket ticket;
     private final JmsDestination destination;
     private final Declaration declaration;
     private final Afterlife afterlife;
@@ -86,6 +90,8 @@ final class ShareReceiver implements Runnable {
     private int awaiting;
     private long lastUseNanos = System.nanoTime();
     private long lastWaitNanos = lastUseNanos;
+    /** When it last had a reason to be awake. */
+    private long activeNanos = lastUseNanos;
     private boolean demandSent;
     private boolean probing;
     private long probesBegun;
@@ -93,6 +99,7 @@ final class ShareReceiver implements Runnable {
     private boolean left;
     private boolean stopped;
     private boolean ended;
+    private volatile boolean parked;
     private volatile boolean dispensed;
     private volatile boolean hasGroups;
     private volatile ClientException outage;
@@ -104,15 +111,22 @@ final class ShareReceiver implements Runnable {
      *
      * @param isDispensable whether it is to end when its users are idle. They open another one when they receive again
      */
-    ShareReceiver(ShareConsumer consumer, JmsDestination destination, Declaration declaration, Afterlife afterlife, BooleanSupplier isDispensable,
-                  Consumer<ShareReceiver> onEnd) {
+    ShareReceiver(ShareConsumer consumer, Parking parking, JmsDestination destination, Declaration declaration, Afterlife afterlife,
+                  BooleanSupplier isDispensable, Consumer<ShareReceiver> onEnd) {
         this.isDispensable = isDispensable;
         this.consumer = consumer;
+        this.parking = parking;
+        this.ticket = parking.turns().ticket(this);
         this.destination = destination;
         this.declaration = declaration;
         this.afterlife = afterlife;
         this.onEnd = onEnd;
         this.readAhead = new ReadAhead(Math.min(MAX_READ_AHEAD, destination.maxLocks() / 4), System.nanoTime());
+    }
+
+    /** @throws java.util.concurrent.RejectedExecutionException if there is no thread */
+    void start() {
+        ticket.start();
     }
 
     // ---- for consumers
@@ -168,7 +182,7 @@ final class ShareReceiver implements Runnable {
             }
         }
         if (wake) {
-            consumer.wakeup();
+            wakeup();
         }
         return taken;
     }
@@ -180,7 +194,7 @@ final class ShareReceiver implements Runnable {
             lastWaitNanos = System.nanoTime();
         }
         if (waited) {
-            consumer.wakeup();
+            wakeup();
         }
     }
 
@@ -214,7 +228,7 @@ final class ShareReceiver implements Runnable {
                 return;
             }
         }
-        consumer.wakeup();
+        wakeup();
     }
 
     /** A record has been accepted or committed, so other consumers may take the next one of its group. */
@@ -227,7 +241,7 @@ final class ShareReceiver implements Runnable {
             mayServeWaiter = buffer.settled(receipt) && !waiters.isEmpty();
         }
         if (mayServeWaiter) {
-            consumer.wakeup();
+            wakeup();
         }
     }
 
@@ -246,7 +260,7 @@ final class ShareReceiver implements Runnable {
             giveBack();
             receipts.forEach(buffer::settled);
         }
-        consumer.wakeup();
+        wakeup();
     }
 
     /** Waits until the condition, which is evaluated under the monitor, holds after a poll. An interrupt is kept, and does not end the wait. */
@@ -254,7 +268,7 @@ final class ShareReceiver implements Runnable {
         long end = System.nanoTime() + MAX_AWAIT_NANOS;
         boolean interrupted = false;
         awaiting++;
-        consumer.wakeup();
+        wakeup();
         while (!ended && !condition.getAsBoolean() && end - System.nanoTime() > 0) {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
@@ -263,21 +277,38 @@ final class ShareReceiver implements Runnable {
             }
         }
         awaiting--;
-        consumer.wakeup();
+        wakeup();
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Has the thread send the outstanding acknowledgements, release all other records and end. */
-    synchronized void stop() {
+    @Override
+    public synchronized void stop() {
         stopped = true;
         giveBack();
-        consumer.wakeup();
+        wakeup();
     }
 
     void awaitEnd() {
         await(() -> false);
+    }
+
+    private void wakeup() {
+        consumer.wakeup();
+        if (parked && mustUnpark()) {
+            ticket.call();
+        }
+    }
+
+    private synchronized boolean mustUnpark() {
+        boolean isSuperfluous = waiters.isEmpty() && isDispensable.getAsBoolean() && hasNotWaited(System.nanoTime());
+        return needsBroker() || isSuperfluous || !waiters.isEmpty() && parking.mayHaveRecords();
+    }
+
+    private boolean needsBroker() {
+        return stopped || users == 0 || awaiting > 0 || givingBack || waiters.keySet().stream().anyMatch(ShareSource::awaitsProbe);
     }
 
     private void giveBack() {
@@ -298,23 +329,58 @@ final class ShareReceiver implements Runnable {
     // ---- the polling thread
 
     @Override
-    public void run() {
+    public long takeTurn() {
+        long nextNanos = Turns.END;
         try {
-            while (pollOnce()) {
-                if (Thread.interrupted()) {
-                    stop();
-                }
+            nextNanos = pollUntilParked() ? parking.park(ticket::call) : Turns.END;
+            if (nextNanos == Turns.END) {
+                consumer.leave(LEAVE_MS);
+            } else if (mustUnpark()) { // A watch may end before the parking knows it.
+                nextNanos = 0;
             }
-            consumer.leave(LEAVE_MS);
+        } catch (RuntimeException | Error e) {
+            LOG.log(Level.ERROR, "Parking or ending a receiver failed", e);
+            nextNanos = isStopped() ? Turns.END : DECLARE_PAUSE_NANOS;
         } finally {
-            onEnd.accept(this);
-            synchronized (this) {
-                stopped = true;
-                ended = true;
-                notifyAll();
+            if (nextNanos == Turns.END) {
+                end();
             }
-            wakeWaiters(true, null, false);
         }
+        return nextNanos;
+    }
+
+    /** Returns false when it is time to end. */
+    private boolean pollUntilParked() {
+        if (parked && mustUnpark()) {
+            if (!parking.unpark()) {
+                return false;
+            }
+            synchronized (this) {
+                parked = false;
+                activeNanos = System.nanoTime();
+            }
+        }
+        while (!parked && pollOnce()) {
+            if (Thread.interrupted()) {
+                stop();
+            }
+        }
+        return parked;
+    }
+
+    private void end() {
+        parking.close();
+        onEnd.accept(this);
+        synchronized (this) {
+            stopped = true;
+            ended = true;
+            notifyAll();
+        }
+        wakeWaiters(true, null, false);
+    }
+
+    private synchronized boolean isStopped() {
+        return stopped;
     }
 
     synchronized boolean hasEnded() {
@@ -329,8 +395,8 @@ final class ShareReceiver implements Runnable {
             long waitMs;
             synchronized (this) {
                 long now = System.nanoTime();
-                stopped |= users == 0 && (afterlife != Afterlife.LINGERS || now - lastUseNanos > LINGER_NANOS) && !consumer.hasLocks()
-                        && !consumer.isFetching();
+                boolean lingers = afterlife == Afterlife.LINGERS && now - lastUseNanos <= LINGER_NANOS && !parking.isCrowded();
+                stopped |= users == 0 && !lingers && !consumer.hasLocks() && !consumer.isFetching();
                 boolean mayEndSoon = waiters.isEmpty() && isDispensable.getAsBoolean();
                 if (!stopped && mayEndSoon && isIdle(now)) {
                     dispensed = true;
@@ -340,7 +406,16 @@ final class ShareReceiver implements Runnable {
                     return false;
                 }
                 demand = plan(now);
-                waitMs = !buffer.isEmpty() ? BUSY_POLL_MS : mayEndSoon ? DISPENSE_MS : IDLE_POLL_MS;
+                waitMs = !buffer.isEmpty() ? BUSY_POLL_MS : mayEndSoon || parking.isCrowded() ? DISPENSE_MS : IDLE_POLL_MS;
+                if (isDueToPark(now)) {
+                    parked = !consumer.isFetching();
+                    if (parked) {
+                        return true;
+                    }
+                    demand = 0;
+                    demandSent = false;
+                    consumer.endFetches();
+                }
             }
             List<AcquiredRecord> records = consumer.poll(demand, waitMs);
             wakeWaiters(arrived(records), check(consumer.takeFailure(), records), consumer.takeLockLimit());
@@ -351,8 +426,20 @@ final class ShareReceiver implements Runnable {
         return true;
     }
 
+    /** After an unparking, every leader must have responded once. The receiver might otherwise never get to fetch. */
+    private boolean isDueToPark(long now) {
+        if (!buffer.isEmpty() || consumer.hasLocks() || needsBroker() || !waiters.isEmpty() && consumer.isProbing()) {
+            activeNanos = now;
+        }
+        return now - activeNanos > parking.allowedIdleNanos();
+    }
+
     private boolean isIdle(long now) {
-        return now - lastWaitNanos > TimeUnit.MILLISECONDS.toNanos(DISPENSE_MS) && awaiting == 0 && !consumer.hasLocks() && !consumer.isFetching();
+        return hasNotWaited(now) && awaiting == 0 && !consumer.hasLocks() && !consumer.isFetching();
+    }
+
+    private boolean hasNotWaited(long now) {
+        return now - lastWaitNanos > TimeUnit.MILLISECONDS.toNanos(DISPENSE_MS);
     }
 
     private void leaveGroupIfUnused() {

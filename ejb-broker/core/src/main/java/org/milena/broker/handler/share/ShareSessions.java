@@ -69,9 +69,13 @@ public final class ShareSessions {
         return session == null ? null : session.selector();
     }
 
+    void requireFeature() {
+        features.require(Feature.SHARE_GROUPS, "Fetching for a share group");
+    }
+
     /** Opens a session. If it replaces one, the member keeps its locks. */
     ShareSession open(RequestContext context, ShareSession.Key key) {
-        features.require(Feature.SHARE_GROUPS, "Fetching for a share group");
+        requireFeature();
         ShareSession session = new ShareSession(key, partitions.configOf(key.groupId()));
         ShareSession replaced;
         synchronized (this) {

@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -37,6 +38,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 import org.milena.protocol.jms.DestinationKind;
+import org.milena.protocol.jms.JmsHeaders;
 import org.milena.protocol.jms.SubscriptionDefinition;
 import org.milena.protocol.jms.SubscriptionId;
 import org.milena.protocol.schema.JmsCatalogSchemas;
@@ -101,6 +103,22 @@ class JmsKeysActTest {
         Struct after = call(Action.RECEIVE_FROM_QUEUE, "q");
         assertThat(after.get(JmsCatalogSchemas.FOREIGN_TEXT.name)).isEqualTo(true);
         assertThat(after.get(JmsCatalogSchemas.EXPIRY_TOPIC.name)).isEqualTo("expired");
+    }
+
+    @Test
+    @Proves(JmsKeys.PERMITTED_EXPIRY_TOPIC)
+    void theBrokerMovesExpiredMessagesOnceAClientHasPermittedIt() throws Exception {
+        set(ConfigResource.Type.TOPIC, "first", JmsKeys.EXPIRY_TOPIC, "expired");
+        assertThat(broker.broker().metadata().image().groupConfigs().get("first")).doesNotContainKey(JmsKeys.PERMITTED_EXPIRY_TOPIC);
+        call(Action.SEND_TO_QUEUE, "first");
+        assertThat(broker.broker().metadata().image().groupConfigs().get("first")).containsEntry(JmsKeys.PERMITTED_EXPIRY_TOPIC, "expired");
+        try (var producer = new KafkaProducer<>(broker.properties(), new StringSerializer(), new StringSerializer())) {
+            ProducerRecord<String, String> old = new ProducerRecord<>("first", "old");
+            old.headers().add(JmsHeaders.EXPIRATION, new byte[] {'1'});
+            producer.send(old).get();
+        }
+        TopicPartition expired = new TopicPartition("expired", 0);
+        Wait.until("the move", () -> admin.listOffsets(Map.of(expired, OffsetSpec.latest())).partitionResult(expired).get().offset() == 1);
     }
 
     @Test

@@ -227,12 +227,13 @@ public final class ShareConsumer {
     public void resume(Cluster newFetching) {
         fetching = newFetching;
         topics = new ConsumedTopics(newFetching);
+        wholeTopic().resume();
         probe();
     }
 
     /**
-     * For a consumer {@link #ofWholeTopic} that is suspended: keeps its membership and its {@link #watchTargets} up to date. One with a selector does
-     * not join meanwhile, because a group has room for fewer members than there may be selectors.
+     * For a consumer {@link #ofWholeTopic} that is suspended: keeps its membership and its {@link #watchTargets} up to date. One with a selector
+     * leaves its group meanwhile, because a group has room for fewer members than there may be selectors.
      *
      * @return the nanoseconds until the next call
      */

@@ -73,16 +73,24 @@ final class WholeTopic implements ShareAssignment {
     }
 
     /** Like {@link #maintain}, and returns the nanoseconds until the next call. A failure is left for a fetch to find. */
-    long rest(boolean joins) {
+    long rest(boolean staysMember) {
         if (dueNanos - System.nanoTime() <= 0) {
             describe();
             failure = null;
         }
-        if (!left && (joins || membership.isMember())) {
+        if (!left && staysMember) {
             membership.maintain();
             return nanosUntilDue();
         }
+        membership.leave(Deadline.after(REQUEST_MS));
         return Math.max(0, dueNanos - System.nanoTime());
+    }
+
+    /** The rest is over. */
+    void resume() {
+        if (!membership.isMember()) {
+            membership.joinAfter(JOIN_AFTER_MS);
+        }
     }
 
     /** As last described; null before. */

@@ -53,6 +53,8 @@ class ParkingTest {
                 listen(listening.createConsumer(replies, "JMSCorrelationID = '" + id + "'"), id);
             }
             awaitParking(cluster);
+            Wait.until("the end of the selectors' memberships",
+                    () -> cluster.admin.describeShareGroups(List.of("shop.replies")).all().get().get("shop.replies").members().size() <= AWAKE);
             assertThatThrownBy(() -> other.unsubscribe("shop-archive")).as("it is still in use").isInstanceOf(JMSRuntimeException.class);
 
             send(other, other.createQueue("shop.idle"), "1", "2");

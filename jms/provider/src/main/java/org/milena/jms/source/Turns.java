@@ -6,6 +6,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Gives tasks a thread for each of their turns, and none in between. A turn may last for ever, so no turn waits for others to end: beyond
@@ -70,8 +71,9 @@ final class Turns {
     private final long originNanos = System.nanoTime();
     private final NavigableSet<Ticket> schedule =
             new TreeSet<>(Comparator.<Ticket>comparingLong(ticket -> ticket.dueNanos).thenComparingLong(ticket -> ticket.number));
+    /** Changed under the monitor, and read without it. */
+    private final AtomicInteger running = new AtomicInteger();
     private long numbers;
-    private volatile int running;
     private int runningAtLastStart;
     private long lastStartNanos;
     private boolean hasStarter;
@@ -86,7 +88,7 @@ final class Turns {
 
     /** The number of turns under way. */
     int running() {
-        return running;
+        return running.get();
     }
 
     private long now() {
@@ -102,8 +104,7 @@ final class Turns {
     }
 
     private synchronized void begin() {
-        running++;
-        runningAtLastStart = running;
+        runningAtLastStart = running.incrementAndGet();
         lastStartNanos = now();
     }
 
@@ -122,7 +123,7 @@ final class Turns {
 
     /** Returns whether the caller must start the turns from now on. */
     private synchronized boolean finish(Ticket ticket, long delayNanos) {
-        running--;
+        running.decrementAndGet();
         notifyAll();
         if (delayNanos == END) {
             return false;
@@ -155,7 +156,7 @@ final class Turns {
     /** Returns null if no task waits. */
     private synchronized Ticket awaitNext() throws InterruptedException {
         while (!schedule.isEmpty()) {
-            boolean hasRoom = running < MAX_AT_ONCE || running < runningAtLastStart;
+            boolean hasRoom = running.get() < Math.max(MAX_AT_ONCE, runningAtLastStart);
             long waitNanos = Math.max(schedule.first().dueNanos, hasRoom ? 0 : lastStartNanos + STEP_NANOS) - now();
             if (waitNanos <= 0) {
                 break;

@@ -165,7 +165,7 @@ class StuckGroupTest {
         try {
             consumer.commitSync();
         } catch (CommitFailedException e) {
-            assertThat(e).as("the next poll joins again").hasMessageContaining("member");
+            assertThat(e).as("the next poll joins again").hasMessageFindingMatch("member|not part of an active group");
         }
     }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.config.Proves;
 import org.milena.broker.config.QueueOptions;
 import org.milena.broker.share.WaitingStatistics;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -99,6 +100,7 @@ class QueueOptionsTest {
     }
 
     @Test
+    @Proves(QueueOptions.PRIORITY)
     void kafkasShareConsumerGetsHigherPrioritiesFirst() throws Exception {
         ShareQueue queue = new ShareQueue(broker, admin, QueueOptions.PRIORITY, "true");
         queue.append(Compression.NONE, record("last", "JMSPriority", 0), record("plain"), record("malformed", "JMSPriority", "12"));

@@ -6,7 +6,6 @@
   <artifactId>milena-jms-provider</artifactId>
   <name>Milena: Jakarta Messaging, implementation</name>
   <description>The Jakarta Messaging API on top of milena-client.</description>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -1,14 +1,15 @@
 #!/bin/bash
-# jms.sh [throughput|reply|backlog]...: Milena's Jakarta Messaging provider against ActiveMQ Artemis; by default all three workloads.
+# jms.sh [throughput|reply|group|backlog]...: Milena's Jakarta Messaging provider against ActiveMQ Artemis; by default all workloads.
 #
 #   throughput  16 senders of persistent messages and 16 listeners on one queue. The target: 1.5 times Artemis' rate
 #   reply       a persistent request, and its reply on a temporary queue. The target: at most 1.2 times Artemis' p50
+#   group       one session drains one message group in transactions of 100. The target: Artemis' rate
 #   backlog     16 listeners drain five million messages from disk. The target: twice Artemis' rate
 #
 # Exits with 1 if a target is missed or a check fails. jms.md has the method and the variables. Needs Maven, and ports 19091 and 19616.
 set -o pipefail
-WORKLOADS=${*:-throughput reply backlog}
-for w in $WORKLOADS; do [[ $w =~ ^(throughput|reply|backlog)$ ]] || { sed -n '2,8p' "$0" >&2; exit 2; }; done
+WORKLOADS=${*:-throughput reply group backlog}
+for w in $WORKLOADS; do [[ $w =~ ^(throughput|reply|group|backlog)$ ]] || { sed -n '2,9p' "$0" >&2; exit 2; }; done
 here=$(cd "$(dirname "$0")" && pwd)
 repo=$(cd "$here/../.." && pwd)
 # The heap and the JVM options of Artemis' own start script, for both brokers
@@ -59,6 +60,7 @@ timed() {
 }
 throughput() { timed throughput "${WARM_SECONDS:-80}" "${RUN_SECONDS:-8}" "$SENDERS" "$RECEIVERS"; }
 reply() { timed reply "${WARM_SECONDS:-80}" "${RUN_SECONDS:-4}"; }
+group() { timed group "${WARM_SECONDS:-80}" "${RUN_SECONDS:-4}"; }
 
 # Fills each queue once. Each round starts the broker on a copy of the data, while the other broker is stopped.
 backlog() {
@@ -113,7 +115,7 @@ if has "$SIDES" milena; then
   milena_up
   load_up milena "$JMS_CLASSPATH" "${MILENA_CLIENT_OPTS:-}"
 fi
-for w in throughput reply backlog; do ! has "$WORKLOADS" $w || $w; done
+for w in throughput reply group backlog; do ! has "$WORKLOADS" $w || $w; done
 
 printf '\n%-36s' "median (range, spread)"
 printf ' %-40s' $SIDES
@@ -122,12 +124,14 @@ row throughput rate messages/s
 row throughput bus "broker CPU in us"
 row reply p50 "p50 in us"
 row reply p99 "p99 in us"
+row group rate messages/s
 row backlog rate messages/s
 row backlog bus "broker CPU in us"
 echo "The script took $SECONDS s."
 if [ "$SIDES" = "milena artemis" ]; then
   against throughput rate at-least 1.5
   against reply p50 at-most 1.2
+  against group rate at-least 1
   against backlog rate at-least 2
 fi
 exit $FAILED

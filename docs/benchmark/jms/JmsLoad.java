@@ -31,6 +31,8 @@ import java.util.stream.LongStream;
 public final class JmsLoad {
     private static final int FILLERS = 4;
     private static final int FILL_BATCH = 1000;
+    private static final int GROUP_BACKLOG = 10_000;
+    private static final int GROUP_BATCH = 100;
 
     private final ConnectionFactory factory;
     private final String queue;
@@ -67,6 +69,7 @@ public final class JmsLoad {
             return switch (words[1]) {
                 case "throughput" -> load.throughput(numbers[1], numbers[2], numbers[3]);
                 case "reply" -> load.reply(numbers[1]);
+                case "group" -> load.group(numbers[1]);
                 case "fill" -> load.fill(numbers[1]);
                 case "drain" -> load.drain(numbers[1], numbers[2]);
                 default -> throw new IllegalArgumentException("Unknown workload " + words[1]);
@@ -148,6 +151,48 @@ public final class JmsLoad {
             }
         });
         connection.start();
+    }
+
+    /** Fills and drains in turn. Only the drains are timed. */
+    private String group(int seconds) throws JMSException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        long nanos = 0;
+        int count = 0;
+        try (Connection connection = factory.createConnection()) {
+            connection.start();
+            Session session = connection.createSession(Session.SESSION_TRANSACTED);
+            for (; System.nanoTime() - end < 0; count += GROUP_BACKLOG) {
+                fillGroup(session, count);
+                long begin = System.nanoTime();
+                drainGroup(session, count);
+                nanos += System.nanoTime() - begin;
+            }
+        }
+        requireEmptyQueue();
+        return rate(count, nanos);
+    }
+
+    private void fillGroup(Session session, int first) throws JMSException {
+        try (MessageProducer producer = persistentProducer(session)) {
+            for (int i = 0; i < GROUP_BACKLOG; i++) {
+                TextMessage message = message(session, 0, first + i);
+                message.setStringProperty("JMSXGroupID", "one");
+                producer.send(message);
+                if ((i + 1) % FILL_BATCH == 0) session.commit();
+            }
+        }
+    }
+
+    private void drainGroup(Session session, int first) throws JMSException {
+        try (MessageConsumer consumer = session.createConsumer(session.createQueue(queue))) {
+            for (int i = 0; i < GROUP_BACKLOG; i++) {
+                TextMessage message = (TextMessage) consumer.receive(60_000);
+                if (message == null || message.getIntProperty("sequence") != first + i || !bodies.get(0, first + i).equals(message.getText())) {
+                    throw new IllegalStateException("Message " + (first + i) + " is not the next one of the group");
+                }
+                if ((i + 1) % GROUP_BATCH == 0) session.commit();
+            }
+        }
     }
 
     private String fill(int messages) throws Exception {

@@ -48,7 +48,7 @@ artemis_prepare() {
   "$bin/java" "$(native_library "$dir/cli" "$cli")" -Dartemis.home="$dir/cli" -cp "$cli" org.apache.activemq.artemis.cli.Artemis \
     create "$dir/artemis" --silent --user benchmark --password benchmark --allow-anonymous --host 127.0.0.1 --default-port "${PORT[artemis]}" \
     --no-web --no-amqp-acceptor --no-hornetq-acceptor --no-mqtt-acceptor --no-stomp-acceptor \
-    --queues throughput,reply,backlog,warm-up ${ARTEMIS_CREATE_OPTIONS:-} \
+    --queues throughput,reply,group,backlog,warm-up ${ARTEMIS_CREATE_OPTIONS:-} \
     > "$dir/create.log" 2>&1 && [ -f "$dir/artemis/etc/broker.xml" ] || { cat "$dir/create.log" >&2; exit 1; }
   sed -i 's/protocols=CORE[A-Z,]*/protocols=CORE/' "$dir/artemis/etc/broker.xml"
 }

@@ -27,6 +27,9 @@ record Acquisition(List<AcquiredRecord> records, List<RecordLock> locks, Throwab
         List<AcquiredRecords> ranges = data.acquiredRecords().stream().sorted(Comparator.comparingLong(AcquiredRecords::firstOffset)).toList();
         Reader reader = new Reader(holder, partition, data.records() instanceof MemoryRecords records ? records : MemoryRecords.EMPTY);
         ranges.forEach(reader::read);
+        if (hasTag(data, PrivateAcknowledgeTypes.TAKES_EXPIRED_TAG)) {
+            reader.locks.forEach(RecordLock::allowExpiry);
+        }
         return new Acquisition(reader.records, reader.locks, reader.failure);
     }
 

@@ -14,9 +14,9 @@ public final class RecordLock {
 
     /**
      * HELD leads to any other state. PENDING is in a transaction, after whose abort the broker expects a release; it leads to RELEASING or ENDED.
-     * ACCEPTING, SKIPPING and RELEASING lead to ENDED.
+     * ACCEPTING, EXPIRING, SKIPPING and RELEASING lead to ENDED.
      */
-    private enum State { HELD, ACCEPTING, SKIPPING, RELEASING, PENDING, ENDED }
+    private enum State { HELD, ACCEPTING, EXPIRING, SKIPPING, RELEASING, PENDING, ENDED }
 
     /** The acknowledge types of the protocol. */
     static final byte GAP = 0;
@@ -51,6 +51,9 @@ public final class RecordLock {
     private boolean inTransaction;
     private boolean acknowledged;
     private boolean timedOut;
+    private boolean mayExpire;
+    /** That of the transaction to which an acknowledgement was sent, whatever became of it. */
+    private long producerId = -1;
 
     RecordLock(Holder holder, TopicIdPartition partition, long firstOffset, long lastOffset, boolean follows) {
         this.holder = holder;
@@ -95,6 +98,18 @@ public final class RecordLock {
         if (state == State.HELD) {
             state = State.ACCEPTING;
         }
+    }
+
+    /**
+     * Leaves an expired record to the leader, which discards it or moves it to the expiry topic exactly once.
+     *
+     * @return false if the leader does not do that, so that the caller must
+     */
+    public synchronized boolean expire() {
+        if (mayExpire && state == State.HELD) {
+            state = State.EXPIRING;
+        }
+        return mayExpire;
     }
 
     /** Reports that the delivery has succeeded, so that a lock in a transaction needs no release. */
@@ -178,6 +193,19 @@ public final class RecordLock {
         state = State.SKIPPING;
     }
 
+    synchronized void allowExpiry() {
+        mayExpire = true;
+    }
+
+    synchronized void sentToTransaction(long ofProducer) {
+        producerId = ofProducer;
+    }
+
+    /** -1 unless it may be in a transaction. */
+    synchronized long producerId() {
+        return producerId;
+    }
+
     synchronized void addedToTransaction(boolean awaitsRelease) {
         inTransaction = true;
         state = awaitsRelease ? State.PENDING : State.ENDED;
@@ -219,6 +247,7 @@ public final class RecordLock {
         return switch (state) {
             case HELD -> renewAtOnce || now - renewedNanos >= renewalNanos ? renewalType : NOTHING;
             case ACCEPTING -> ACCEPT;
+            case EXPIRING -> PrivateAcknowledgeTypes.EXPIRE;
             case SKIPPING -> GAP;
             case RELEASING -> releaseType;
             case PENDING, ENDED -> NOTHING;
@@ -235,7 +264,7 @@ public final class RecordLock {
         return switch (state) {
             case HELD -> renewAtOnce ? 0
                     : Math.max(0, Math.min(renewedNanos + renewalNanos - now, releaseScheduled ? releaseNanos - now : Long.MAX_VALUE));
-            case ACCEPTING, SKIPPING, RELEASING -> 0;
+            case ACCEPTING, EXPIRING, SKIPPING, RELEASING -> 0;
             case PENDING, ENDED -> Long.MAX_VALUE;
         };
     }

@@ -8,7 +8,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /**
  * Keeps later records from overtaking one whose transaction was rolled back after its acknowledgement. The leader learns of that rollback only from
  * the transaction's marker, and hands out later records meanwhile. The caller must fetch nothing until their releases are stored.
- * Thread-safe.
+ * It gives up soon. Brokers from release 0.5 on keep the order for as long as it takes: see {@link ShareConsumer#awaitOutcome}. Thread-safe.
  */
 public final class RedeliveryOrder {
 

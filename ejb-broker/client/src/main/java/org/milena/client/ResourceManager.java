@@ -202,7 +202,7 @@ public final class ResourceManager {
                 unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.ROLLBACK));
             }
             check(code, xid);
-        } else if (result.accessFailure() != null) { // rolled back as soon as access is granted, since it holds up partitions
+        } else if (result.accessFailure() != null || code == XAException.XAER_RMFAIL) { // tried again, since it holds up partitions
             unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.ROLLBACK));
         }
         // Else nobody can commit it, and the broker rolls it back by its timeout.

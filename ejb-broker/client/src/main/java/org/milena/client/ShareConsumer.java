@@ -50,6 +50,7 @@ public final class ShareConsumer {
     private final Map<Integer, ShareSession> sessions = new HashMap<>();
     private final Map<PartitionId, Retry> retries = new HashMap<>();
     private final ShareSession.Listener outcomes = new Outcomes();
+    private final AwaitedOutcomes awaited = new AwaitedOutcomes();
     private Cluster fetching;
     private ConsumedTopics topics;
     private List<AcquiredRecord> acquired = new ArrayList<>();
@@ -121,7 +122,7 @@ public final class ShareConsumer {
 
     private ShareSession openSession(int broker) {
         RecordLock.Holder holder = new RecordLock.Holder(config.groupId(), membership.memberId(), broker, false);
-        ShareSession session = new ShareSession(fetching, config, options, holder, outcomes);
+        ShareSession session = new ShareSession(fetching, config, options, holder, outcomes, awaited);
         if (probing) {
             session.probe();
         }
@@ -152,6 +153,19 @@ public final class ShareConsumer {
             endFetches();
         }
         unfollowedKeys = unfollowed;
+    }
+
+    /**
+     * Has the next fetches get nothing from the partitions of these records while a transaction may still return them. That lasts until the
+     * transaction ends, at most for its timeout unless it is prepared. Brokers before release 0.5 ignore it. For any thread.
+     */
+    public void awaitOutcome(List<RecordLock> locks) {
+        awaited.add(locks);
+    }
+
+    /** Also true after the outcome is known, until records arrive. */
+    public boolean awaitsOutcome() {
+        return !awaited.isEmpty();
     }
 
     /** Whether a leader has reported, since the last call, that the group holds all its locks and frees none. Only for a member that follows. */

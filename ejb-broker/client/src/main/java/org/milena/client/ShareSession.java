@@ -94,11 +94,14 @@ final class ShareSession {
     private final ConsumerConfig config;
     private final ShareOptions options;
     private final Listener listener;
+    private final AwaitedOutcomes awaited;
     private final Map<PartitionId, PartitionLocks> locks = new HashMap<>();
     /** The partitions in which it has lost locks, until the broker has heard of that. */
     private final Set<PartitionId> dropped = new HashSet<>();
     /** The partitions of the last fetch, which the broker keeps in the session. */
     private Map<PartitionId, TopicIdPartition> fetched = Map.of();
+    /** Those that the last fetch has named. */
+    private List<AwaitedOutcomes.Outcome> named = List.of();
     private RecordLock.Holder holder;
     /** That of the next request. */
     private int epoch = OPEN_EPOCH;
@@ -117,12 +120,13 @@ final class ShareSession {
     private int failedAcknowledgements;
     private long acknowledgeAtNanos = System.nanoTime();
 
-    ShareSession(Cluster cluster, ConsumerConfig config, ShareOptions options, RecordLock.Holder holder, Listener listener) {
+    ShareSession(Cluster cluster, ConsumerConfig config, ShareOptions options, RecordLock.Holder holder, Listener listener, AwaitedOutcomes awaited) {
         this.cluster = cluster;
         this.config = config;
         this.options = options;
         this.holder = holder;
         this.listener = listener;
+        this.awaited = awaited;
     }
 
     /** Completes when the response to the oldest request in flight arrives; null if there is no such request. */
@@ -341,6 +345,10 @@ final class ShareSession {
             unfollowedKeys.forEach(hashes::putLong);
             request.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.FOLLOW_TAG, hashes.array()));
         }
+        named = awaited.in(partitions.keySet());
+        if (!named.isEmpty()) {
+            request.unknownTaggedFields().add(AwaitedOutcomes.tag(named));
+        }
         endWanted = false;
         endSent = false;
         fetched = partitions;
@@ -416,6 +424,9 @@ final class ShareSession {
         }
         Acquisition acquisition = Acquisition.read(holder, partition, data);
         acquisition.locks().forEach(lock -> locks.computeIfAbsent(id, key -> new PartitionLocks()).add(lock));
+        if (!named.isEmpty() && !acquisition.locks().isEmpty()) {
+            awaited.known(named, id);
+        }
         if (acquisition.failure() != null) {
             LOG.log(Level.WARNING, "Share group " + holder.groupId() + " cannot read records of " + partition.topicPartition()
                     + ". They are released and fetched again, which counts as a delivery", acquisition.failure());

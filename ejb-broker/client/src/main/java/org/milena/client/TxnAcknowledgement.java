@@ -85,6 +85,7 @@ final class TxnAcknowledgement {
         if (!broker.serves(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE)) {
             throw ClientException.of(broker.endpoint() + " cannot acknowledge records in a transaction", Errors.UNSUPPORTED_VERSION);
         }
+        locks.forEach(lock -> lock.sentToTransaction(identity.id()));
         Struct response = broker.send(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, request(identity), struct -> struct).await(deadline);
         Errors error = Errors.forCode(response.getShort(ERROR.name));
         if (error != Errors.NONE) {

@@ -29,8 +29,8 @@ record ShareDelivery(SharePartitions partitions, ShareSessions sessions, QueueBr
                 new RoutedShareStateStore(context.nodeId(), context.metadata()::image, topology.peers(), transactions.shareStates(), features),
                 new DeadLetterTopicCreation(new RoutedDeadLetterProducer(stage.replicas(), topology.peers(), context.metrics()), context.config(),
                         context.metadata()::image, request -> stage.topics().createAtController(() -> request)),
-                context.config(), context.metadata()::image, new CoalescedCall(topology::catchUp), logs.network().timer(), context.clock(),
-                features);
+                stage.producerIds()::next, context.config(), context.metadata()::image, new CoalescedCall(topology::catchUp),
+                logs.network().timer(), context.clock(), features);
         SharePartitions partitions = context.resources().add(new SharePartitions(environment));
         return new ShareDelivery(partitions, new ShareSessions(partitions, () -> context.config().get().intValue(ShareKeys.MAX_SHARE_SESSIONS),
                 features), new QueueBrowsers(stage.replicas(), partitions, environment.store(), features));

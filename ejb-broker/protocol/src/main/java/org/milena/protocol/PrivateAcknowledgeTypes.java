@@ -16,6 +16,9 @@ public final class PrivateAcknowledgeTypes {
 
     /** Renews the lock of a record whose dead letter the member cannot write. */
     public static final byte RENEW_FOR_DEAD_LETTER = 65;
+
+    /** The record has expired. The leader discards it or moves it to the expiry topic. Only after {@link #TAKES_EXPIRED_TAG}. */
+    public static final byte EXPIRE = 66;
     /**
      * A tagged field of an acknowledgement batch in ShareAcknowledge: an INT32 with the milliseconds for which the records that the batch releases
      * stay unavailable. They take no lock meanwhile.
@@ -50,6 +53,15 @@ public final class PrivateAcknowledgeTypes {
      * NOT_LEADER_OR_FOLLOWER from a leader that has regained its lease since. The leader releases them first. Release 0.4 ignores it.
      */
     public static final int LOCKS_DROPPED_TAG = 10_008;
+
+    /** An empty tagged field of a partition in the response to a ShareFetch: its records may be acknowledged with {@link #EXPIRE}. */
+    public static final int TAKES_EXPIRED_TAG = 10_009;
+
+    /**
+     * A tagged field of ShareFetch: pairs of an offset and a producer id, both INT64. The member gets no record of a partition in which such an
+     * offset is pending in that producer's transaction. Release 0.4 ignores it.
+     */
+    public static final int AWAITED_OUTCOMES_TAG = 10_010;
 
     private PrivateAcknowledgeTypes() {
     }

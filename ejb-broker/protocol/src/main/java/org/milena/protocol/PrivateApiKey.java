@@ -92,7 +92,8 @@ public enum PrivateApiKey {
             new Version(TxnShareAcknowledgeSchemas.REQUEST_V1, TxnShareAcknowledgeSchemas.RESPONSE)),
     /** Reads or changes the durable state of a share-partition at its group's coordinator. */
     UPDATE_SHARE_STATE(30_022, "UpdateShareState", BROKER, new Version(ShareStateSchemas.REQUEST, ShareStateSchemas.RESPONSE),
-            new Version(ShareStateSchemas.REQUEST_V1, ShareStateSchemas.RESPONSE_V1)),
+            new Version(ShareStateSchemas.REQUEST_V1, ShareStateSchemas.RESPONSE_V1),
+            new Version(ShareStateSchemas.REQUEST_V2, ShareStateSchemas.RESPONSE_V2)),
     /** Lists the unfinished records of a share group in one partition. */
     LIST_SHARE_RECORDS(30_025, "ListShareRecords", CONNECTOR, new Version(ShareRecordSchemas.LIST_REQUEST, ShareRecordSchemas.LIST_RESPONSE)),
     /** Ends the wait of an unfinished record of a share group, or moves it to the dead-letter topic. */

@@ -284,11 +284,14 @@ final class SimQueue {
         }
     }
 
-    /** For each offset of a partition that has a committed dead letter, the offset of its first one. */
+    /** For each offset of a partition that has a committed dead letter, the offset of that. */
     private Map<Long, Long> deadLetters(TopicPartition of) {
         Map<Long, Long> letters = new HashMap<>();
         forEachBatch(DEAD_LETTER_PARTITION, batch -> batch.forEach(letter -> {
-            if (header(letter, "partition") == of.partition() && letters.putIfAbsent(header(letter, "offset"), letter.offset()) == null) {
+            if (header(letter, "partition") == of.partition()) {
+                if (letters.put(header(letter, "offset"), letter.offset()) != null) {
+                    throw new AssertionError("Offset " + header(letter, "offset") + " of " + of + " has two dead letters");
+                }
                 count("dead letters");
             }
         }));

@@ -257,11 +257,11 @@ class InFlightRecordsTest {
         records = load(config(2, 100, "dead"), 0, takeChanges(), List.of(new PendingRange(4, 4, 1, 7)));
 
         assertThat(take("b", 3)).isEqualTo("2-2x2 3-3x1 5-5x1");
-        assertThat(records.nextArchiving(0)).extracting(run -> run.first, run -> run.failure, run -> run.deliveryCount)
+        assertThat(records.archiving().next(0)).extracting(run -> run.first, run -> run.failure, run -> run.deliveryCount)
                 .containsExactly(0L, Run.Failure.REJECTED, 1);
-        assertThat(records.nextArchiving(1)).extracting(run -> run.first, run -> run.failure, run -> run.deliveryCount)
+        assertThat(records.archiving().next(1)).extracting(run -> run.first, run -> run.failure, run -> run.deliveryCount)
                 .containsExactly(1L, Run.Failure.DELIVERY_LIMIT, 2);
-        records.archived(0, 1, 2);
+        records.archiving().written(List.of(StateRange.available(0, 1, 1)), 2);
         assertThat(records.startOffset()).isEqualTo(2);
     }
 

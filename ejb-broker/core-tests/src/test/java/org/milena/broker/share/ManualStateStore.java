@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.milena.broker.group.share.state.DeadLetterAttempt;
 import org.milena.broker.group.share.state.ShareKey;
 import org.milena.broker.group.share.state.ShareState;
 import org.milena.broker.group.share.state.ShareStateStore;
@@ -18,7 +19,7 @@ import org.milena.broker.group.share.state.TransactionalAck;
 final class ManualStateStore implements ShareStateStore {
 
     /** A write that the test has not completed yet. */
-    record Write(long startOffset, List<StateRange> changes, CompletableFuture<Void> result) {
+    record Write(long startOffset, List<StateRange> changes, DeadLetterAttempt attempt, CompletableFuture<Void> result) {
     }
 
     final Deque<Write> writes = new ConcurrentLinkedDeque<>();
@@ -30,7 +31,8 @@ final class ManualStateStore implements ShareStateStore {
             List<StateRange> ranges = new ArrayList<>(stored.ranges());
             ranges.addAll(write.changes());
             long start = write.startOffset();
-            stored = new ShareState(1, 0, start, StateRange.union(ranges).stream().filter(range -> range.firstOffset() >= start).toList(), List.of());
+            stored = new ShareState(1, 0, start, StateRange.union(ranges).stream().filter(range -> range.firstOffset() >= start).toList(), List.of(),
+                    StatePages.NONE, 0, write.attempt() == null ? stored.attempt() : write.attempt());
             write.result().complete(null);
         }
     }
@@ -58,7 +60,7 @@ final class ManualStateStore implements ShareStateStore {
 
     @Override
     public CompletableFuture<Void> write(ShareKey key, int leaderEpoch, long stateEpoch, StateUpdate update) {
-        writes.add(new Write(update.startOffset(), update.changes(), new CompletableFuture<>()));
+        writes.add(new Write(update.startOffset(), update.changes(), update.attempt(), new CompletableFuture<>()));
         return writes.getLast().result();
     }
 

@@ -98,7 +98,7 @@ class PassedTransactionsTest {
     private void load() {
         unload();
         Broker broker = embedded.broker();
-        partitions = new SharePartitions(new ShareEnvironment(store, null, broker.config(), broker.metadata()::image,
+        partitions = new SharePartitions(new ShareEnvironment(store, null, null, broker.config(), broker.metadata()::image,
                 () -> CompletableFuture.completedFuture(null), time, time, new TestGate()));
         share = partitions.open(name, partition);
     }

@@ -51,7 +51,7 @@ class SharePartitionTest {
             partition.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, 1, e -> { });
         }
         Wait.until("the records are committed", () -> partition.highWatermark() == 10);
-        partitions = new SharePartitions(new ShareEnvironment(store, null, broker.config(), broker.metadata()::image, () -> caughtUp, time,
+        partitions = new SharePartitions(new ShareEnvironment(store, null, null, broker.config(), broker.metadata()::image, () -> caughtUp, time,
                 time, new TestGate()));
     }
 

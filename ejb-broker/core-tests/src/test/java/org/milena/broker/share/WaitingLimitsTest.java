@@ -175,8 +175,8 @@ class WaitingLimitsTest {
 
         load(true, true, 2_000);
         assertThat(drain()).containsExactly(3L);
-        assertThat(records.nextArchiving(0).failure).isEqualTo(Run.Failure.OPERATOR);
-        records.archived(400, 400, 1);
+        assertThat(records.archiving().next(0).failure).isEqualTo(Run.Failure.OPERATOR);
+        records.archiving().written(List.of(StateRange.available(400, 400, 0)), 1);
         assertThat(drain()).containsExactly(900L);
     }
 

@@ -42,7 +42,9 @@ public enum Feature {
     /** The schema registry's config {@code refuseAmbiguous}. */
     AMBIGUOUS_SCHEMAS(6),
     /** The checkpoints of a persistent query have the partition and timestamp of each key of an upsert table. */
-    KEY_ORIGINS(6);
+    KEY_ORIGINS(6),
+    /** Version 2 of UpdateShareState. */
+    DEAD_LETTER_ATTEMPTS(6);
 
     private final int level;
 

@@ -23,9 +23,9 @@ public record Acknowledgement(long firstOffset, long lastOffset, Type type, int 
         return index < ranges.size() && ranges.get(index).firstOffset <= offset;
     }
 
-    /** Kafka's acknowledge types, whose ordinal is the id on the wire, and then the two {@link org.milena.protocol.PrivateAcknowledgeTypes}. */
+    /** Kafka's acknowledge types, whose ordinal is the id on the wire, and then the {@link org.milena.protocol.PrivateAcknowledgeTypes}. */
     public enum Type {
-        GAP, ACCEPT, RELEASE, REJECT, RENEW, RELEASE_UNCOUNTED, RENEW_FOR_DEAD_LETTER;
+        GAP, ACCEPT, RELEASE, REJECT, RENEW, RELEASE_UNCOUNTED, RENEW_FOR_DEAD_LETTER, EXPIRE;
 
         public boolean renews() {
             return this == RENEW || this == RENEW_FOR_DEAD_LETTER;

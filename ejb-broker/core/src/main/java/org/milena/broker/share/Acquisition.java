@@ -20,6 +20,7 @@ public final class Acquisition {
     private int priority;
     private boolean skipsBusyKeys;
     private boolean isOnTrial;
+    private boolean takesExpired;
 
     /** @param exact whether {@code maxRecords} applies even inside a batch (KIP-1206); otherwise it is rounded up to a whole batch */
     public Acquisition(Fetcher fetcher, int maxRecords, boolean exact) {
@@ -56,6 +57,15 @@ public final class Acquisition {
     /** The number of acquired offsets. */
     public int count() {
         return count;
+    }
+
+    /** See {@link PrivateAcknowledgeTypes#TAKES_EXPIRED_TAG}. */
+    public boolean takesExpired() {
+        return takesExpired;
+    }
+
+    void setTakesExpired(boolean takes) {
+        takesExpired = takes;
     }
 
     int maxRecords() {

@@ -3,11 +3,12 @@ package org.milena.broker.share;
 import static org.milena.broker.share.OffsetTable.NONE;
 
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.milena.broker.share.WaitingRecords.Stage;
 
 /**
  * Removes the admitted records of a JMS queue or subscription whose expiration time has come, whatever they wait for. A record in use is left to its
- * member. Nothing is stored until a record is finished: the next leader reads the headers again. Not thread-safe.
+ * member. Nothing is stored until a record is moved: the next leader reads the headers again. Not thread-safe.
  */
 final class Expiry {
 
@@ -21,8 +22,8 @@ final class Expiry {
     /** Records take locks while they are moved, so an expiry topic that refuses them must not get all. */
     private static final int LOCKS_PER_MOVED_RECORD = 4;
 
-    /** What becomes of an expired record. */
-    enum Action { DISCARD, MOVE, LEAVE_TO_CONSUMERS }
+    /** What becomes of an expired record. MOVE_IF_REPORTED is for a group whose consumers decide which records are meant for it. */
+    enum Action { DISCARD, MOVE, MOVE_IF_REPORTED, LEAVE_TO_CONSUMERS }
 
     /** @param topic the destination's expiry topic, or null */
     record Policy(Action action, String topic) {
@@ -72,7 +73,31 @@ final class Expiry {
 
     /** Where the records go that are being moved; null if they are to be discarded after all. */
     String target() {
-        return policy.get().action() == Action.DISCARD ? null : lastTarget;
+        return policy != null && policy.get().action() == Action.DISCARD ? null : lastTarget;
+    }
+
+    void setTarget(String topic) {
+        lastTarget = topic;
+    }
+
+    /** Whether a member may leave an expired record to {@link #removeReported}. */
+    boolean takesReports() {
+        return policy != null && policy.get().action() != Action.LEAVE_TO_CONSUMERS;
+    }
+
+    /** Removes records that their member has found to be expired. Returns false if that is left to consumers. */
+    boolean removeReported(Run run) {
+        Policy current = policy == null ? null : policy.get();
+        if (current == null || current.action() == Action.LEAVE_TO_CONSUMERS) {
+            return false;
+        }
+        LongStream.rangeClosed(run.first, run.last).forEach(leaving::add);
+        if (current.action() == Action.DISCARD) {
+            records.finish(run);
+        } else {
+            move(run, current.topic());
+        }
+        return true;
     }
 
     void removeExpired(long nowMs, int maxLocks) {
@@ -101,7 +126,7 @@ final class Expiry {
         return switch (current.action()) {
             case DISCARD -> !records.changes.areMany();
             case MOVE -> records.runs.count(RecordState.ARCHIVING) < Math.max(1, maxLocks / LOCKS_PER_MOVED_RECORD);
-            case LEAVE_TO_CONSUMERS -> false;
+            case MOVE_IF_REPORTED, LEAVE_TO_CONSUMERS -> false;
         };
     }
 
@@ -120,11 +145,13 @@ final class Expiry {
             records.skip(offset, offset);
             return;
         }
-        lastTarget = current.topic();
-        for (Run run : records.claim(offset, offset)) {
-            run.failure = Run.Failure.EXPIRED;
-            records.runs.move(run, RecordState.ARCHIVING);
-        }
+        records.claim(offset, offset).forEach(run -> move(run, current.topic()));
+    }
+
+    private void move(Run run, String topic) {
+        lastTarget = topic;
+        run.failure = Run.Failure.EXPIRED;
+        records.runs.move(run, RecordState.ARCHIVING);
     }
 
     void finished(long first, long last) {

@@ -36,7 +36,8 @@ public final class GroupConfigCache {
         boolean isFiltered = !configs.getOrDefault(SubscriptionDefinition.SELECTOR, "").isBlank()
                 || Boolean.parseBoolean(configs.getOrDefault(SubscriptionDefinition.NO_LOCAL, "").trim());
         boolean isPermitted = target.equals(configs.getOrDefault(JmsKeys.PERMITTED_EXPIRY_TOPIC, "").trim());
-        return new Expiry.Policy(isPermitted && !isFiltered ? Expiry.Action.MOVE : Expiry.Action.LEAVE_TO_CONSUMERS, target);
+        Expiry.Action move = isFiltered ? Expiry.Action.MOVE_IF_REPORTED : Expiry.Action.MOVE;
+        return new Expiry.Policy(isPermitted ? move : Expiry.Action.LEAVE_TO_CONSUMERS, target);
     }
 
     /** Whether this is the group of a JMS queue or subscription, whose records expire. */

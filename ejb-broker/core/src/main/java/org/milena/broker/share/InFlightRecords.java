@@ -21,6 +21,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.config.ShareKeys;
+import org.milena.broker.group.share.state.DeadLetterAttempt;
 import org.milena.broker.group.share.state.PendingRange;
 import org.milena.broker.group.share.state.ShareState;
 import org.milena.broker.group.share.state.StateRange;
@@ -46,6 +47,7 @@ final class InFlightRecords {
     private final UnfinishedRecords records;
     private final RunMap runs;
     private final RecordDispatcher dispatcher;
+    private final ArchivingRecords archiving;
     private ShareGroupConfig config;
 
     private long accepted;
@@ -53,7 +55,6 @@ final class InFlightRecords {
     private long rejected;
     private long lockTimeouts;
     private long exhausted;
-    private long deadLetters;
     private long skipped;
 
     /** @param wallClock in milliseconds, for due times. All other times are on the monotonic clock */
@@ -61,6 +62,7 @@ final class InFlightRecords {
         this.records = new UnfinishedRecords(state.startOffset(), config.queue(), wallClock);
         this.runs = records.runs;
         this.dispatcher = new RecordDispatcher(records);
+        this.archiving = new ArchivingRecords(records, state.attempt() == null ? 0 : state.attempt().number());
         this.skipped = state.skipped();
         configure(config, config.queue().maxWaiting());
         List<StateRange> failed = StateRestorer.restore(state, records, config.deliveryCountLimit());
@@ -73,10 +75,28 @@ final class InFlightRecords {
                 runs.move(run, PENDING);
             }
         }
+        if (state.attempt() != null && state.attempt().isOpenIn(state)) {
+            resume(state.attempt());
+        }
         for (StateRange range : failed) {
             Failure failure = range.deliveryCount() < REJECTED_COUNT ? Failure.DELIVERY_LIMIT
                     : range.dueMs() == StateRange.BY_OPERATOR ? Failure.OPERATOR : Failure.REJECTED;
             claimUnread(range.firstOffset(), range.lastOffset()).forEach(run -> archive(run, failure));
+        }
+    }
+
+    /** The last leader may have copied these records, so they must not be delivered. */
+    private void resume(DeadLetterAttempt attempt) {
+        Failure failure = Failure.values()[attempt.cause()];
+        archiving.setAttempt(attempt);
+        if (failure == Failure.EXPIRED) {
+            records.expiry.setTarget(attempt.topic());
+        }
+        for (StateRange range : attempt.ranges()) {
+            for (Run run : claimUnread(range.firstOffset(), range.lastOffset())) {
+                run.failure = failure;
+                runs.move(run, ARCHIVING);
+            }
         }
     }
 
@@ -106,6 +126,10 @@ final class InFlightRecords {
 
     RecordDispatcher dispatcher() {
         return dispatcher;
+    }
+
+    ArchivingRecords archiving() {
+        return archiving;
     }
 
     long startOffset() {
@@ -247,6 +271,11 @@ final class InFlightRecords {
             case REJECT -> {
                 rejected += run.size();
                 archive(run, Failure.REJECTED);
+            }
+            case EXPIRE -> {
+                if (!records.expiry.removeReported(run)) {
+                    deliveryFailed(run, 0);
+                }
             }
             case RENEW, RENEW_FOR_DEAD_LETTER -> {
                 run.awaitsDeadLetter = type == Acknowledgement.Type.RENEW_FOR_DEAD_LETTER;
@@ -460,27 +489,6 @@ final class InFlightRecords {
         records.durablyFinished(first, last);
     }
 
-    // ---- dead letters
-
-    /** A copy of the first archiving run at or after the offset, or else of the very first; null if there is none. */
-    Run nextArchiving(long offset) {
-        Run run = runs.next(ARCHIVING, offset);
-        long first = run == null ? 0 : offset;
-        run = run == null ? runs.next(ARCHIVING, 0) : run;
-        if (run == null) {
-            return null;
-        }
-        Run copy = new Run(Math.max(first, run.first), run.last, ARCHIVING, run.deliveryCount);
-        copy.failure = run.failure;
-        return copy;
-    }
-
-    /** The dead letters of these offsets are written, or none are needed. */
-    void archived(long first, long last, int letters) {
-        deadLetters += letters;
-        runs.carve(first, last).stream().filter(run -> run.state == ARCHIVING).toList().forEach(records::archived);
-    }
-
     // ---- durable state
 
     boolean hasChanges() {
@@ -494,7 +502,8 @@ final class InFlightRecords {
      */
     StateUpdate takeUpdate(boolean mayUsePages) {
         long startOffset = startOffset();
-        return new StateUpdate(startOffset, records.changes.take(startOffset), skipped, mayUsePages && records.waiting.size() > 0);
+        return new StateUpdate(startOffset, records.changes.take(startOffset), skipped, mayUsePages && records.waiting.size() > 0,
+                archiving.attempt());
     }
 
     void written(StateUpdate update) {
@@ -515,7 +524,7 @@ final class InFlightRecords {
         long heldForDeadLetter = matching(run -> run.state == ACQUIRED && run.awaitsDeadLetter).stream().mapToLong(Run::size).sum();
         return new SharePartitionStatistics(groupId, partition, (int) (runs.count(ACQUIRED) - heldForDeadLetter), (int) runs.count(PENDING),
                 (int) awaitingRedelivery, (int) (runs.count(ARCHIVING) + heldForDeadLetter), config.maxRecordLocks(), accepted, released, rejected,
-                lockTimeouts, dispatcher.redeliveries(), exhausted, deadLetters, waitingStatistics());
+                lockTimeouts, dispatcher.redeliveries(), exhausted, archiving.deadLetters(), waitingStatistics());
     }
 
     WaitingStatistics waitingStatistics() {

@@ -150,7 +150,7 @@ final class RecordDispatcher {
 
     /** The first offset that a member's fetch must read if the log has it; {@link Long#MAX_VALUE} if there is none. */
     long nextOffset(Fetcher fetcher, long nowMs) {
-        if (awaitsWrite()) {
+        if (awaitsWrite() || fetcher.awaited().stream().anyMatch(this::isPending)) {
             return NONE;
         }
         SelectorCursor cursor = cursor(fetcher, nowMs);
@@ -162,6 +162,11 @@ final class RecordDispatcher {
         }
         Run available = runs.next(AVAILABLE, unclaimed);
         return Math.min(Math.min(next, available == null ? NONE : available.first), admits(cursor) ? nextToAdmit(freeLocks()) : NONE);
+    }
+
+    private boolean isPending(AwaitedOutcome awaited) {
+        Run run = runs.at(awaited.offset());
+        return run != null && run.state == RecordState.PENDING && run.pending.producerId == awaited.producerId();
     }
 
     /** Whether the search for higher priorities has to pause until a write has taken the changes. */
@@ -291,6 +296,7 @@ final class RecordDispatcher {
         SelectorCursor cursor = cursor(fetcher, nowMs);
         if (acquisition.count() == 0) {
             acquisition.setPriority(topPriority(fetcher, cursor));
+            acquisition.setTakesExpired(records.expiry.takesReports());
             boolean mayBeMisplaced = records.mode.prioritized() && !acquisition.skipsBusyKeys(); // if the record that it came for is gone
             if (mayBeMisplaced && nextWaiting(fetcher, cursor, acquisition.priority(), 0) < batchFirst) {
                 acquisition.stop();

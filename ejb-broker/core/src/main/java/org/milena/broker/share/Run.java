@@ -3,7 +3,7 @@ package org.milena.broker.share;
 /** Consecutive offsets that are in the same state. Mutable, and guarded by the {@link InFlightRecords} that contain it. */
 final class Run {
 
-    /** Why records go to the dead-letter topic, or to the expiry topic. */
+    /** Why records go to the dead-letter topic, or to the expiry topic. The ordinal is stored. */
     enum Failure { DELIVERY_LIMIT, REJECTED, OPERATOR, EXPIRED }
 
     final long first;

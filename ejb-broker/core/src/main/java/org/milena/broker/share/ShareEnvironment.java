@@ -14,6 +14,7 @@ import org.milena.broker.time.Timer;
  *
  * @param catchUp completes when {@code metadata} has every change that was made before the call
  */
-public record ShareEnvironment(ShareStateStore store, DeadLetterProducer deadLetters, Supplier<BrokerConfig> config, Supplier<MetadataImage> metadata,
-                               Supplier<CompletableFuture<Void>> catchUp, Timer timer, BrokerClock clock, FeatureGate features) {
+public record ShareEnvironment(ShareStateStore store, DeadLetterProducer deadLetters, Supplier<CompletableFuture<Long>> producerIds,
+                               Supplier<BrokerConfig> config, Supplier<MetadataImage> metadata, Supplier<CompletableFuture<Void>> catchUp,
+                               Timer timer, BrokerClock clock, FeatureGate features) {
 }

@@ -100,7 +100,8 @@ public final class SharePartition {
         this.onClosed = onClosed;
         this.config = new GroupConfigCache(environment, key.groupId());
         this.reader = new ShareReader(this);
-        this.deadLetters = new DeadLetterWriter(environment, key.groupId(), partition);
+        this.deadLetters = new DeadLetterWriter(environment, key.groupId(), partition,
+                attempt -> changeDurably(loaded -> loaded.archiving().setAttempt(attempt)));
         this.lastUsedMs = now();
     }
 
@@ -246,7 +247,7 @@ public final class SharePartition {
         return query.apply(records);
     }
 
-    /** Changes the records on an operator's request. The future completes when the change is durable. */
+    /** Changes the records. The future completes when the change is durable. */
     CompletableFuture<Void> changeDurably(Consumer<InFlightRecords> change) {
         return change(() -> {
             change.accept(loaded());
@@ -436,10 +437,9 @@ public final class SharePartition {
                     .whenComplete((state, error) -> outcomesRead(state, read, error)));
         }
         if (records.count(RecordState.ARCHIVING) > 0 && deadLetters.pace().begin(nowMs)) {
-            Run run = records.nextArchiving(deadLetters.nextOffset());
-            String topic = run.failure == Run.Failure.EXPIRED ? records.unfinished().expiry.target() : config.get().deadLetterTopic();
-            work.add(() -> call(() -> deadLetters.write(run, topic))
-                    .whenComplete((written, error) -> update(loaded -> deadLetters.completed(loaded, run, written, error))));
+            DeadLetterWriter.Job job = deadLetters.next(records, config.get().deadLetterTopic());
+            work.add(() -> call(() -> deadLetters.write(job))
+                    .whenComplete((written, error) -> update(loaded -> deadLetters.completed(loaded, job, written, error))));
         }
         long deadlineMs = Math.min(records.nextDeadlineMs(nowMs), records.unfinished().passed.nextChangeMs());
         return Math.min(deadlineMs, Math.min(outcomeReads.dueAfter(nowMs), deadLetters.pace().dueAfter(nowMs)));

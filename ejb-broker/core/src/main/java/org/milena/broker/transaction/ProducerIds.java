@@ -2,6 +2,7 @@ package org.milena.broker.transaction;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.milena.broker.metadata.MetadataStore;
@@ -64,6 +65,19 @@ public final class ProducerIds {
             id = next++;
         }
         callback.accept(id, null);
+    }
+
+    /** Like {@link #next(Callback)}. */
+    public CompletableFuture<Long> next() {
+        CompletableFuture<Long> result = new CompletableFuture<>();
+        next((id, error) -> {
+            if (error == null) {
+                result.complete(id);
+            } else {
+                result.completeExceptionally(error);
+            }
+        });
+        return result;
     }
 
     private void fetchBlock() {

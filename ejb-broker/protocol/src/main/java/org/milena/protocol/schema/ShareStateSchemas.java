@@ -42,6 +42,7 @@ public final class ShareStateSchemas {
     public static final Field PAGE = new Field("page", Type.BYTES, "As in the page's record");
     public static final Field PAGES = new Field("pages", new ArrayOf(new Schema(FIRST_OFFSET, PAGE)),
             "For READ_PAGES, from the request's offset on. The response's offset is the one to read next, or -1");
+    public static final Field ATTEMPT = new Field("dead_letter_attempt", Type.BYTES, "As in the snapshot's record; empty for none");
 
     public static final Schema REQUEST = new Schema(ACTION, GROUP, TOPIC_ID, PARTITION, LEADER_EPOCH, STATE_EPOCH, OFFSET, RANGES, TOPIC,
             TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH);
@@ -51,6 +52,11 @@ public final class ShareStateSchemas {
     public static final Schema REQUEST_V1 = new Schema(ACTION, GROUP, TOPIC_ID, PARTITION, LEADER_EPOCH, STATE_EPOCH, OFFSET, RANGES_V1, TOPIC,
             TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, SKIPPED, MAY_PAGE);
     public static final Schema RESPONSE_V1 = new Schema(ERROR, MESSAGE, STATE_EPOCH, LOG_EPOCH, OFFSET, RANGES_V1, PENDING, SKIPPED, PAGES);
+
+    /** Sent while no broker of release 0.4 or earlier is registered. */
+    public static final Schema REQUEST_V2 = new Schema(ACTION, GROUP, TOPIC_ID, PARTITION, LEADER_EPOCH, STATE_EPOCH, OFFSET, RANGES_V1, TOPIC,
+            TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, SKIPPED, MAY_PAGE, ATTEMPT);
+    public static final Schema RESPONSE_V2 = new Schema(ERROR, MESSAGE, STATE_EPOCH, LOG_EPOCH, OFFSET, RANGES_V1, PENDING, SKIPPED, PAGES, ATTEMPT);
 
     private ShareStateSchemas() {
     }

@@ -309,10 +309,10 @@ final class Activations implements AutoCloseable {
             ResourceOutage outage = new ResourceOutage(config, rules, System::nanoTime);
             PartitionDelivery.Shared shared = new PartitionDelivery.Shared(config, new DeadLetters(config, client), deserialization, outage, rules,
                     receiver.statistics(), new EarlyRecords(config, () -> groupConfigs != null && groupConfigs.delaysDelivery()));
+            ShareConsumer consumer = config.queue() ? new ShareConsumer(client.cluster(), fetching, config.consumer(), groupConfigs) : null;
             GroupActivation activation = config.queue()
-                    ? new QueueActivation(config, new ShareConsumer(client.cluster(), fetching, config.consumer(), groupConfigs), threads,
-                            receiver.classes(), deliverings, deserialization::begin,
-                            new QueueDelivery(shared, config::deliveryCountLimit, endpoints.isTransacted()))
+                    ? new QueueActivation(config, consumer, threads, receiver.classes(), deliverings, deserialization::begin,
+                            new QueueDelivery(shared, consumer, config::deliveryCountLimit, endpoints.isTransacted()))
                     : new Activation(config, client.cluster(), fetching, threads, receiver.classes(), deliverings, shared);
             if (paused) {
                 activation.pause();
@@ -345,7 +345,7 @@ final class Activations implements AutoCloseable {
             PartitionDelivery.Shared shared = new PartitionDelivery.Shared(config, new DeadLetters(config, client, topic -> group.deadLetterTopic()),
                     null, outage, rules, receiver.statistics(), new EarlyRecords(config, () -> true));
             GroupActivation activation = new QueueActivation(config, consumer, threads, receiver.classes(), deliverings, () -> group,
-                    new QueueDelivery(shared, group, endpoints.isTransacted()));
+                    new QueueDelivery(shared, consumer, group, endpoints.isTransacted()));
             threads.execute(activation);
             ActivationControl control = new ActivationControl(config, activation, outage, receiver.statistics());
             ObjectName mbean = register(spec.jmxDomain(), factory.getEndpointClass().getName(), control);

@@ -83,7 +83,7 @@ final class DeclaredGroup implements QueuePolicy, QueueReader {
 
     @Override
     public boolean drops(QueuedRecord record) throws ClientException {
-        return queue.drops(record.record(), record.lock().partition().topicId(), declared, producer);
+        return queue.drops(record.record(), record.lock(), declared, producer);
     }
 
     @Override

@@ -7,6 +7,7 @@ import org.milena.client.ClientException;
 import org.milena.client.ConsumedRecord;
 import org.milena.client.JmsCatalog;
 import org.milena.client.JmsDestination;
+import org.milena.client.RecordLock;
 import org.milena.client.SharedProducer;
 
 /** A share group that the broker creates and configures on request, and how its records reach a bean. Thread-safe. Not an API for applications. */
@@ -25,9 +26,10 @@ public interface DeclaredQueue {
     /**
      * Whether the record is to be accepted without a delivery. An exception counts as a failed delivery, unless it is temporary or an access failure.
      *
+     * @param lock     may be given another acknowledgement instead
      * @param producer for a copy that must be written first
      */
-    boolean drops(ConsumedRecord record, Uuid topicId, JmsDestination declared, SharedProducer producer) throws ClientException;
+    boolean drops(ConsumedRecord record, RecordLock lock, JmsDestination declared, SharedProducer producer) throws ClientException;
 
     /** Returns the argument for the bean. */
     Object decode(ConsumedRecord record, Uuid topicId, int deliveryCount, JmsDestination declared);

@@ -12,6 +12,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.client.ClientException;
 import org.milena.client.RecordLock;
 import org.milena.client.RedeliveryOrder;
+import org.milena.client.ShareConsumer;
 import org.milena.connector.ra.QueuedRecord.Verdict;
 import org.milena.connector.schema.RegistryUnavailableException;
 
@@ -51,6 +52,7 @@ final class QueueDelivery {
     private final FailureRules rules;
     private final DeliveryStatistics statistics;
     private final EarlyRecords early;
+    private final ShareConsumer consumer;
     private final QueuePolicy policy;
     private final RedeliveryOrder order = new RedeliveryOrder(ORDER_PATIENCE_MS);
     private final boolean transacted;
@@ -64,7 +66,8 @@ final class QueueDelivery {
     /** The obstacle that was logged last, until a delivery succeeds. */
     private volatile String loggedObstacle;
 
-    QueueDelivery(PartitionDelivery.Shared shared, QueuePolicy policy, boolean transacted) {
+    QueueDelivery(PartitionDelivery.Shared shared, ShareConsumer consumer, QueuePolicy policy, boolean transacted) {
+        this.consumer = consumer;
         this.policy = policy;
         this.config = shared.config();
         this.deadLetters = shared.deadLetters();
@@ -197,7 +200,8 @@ final class QueueDelivery {
         Outcome outcome = statistics.observe(records.size(),
                 () -> outage.deliver(records.get(0).record(), () -> AccessFailures.excuse(() -> delivering.deliver(values, acceptance))));
         if (outcome.kind() != Outcome.Kind.DONE && returnsFirst(records.get(0))) {
-            order.await(records.get(0).lock());
+            consumer.awaitOutcome(locks);
+            locks.stream().filter(RecordLock::isInTransaction).findFirst().ifPresent(order::await);
         }
         switch (outcome.kind()) {
             case DONE -> succeeded(locks);
@@ -209,10 +213,9 @@ final class QueueDelivery {
         }
     }
 
-    /** Whether the record is in a transaction that has not committed, and is to be redelivered before later ones. */
+    /** Whether the record, whose delivery has not succeeded, is to be redelivered before later ones. */
     private boolean returnsFirst(QueuedRecord record) {
-        return policy.keepsOrder() && record.lock().isInTransaction() && record.deliveryCount() < policy.deliveryLimit()
-                && backoffAfterDeliveryMs(record) == 0;
+        return policy.keepsOrder() && record.deliveryCount() < policy.deliveryLimit() && backoffAfterDeliveryMs(record) == 0;
     }
 
     private void succeeded(List<RecordLock> locks) {

@@ -59,7 +59,7 @@ public final class JmsClient implements AutoCloseable {
         this.transactionTimeoutMs = transactionTimeoutMs;
         this.catalog = new JmsCatalog(cluster);
         this.producer = new SharedProducer(cluster, threads);
-        this.receivers = new Receivers(cluster, fetchClients, threads, catalog);
+        this.receivers = new Receivers(cluster, fetchClients, threads, catalog, () -> resourceManager.get().settle(cluster));
         this.monitor = new OutageMonitor(cluster, fetchClients, threads);
     }
 

@@ -148,7 +148,8 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
                 if (!RecordFilter.isExpired(receipt.record())) {
                     return false;
                 }
-                OutboundRecord copy = opened.filter().expiryCopy(receipt.record());
+                boolean isLeftToLeader = receipt.lock() != null && receipt.lock().expire();
+                OutboundRecord copy = isLeftToLeader ? null : opened.filter().expiryCopy(receipt.record());
                 if (copy != null) {
                     connection.client().producer().send(copy, true);
                 }

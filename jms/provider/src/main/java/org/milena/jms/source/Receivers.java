@@ -50,9 +50,14 @@ public final class Receivers implements AutoCloseable {
     /** By group. */
     private final Map<String, Semaphore> selectiveSeats = new ConcurrentHashMap<>();
     private final Tails tails;
+    private final Runnable settle;
 
-    /** @param fetchClients opens a further client with connections of its own */
-    public Receivers(Cluster cluster, Supplier<Cluster> fetchClients, Executor threads, JmsCatalog catalog) {
+    /**
+     * @param fetchClients opens a further client with connections of its own
+     * @param settle       ends the transactions whose outcomes are unknown
+     */
+    public Receivers(Cluster cluster, Supplier<Cluster> fetchClients, Executor threads, JmsCatalog catalog, Runnable settle) {
+        this.settle = settle;
         this.cluster = cluster;
         this.lot = new Parking.Lot(new FetchClients(fetchClients), new ShareWatches(fetchClients, threads), new Turns(threads));
         this.catalog = catalog;
@@ -118,7 +123,7 @@ public final class Receivers implements AutoCloseable {
                                 ShareReceiver.Declaration declaration, Afterlife afterlife) throws JMSException {
         BooleanSupplier isDispensable = () -> afterlife == Afterlife.ENDS && running.size() > MAX_IDLE_RECEIVERS;
         Parking parking = new Parking(lot, consumer, fetching);
-        ShareReceiver receiver = new ShareReceiver(consumer, parking, destination, declaration, afterlife, isDispensable, ended -> {
+        ShareReceiver receiver = new ShareReceiver(consumer, parking, destination, declaration, afterlife, isDispensable, settle, ended -> {
             shared.remove(key, ended);
             running.remove(ended);
         });

@@ -77,6 +77,7 @@ final class ShareReceiver implements Turns.Task {
     private final Declaration declaration;
     private final Afterlife afterlife;
     private final BooleanSupplier isDispensable;
+    private final Runnable settle;
     private final Consumer<ShareReceiver> onEnd;
     private final ReadAhead readAhead;
     private final RedeliveryOrder order = new RedeliveryOrder(ORDER_PATIENCE_MS);
@@ -110,9 +111,10 @@ final class ShareReceiver implements Turns.Task {
      * It begins with one user.
      *
      * @param isDispensable whether it is to end when its users are idle. They open another one when they receive again
+     * @param settle        ends the transactions whose outcomes are unknown
      */
     ShareReceiver(ShareConsumer consumer, Parking parking, JmsDestination destination, Declaration declaration, Afterlife afterlife,
-                  BooleanSupplier isDispensable, Consumer<ShareReceiver> onEnd) {
+                  BooleanSupplier isDispensable, Runnable settle, Consumer<ShareReceiver> onEnd) {
         this.isDispensable = isDispensable;
         this.consumer = consumer;
         this.parking = parking;
@@ -120,6 +122,7 @@ final class ShareReceiver implements Turns.Task {
         this.destination = destination;
         this.declaration = declaration;
         this.afterlife = afterlife;
+        this.settle = settle;
         this.onEnd = onEnd;
         this.readAhead = new ReadAhead(Math.min(MAX_READ_AHEAD, destination.maxLocks() / 4), System.nanoTime());
     }
@@ -249,6 +252,9 @@ final class ShareReceiver implements Turns.Task {
         List<RecordLock> locks = receipts.stream().map(Receipt::lock).toList();
         locks.stream().filter(RecordLock::isInTransaction).findFirst().ifPresent(order::await);
         synchronized (this) {
+            if (users <= 1) { // Several consumers have no order, and should not wait for each other's transactions.
+                consumer.awaitOutcome(locks);
+            }
             for (RecordLock lock : locks) {
                 if (counted) {
                     lock.releaseAfter(0);
@@ -416,6 +422,9 @@ final class ShareReceiver implements Turns.Task {
                     demandSent = false;
                     consumer.endFetches();
                 }
+            }
+            if (demand > 0 && consumer.awaitsOutcome()) {
+                settle.run();
             }
             List<AcquiredRecord> records = consumer.poll(demand, waitMs);
             wakeWaiters(arrived(records), check(consumer.takeFailure(), records), consumer.takeLockLimit());

@@ -11,6 +11,7 @@ import org.milena.client.ConsumedRecord;
 import org.milena.client.JmsCatalog;
 import org.milena.client.JmsDestination;
 import org.milena.client.JmsSubscription;
+import org.milena.client.RecordLock;
 import org.milena.client.SharedProducer;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.ra.DeclaredQueue;
@@ -73,15 +74,15 @@ final class BeanQueue implements DeclaredQueue {
     }
 
     @Override
-    public boolean drops(ConsumedRecord record, Uuid topicId, JmsDestination declared, SharedProducer producer) throws ClientException {
+    public boolean drops(ConsumedRecord record, RecordLock lock, JmsDestination declared, SharedProducer producer) throws ClientException {
         RecordFilter filter = new RecordFilter(subscription == null ? null : selector, null, declared.expiryTopic());
-        if (filter.excludes(record, topicId)) {
+        if (filter.excludes(record, lock.partition().topicId())) {
             return true;
         }
         if (!RecordFilter.isExpired(record)) {
             return false;
         }
-        OutboundRecord copy = filter.expiryCopy(record);
+        OutboundRecord copy = lock.expire() ? null : filter.expiryCopy(record);
         if (copy != null) {
             producer.send(copy, true);
         }

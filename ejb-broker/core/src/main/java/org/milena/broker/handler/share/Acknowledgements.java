@@ -18,7 +18,7 @@ final class Acknowledgements {
 
     private static final Type[] TYPES = Type.values();
     private static final Map<Byte, Type> PRIVATE_TYPES = Map.of(PrivateAcknowledgeTypes.RELEASE_UNCOUNTED, Type.RELEASE_UNCOUNTED,
-            PrivateAcknowledgeTypes.RENEW_FOR_DEAD_LETTER, Type.RENEW_FOR_DEAD_LETTER);
+            PrivateAcknowledgeTypes.RENEW_FOR_DEAD_LETTER, Type.RENEW_FOR_DEAD_LETTER, PrivateAcknowledgeTypes.EXPIRE, Type.EXPIRE);
 
     /** An acknowledgement batch as on the wire: one type for all of its offsets, or one for each. */
     record Batch(long firstOffset, long lastOffset, List<Byte> types, int backoffMs) {

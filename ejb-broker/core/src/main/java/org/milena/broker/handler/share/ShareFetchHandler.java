@@ -27,6 +27,7 @@ import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.fetch.CopyBudget;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
+import org.milena.broker.share.AwaitedOutcome;
 import org.milena.broker.share.Fetcher;
 import org.milena.broker.share.SharePartitions;
 import org.milena.broker.time.BrokerClock;
@@ -43,6 +44,8 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
     /** The {@code ShareAcquireMode} in which {@code MaxRecords} is exact (KIP-1206). */
     static final byte RECORD_LIMIT = 1;
     private static final int MAX_UNFOLLOWED_KEYS = 100_000;
+    private static final int MAX_AWAITED_OUTCOMES = 10_000;
+    private static final int AWAITED_OUTCOME_BYTES = 2 * Long.BYTES;
 
     /**
      * What all share fetches of a broker use.
@@ -102,7 +105,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
         validate(request, acknowledgements);
 
         Selector selector = selector(request, key);
-        Fetcher fetcher = new Fetcher(key.memberId(), selector, unfollowedKeys(request));
+        Fetcher fetcher = new Fetcher(key.memberId(), selector, unfollowedKeys(request), awaitedOutcomes(request));
         int epoch = request.shareSessionEpoch();
         ShareSession session;
         try {
@@ -157,6 +160,21 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
             }
         }
         return null;
+    }
+
+    private static List<AwaitedOutcome> awaitedOutcomes(ShareFetchRequestData request) {
+        List<AwaitedOutcome> awaited = new ArrayList<>(0);
+        for (RawTaggedField field : request.unknownTaggedFields()) {
+            if (field.tag() == PrivateAcknowledgeTypes.AWAITED_OUTCOMES_TAG) {
+                if (field.size() % AWAITED_OUTCOME_BYTES != 0 || field.size() > MAX_AWAITED_OUTCOMES * AWAITED_OUTCOME_BYTES) {
+                    throw new InvalidRequestException("A fetch can await up to " + MAX_AWAITED_OUTCOMES + " outcomes, with 16 bytes each");
+                }
+                for (ByteBuffer content = ByteBuffer.wrap(field.data()); content.hasRemaining();) {
+                    awaited.add(new AwaitedOutcome(content.getLong(), content.getLong()));
+                }
+            }
+        }
+        return awaited;
     }
 
     private static void validate(ShareFetchRequestData request, Acknowledgements acknowledgements) {

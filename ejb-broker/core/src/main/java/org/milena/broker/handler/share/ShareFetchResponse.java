@@ -57,7 +57,12 @@ final class ShareFetchResponse {
     }
 
     ShareFetchResponseData build(List<Delivery> deliveries) {
-        deliveries.forEach(each -> partition(each.id()).setRecords(each.batches()).setAcquiredRecords(each.acquisition().ranges()));
+        for (Delivery each : deliveries) {
+            PartitionData data = partition(each.id()).setRecords(each.batches()).setAcquiredRecords(each.acquisition().ranges());
+            if (each.acquisition().takesExpired()) {
+                data.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.TAKES_EXPIRED_TAG, new byte[0]));
+            }
+        }
         acknowledgements.results().forEach((id, error) ->
                 partition(id).setAcknowledgeErrorCode(error.error().code()).setAcknowledgeErrorMessage(error.message()));
         ShareFetchResponseData response = new ShareFetchResponseData().setAcquisitionLockTimeoutMs(session.lockDurationMs());

@@ -41,6 +41,10 @@ class ShareStatesTest {
         shard.apply(shard.states.write(KEY, leaderEpoch, stateEpoch, new StateUpdate(10, List.of(changes))));
     }
 
+    private void write(DeadLetterAttempt attempt) {
+        shard.apply(shard.states.write(KEY, leaderEpoch, stateEpoch, new StateUpdate(10, List.of(), 0, false, attempt)));
+    }
+
     private void acknowledge(long producerId, long first, long last) {
         TransactionalAck ack = new TransactionalAck("id", producerId, (short) 0, "jobs", List.of(available(first, last, 2)));
         shard.append(shard.states.acknowledge(KEY, leaderEpoch, stateEpoch, ack).records(), producerId);
@@ -63,7 +67,8 @@ class ShareStatesTest {
         assertThat(shard.states.initialPartitionCounts(KEY.groupId())).containsEntry(KEY.topicId(), 1);
         Uuid older = new Uuid(9, 9);
         for (int partition : List.of(2, 0)) {
-            shard.states.replay(new Snapshot(new ShareKey(KEY.groupId(), older, partition), new SnapshotValue(7, 5, 5, 10, List.of(), 0, 7, 0)));
+            shard.states.replay(new Snapshot(new ShareKey(KEY.groupId(), older, partition),
+                    new SnapshotValue(7, 5, 5, 10, List.of(), 0, 7, 0, null)));
         }
         assertThat(shard.states.initialPartitionCounts(KEY.groupId())).containsEntry(older, 3);
     }
@@ -142,6 +147,27 @@ class ShareStatesTest {
     }
 
     @Test
+    void theNewestDeadLetterAttemptIsKeptUntilItsRecordsAreFinishedOrTruncated() {
+        DeadLetterAttempt first = new DeadLetterAttempt(1, 100, 3, List.of(available(11, 11, 0), available(14, 15, 2)), "dead", 2, 77, 5);
+        DeadLetterAttempt second = new DeadLetterAttempt(2, 90, 0, List.of(available(12, 12, 1)), "dead", 2, 78, 0);
+        DeadLetterAttempt third = new DeadLetterAttempt(3, 110, 3, List.of(available(20, 20, 0)), "expired", 0, -1, 0);
+        write(first);
+        shard.reload();
+        assertThat(electWithEpochEnd(16).attempt()).isEqualTo(first);
+
+        write(second);
+        write(first);
+        write(finished(13, 13));
+        assertThat(read().attempt()).isEqualTo(second);
+        write(finished(12, 12));
+        write(second);
+        assertThat(read().attempt()).isNull();
+
+        write(third);
+        assertThat(electWithEpochEnd(20).attempt()).isNull();
+    }
+
+    @Test
     void anAcknowledgementIsPendingUntilItsMarkerAlsoForANewLeader() {
         acknowledge(1, 10, 11);
         acknowledge(2, 12, 12);
@@ -207,9 +233,9 @@ class ShareStatesTest {
     void theStoredFormatIsFixed() {
         ShareKey key = new ShareKey("g", new Uuid(1, 2), 3);
         String keyBytes = "0267" + "00000000000000010000000000000002" + "00000003";
-        assertBytes(new Snapshot(key, new SnapshotValue(7, 5, 4, 10, List.of(available(10, 11, 2), finished(13, 13)), 0, 7, 0)), "2710" + keyBytes,
-                "0000" + "0000000000000007" + "00000005" + "00000004" + "000000000000000a" + "04" + "140204" + "040001");
-        assertBytes(new Snapshot(key, new SnapshotValue(7, 5, 4, 10, List.of(), 100, 7, 0)), "2710" + keyBytes,
+        assertBytes(new Snapshot(key, new SnapshotValue(7, 5, 4, 10, List.of(available(10, 11, 2), finished(13, 13)), 0, 7, 0, null)),
+                "2710" + keyBytes, "0000" + "0000000000000007" + "00000005" + "00000004" + "000000000000000a" + "04" + "140204" + "040001");
+        assertBytes(new Snapshot(key, new SnapshotValue(7, 5, 4, 10, List.of(), 100, 7, 0, null)), "2710" + keyBytes,
                 "0000" + "0000000000000007" + "00000005" + "00000004" + "000000000000000a" + "00" + "c801");
         assertBytes(new Acknowledgement(key, 9, new AcknowledgementValue(7, "t", List.of(available(12, 12, 1)), List.of(finished(3, 4)))),
                 "2711" + keyBytes + "0000000000000009", "0000" + "0000000000000007" + "0274" + "02180002" + "02060201");

@@ -34,7 +34,7 @@ class StatePagesTest {
     private int leaderEpoch;
 
     private Result<Void> write(long startOffset, List<StateRange> changes) {
-        return shard.states.write(KEY, leaderEpoch, stateEpoch, new StateUpdate(startOffset, changes, 0, true));
+        return shard.states.write(KEY, leaderEpoch, stateEpoch, new StateUpdate(startOffset, changes, 0, true, null));
     }
 
     /** Every even offset waits, and every odd one is finished. */
@@ -193,7 +193,7 @@ class StatePagesTest {
         assertThat(HexFormat.of().formatHex(page.encodeKey()))
                 .isEqualTo("2712" + "0267" + "0000000000000001" + "0000000000000002" + "00000003" + "0000000000000009");
         assertThat(HexFormat.of().formatHex(page.encodeValue())).isEqualTo("0000" + "0000000000000007" + rangeBytes + dueBytes);
-        assertThat(HexFormat.of().formatHex(new Snapshot(key, new SnapshotValue(7, 5, 4, 10, ranges, 1, 6, 8)).encodeValue()))
+        assertThat(HexFormat.of().formatHex(new Snapshot(key, new SnapshotValue(7, 5, 4, 10, ranges, 1, 6, 8, null)).encodeValue()))
                 .isEqualTo("0000" + "0000000000000007" + "00000005" + "00000004" + "000000000000000a" + rangeBytes + "02" + "02" + "10" + dueBytes);
     }
 }

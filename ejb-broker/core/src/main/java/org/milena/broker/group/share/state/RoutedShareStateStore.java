@@ -92,6 +92,9 @@ public final class RoutedShareStateStore implements ShareStateStore {
     }
 
     private Schema schema() {
+        if (features.isSupported(Feature.DEAD_LETTER_ATTEMPTS)) {
+            return ShareStateSchemas.REQUEST_V2;
+        }
         return hasQueueOptions() ? ShareStateSchemas.REQUEST_V1 : ShareStateSchemas.REQUEST;
     }
 

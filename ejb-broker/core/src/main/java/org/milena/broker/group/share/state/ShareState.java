@@ -16,9 +16,10 @@ import java.util.function.Predicate;
  * @param ranges      sorted, disjoint and at or above the start offset
  * @param pending     sorted and disjoint; they take precedence over available ranges
  * @param skipped     the number of unfinished offsets that were deleted from the log, since the group's offsets were last reset
+ * @param attempt     the latest one, or null. It may have been completed
  */
 public record ShareState(long stateEpoch, int logEpoch, long startOffset, List<StateRange> ranges, List<PendingRange> pending, StatePages pages,
-                         long skipped) {
+                         long skipped, DeadLetterAttempt attempt) {
 
     /** The state of a share-partition that has no start offset yet. */
     public static final ShareState UNINITIALIZED = new ShareState(-1, -1, -1, List.of(), List.of());
@@ -29,7 +30,7 @@ public record ShareState(long stateEpoch, int logEpoch, long startOffset, List<S
     }
 
     public ShareState(long stateEpoch, int logEpoch, long startOffset, List<StateRange> ranges, List<PendingRange> pending) {
-        this(stateEpoch, logEpoch, startOffset, ranges, pending, StatePages.NONE, 0);
+        this(stateEpoch, logEpoch, startOffset, ranges, pending, StatePages.NONE, 0, null);
     }
 
     public boolean isInitialized() {
@@ -86,6 +87,6 @@ public record ShareState(long stateEpoch, int logEpoch, long startOffset, List<S
     }
 
     ShareState with(StatePages all) {
-        return new ShareState(stateEpoch, logEpoch, startOffset, ranges, pending, all, skipped);
+        return new ShareState(stateEpoch, logEpoch, startOffset, ranges, pending, all, skipped, attempt);
     }
 }

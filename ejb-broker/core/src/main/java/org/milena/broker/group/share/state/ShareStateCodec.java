@@ -60,11 +60,12 @@ final class ShareStateCodec {
     }
 
     private static byte[] encode(SnapshotValue value) {
-        ByteBuffer out = ByteBuffer.allocate(MAX_FIXED_BYTES + MAX_RANGE_BYTES * value.ranges().size());
+        byte[] attempt = value.attempt() == null ? new byte[0] : encode(value.attempt());
+        ByteBuffer out = ByteBuffer.allocate(MAX_FIXED_BYTES + MAX_RANGE_BYTES * value.ranges().size() + attempt.length);
         out.putShort(VERSION).putLong(value.stateEpoch()).putInt(value.leaderEpoch()).putInt(value.logEpoch()).putLong(value.startOffset());
         putRanges(out, value.ranges());
         // Release 0.3 ignores what follows the ranges.
-        boolean extended = value.pageEpoch() != value.stateEpoch() || value.skipped() > 0
+        boolean extended = value.pageEpoch() != value.stateEpoch() || value.skipped() > 0 || value.attempt() != null
                 || value.ranges().stream().anyMatch(range -> range.dueMs() > 0);
         if (extended || value.topicPartitions() > 0) {
             ByteUtils.writeVarint(value.topicPartitions(), out);
@@ -74,7 +75,14 @@ final class ShareStateCodec {
             ByteUtils.writeVarlong(value.skipped(), out);
             RangeCodec.putDueTimes(out, value.ranges());
         }
-        return written(out);
+        return written(out.put(attempt)); // Release 0.4 ignores what follows the due times.
+    }
+
+    static byte[] encode(DeadLetterAttempt attempt) {
+        byte[] topic = attempt.topic().getBytes(StandardCharsets.UTF_8);
+        ByteBuffer out = ByteBuffer.allocate(MAX_FIXED_BYTES + topic.length + MAX_RANGE_BYTES * attempt.ranges().size());
+        putRanges(out.putLong(attempt.number()).putLong(attempt.timeMs()).put((byte) attempt.cause()), attempt.ranges());
+        return written(putString(out, topic).putInt(attempt.partition()).putLong(attempt.producerId()).putInt(attempt.sequence()));
     }
 
     private static byte[] encode(PageValue value) {
@@ -134,8 +142,14 @@ final class ShareStateCodec {
         boolean extended = in.hasRemaining();
         long pageEpoch = extended ? stateEpoch - ByteUtils.readVarlong(in) : stateEpoch;
         long skipped = extended ? ByteUtils.readVarlong(in) : 0;
-        return new SnapshotValue(stateEpoch, leaderEpoch, logEpoch, startOffset, extended ? RangeCodec.withDueTimes(ranges, in) : ranges,
-                topicPartitions, pageEpoch, skipped);
+        List<StateRange> timed = extended ? RangeCodec.withDueTimes(ranges, in) : ranges;
+        return new SnapshotValue(stateEpoch, leaderEpoch, logEpoch, startOffset, timed, topicPartitions, pageEpoch, skipped, attempt(in));
+    }
+
+    /** Returns null if no bytes remain. */
+    static DeadLetterAttempt attempt(ByteBuffer in) {
+        return !in.hasRemaining() ? null
+                : new DeadLetterAttempt(in.getLong(), in.getLong(), in.get(), ranges(in), string(in), in.getInt(), in.getLong(), in.getInt());
     }
 
     private static PageValue page(ByteBuffer in) {

@@ -1,6 +1,7 @@
 package org.milena.broker.group.share.state;
 
 import static org.milena.protocol.schema.ShareStateSchemas.ACTION;
+import static org.milena.protocol.schema.ShareStateSchemas.ATTEMPT;
 import static org.milena.protocol.schema.ShareStateSchemas.DELIVERY_COUNT;
 import static org.milena.protocol.schema.ShareStateSchemas.DUE;
 import static org.milena.protocol.schema.ShareStateSchemas.ERROR;
@@ -22,12 +23,14 @@ import static org.milena.protocol.schema.ShareStateSchemas.PRODUCER_ID;
 import static org.milena.protocol.schema.ShareStateSchemas.RANGES;
 import static org.milena.protocol.schema.ShareStateSchemas.RESPONSE;
 import static org.milena.protocol.schema.ShareStateSchemas.RESPONSE_V1;
+import static org.milena.protocol.schema.ShareStateSchemas.RESPONSE_V2;
 import static org.milena.protocol.schema.ShareStateSchemas.SKIPPED;
 import static org.milena.protocol.schema.ShareStateSchemas.STATE_EPOCH;
 import static org.milena.protocol.schema.ShareStateSchemas.TOPIC;
 import static org.milena.protocol.schema.ShareStateSchemas.TOPIC_ID;
 import static org.milena.protocol.schema.ShareStateSchemas.TRANSACTIONAL_ID;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -60,11 +63,13 @@ public final class ShareStateMessages {
         Struct request = new Struct(schema).set(ACTION.name, (byte) action.ordinal()).set(GROUP.name, key.groupId())
                 .set(TOPIC_ID.name, key.topicId()).set(PARTITION.name, key.partition()).set(LEADER_EPOCH.name, leaderEpoch)
                 .set(STATE_EPOCH.name, stateEpoch).set(OFFSET.name, offset).set(PRODUCER_ID.name, -1L).set(PRODUCER_EPOCH.name, (short) -1);
+        setAttempt(request, null);
         return withRanges(isV1(request) ? request.set(SKIPPED.name, 0L).set(MAY_PAGE.name, false) : request, ranges);
     }
 
     static Struct request(Schema schema, ShareKey key, int leaderEpoch, long stateEpoch, StateUpdate update) {
         Struct request = request(schema, Action.WRITE, key, leaderEpoch, stateEpoch, update.startOffset(), update.changes());
+        setAttempt(request, update.attempt());
         return isV1(request) ? request.set(SKIPPED.name, update.skipped()).set(MAY_PAGE.name, update.mayPage()) : request;
     }
 
@@ -80,7 +85,7 @@ public final class ShareStateMessages {
         List<PendingRange> pending = structs(response, PENDING).map(each -> new PendingRange(each.getLong(FIRST_OFFSET.name),
                 each.getLong(LAST_OFFSET.name), each.getInt(DELIVERY_COUNT.name), each.getLong(PRODUCER_ID.name))).toList();
         return new ShareState(response.getLong(STATE_EPOCH.name), response.getInt(LOG_EPOCH.name), response.getLong(OFFSET.name), ranges(response),
-                pending, StatePages.NONE, skipped(response));
+                pending, StatePages.NONE, skipped(response), attempt(response));
     }
 
     /** @throws org.apache.kafka.common.errors.ApiException if the response is an error */
@@ -102,11 +107,11 @@ public final class ShareStateMessages {
 
     /** Carries out a request. The future always completes with a response. */
     public static CompletableFuture<Struct> serve(LocalShareStateStore store, Struct request) {
-        Schema schema = isV1(request) ? RESPONSE_V1 : RESPONSE;
+        Schema schema = isV2(request) ? RESPONSE_V2 : isV1(request) ? RESPONSE_V1 : RESPONSE;
         CompletableFuture<Struct> result;
         try {
             result = call(store, request, schema);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
             result = CompletableFuture.failedFuture(new InvalidRequestException(e.getMessage()));
         }
         return result.exceptionally(error -> response(schema, Errors.maybeUnwrapException(error)));
@@ -129,9 +134,9 @@ public final class ShareStateMessages {
             case INITIALIZE -> store.initialize(key, leaderEpoch, offset).thenApply(withState);
             case RECONCILE -> store.reconcile(key, leaderEpoch, stateEpoch, offset).thenApply(withState);
             case WRITE -> store.write(key, leaderEpoch, stateEpoch, new StateUpdate(offset, ranges(request), skipped(request),
-                    isV1(request) && (Boolean) request.get(MAY_PAGE.name))).thenApply(withoutState);
+                    isV1(request) && (Boolean) request.get(MAY_PAGE.name), attempt(request))).thenApply(withoutState);
             case ACKNOWLEDGE -> store.acknowledge(key, leaderEpoch, stateEpoch, acknowledgement(request)).thenApply(withoutState);
-            case READ_PAGES -> store.readPages(key, leaderEpoch, stateEpoch, offset).thenApply(ShareStateMessages::response);
+            case READ_PAGES -> store.readPages(key, leaderEpoch, stateEpoch, offset).thenApply(slice -> response(schema, slice));
         };
     }
 
@@ -151,13 +156,14 @@ public final class ShareStateMessages {
         if (isV1(response)) {
             response.set(SKIPPED.name, state.skipped()).set(PAGES.name, new Object[0]);
         }
+        setAttempt(response, state.attempt());
         return withRanges(response, state.ranges()).set(PENDING.name, state.pending().stream().map(range -> response.instance(PENDING.name)
                 .set(FIRST_OFFSET.name, range.firstOffset()).set(LAST_OFFSET.name, range.lastOffset())
                 .set(DELIVERY_COUNT.name, range.deliveryCount()).set(PRODUCER_ID.name, range.producerId())).toArray());
     }
 
-    private static Struct response(StatePages.Slice slice) {
-        Struct response = response(RESPONSE_V1, ShareState.UNINITIALIZED).set(OFFSET.name, slice.nextOffset());
+    private static Struct response(Schema schema, StatePages.Slice slice) {
+        Struct response = response(schema, ShareState.UNINITIALIZED).set(OFFSET.name, slice.nextOffset());
         return response.set(PAGES.name, slice.pages().entrySet().stream()
                 .map(page -> response.instance(PAGES.name).set(FIRST_OFFSET.name, page.getKey()).set(PAGE.name, page.getValue().bytes())).toArray());
     }
@@ -170,6 +176,21 @@ public final class ShareStateMessages {
 
     // ---- fields of both
 
+    private static boolean isV2(Struct message) {
+        return message.schema().get(ATTEMPT.name) != null;
+    }
+
+    private static void setAttempt(Struct message, DeadLetterAttempt attempt) {
+        if (isV2(message)) {
+            message.set(ATTEMPT.name, ByteBuffer.wrap(attempt == null ? new byte[0] : ShareStateCodec.encode(attempt)));
+        }
+    }
+
+    private static DeadLetterAttempt attempt(Struct message) {
+        return isV2(message) ? ShareStateCodec.attempt(((ByteBuffer) message.get(ATTEMPT.name)).duplicate()) : null;
+    }
+
+    /** Also true for later versions. */
     private static boolean isV1(Struct message) {
         return message.schema().get(SKIPPED.name) != null;
     }

@@ -48,9 +48,10 @@ public sealed interface ShareStateRecord extends CoordinatorRecord {
      * @param topicPartitions the topic's partition count when this state was created; 0 if release 0.3 has written the state
      * @param pageEpoch   the state epoch of the last reset. A truncation keeps it, and so keeps the pages
      * @param skipped     see {@link ShareState#skipped}
+     * @param attempt     null for none
      */
     record SnapshotValue(long stateEpoch, int leaderEpoch, int logEpoch, long startOffset, List<StateRange> ranges, int topicPartitions,
-                         long pageEpoch, long skipped) {
+                         long pageEpoch, long skipped, DeadLetterAttempt attempt) {
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.milena.broker.group.share.state.ShareStateRecord.Acknowledgement;
@@ -127,7 +128,9 @@ final class StoredPartition {
 
     /** The offset after the last one that has any state. */
     long endOffset() {
-        return pending().stream().mapToLong(range -> range.lastOffset() + 1).reduce(Math.max(progress.endOffset(), pages().endOffset()), Math::max);
+        long attemptEnd = snapshot.attempt() == null ? 0 : snapshot.attempt().lastOffset() + 1;
+        long end = Math.max(Math.max(progress.endOffset(), pages().endOffset()), attemptEnd);
+        return pending().stream().mapToLong(range -> range.lastOffset() + 1).reduce(end, Math::max);
     }
 
     /** A live view that must not be changed. */
@@ -147,7 +150,12 @@ final class StoredPartition {
 
     ShareState state(long stateEpoch, int logEpoch, Progress with) {
         return new ShareState(stateEpoch, logEpoch, with.startOffset(), with.ranges(), pending(), StatePages.NONE,
-                snapshot == null ? 0 : snapshot.skipped());
+                snapshot == null ? 0 : snapshot.skipped(), attemptIn(stateEpoch));
+    }
+
+    /** In a new state epoch, its offsets may belong to other records. */
+    private DeadLetterAttempt attemptIn(long stateEpoch) {
+        return snapshot != null && snapshot.stateEpoch() == stateEpoch ? snapshot.attempt() : null;
     }
 
     List<PendingRange> pending() {
@@ -175,19 +183,20 @@ final class StoredPartition {
     // ---- records
 
     Snapshot snapshotRecord(long stateEpoch, int leaderEpoch, int logEpoch, Progress with) {
-        return snapshotRecord(stateEpoch, leaderEpoch, logEpoch, with, snapshot.skipped());
+        return snapshotRecord(stateEpoch, leaderEpoch, logEpoch, with, snapshot.skipped(), attemptIn(stateEpoch));
     }
 
-    private Snapshot snapshotRecord(long stateEpoch, int leaderEpoch, int logEpoch, Progress with, long skipped) {
+    private Snapshot snapshotRecord(long stateEpoch, int leaderEpoch, int logEpoch, Progress with, long skipped, DeadLetterAttempt attempt) {
         return new Snapshot(key, new SnapshotValue(stateEpoch, leaderEpoch, logEpoch, with.startOffset(), with.ranges(), snapshot.topicPartitions(),
-                snapshot.pageEpoch(), skipped));
+                snapshot.pageEpoch(), skipped, attempt));
     }
 
     /** The records of a leader's write, which may be appended in parts: pages take over ranges before the snapshot drops them. */
     List<ShareStateRecord> updateRecords(int leaderEpoch, StateUpdate update) {
         Progress merged = progress.merge(update.startOffset(), update.changes());
         boolean movesRanges = update.mayPage() && merged.ranges().size() > SNAPSHOT_RANGES;
-        if (!movesRanges && merged.equals(progress) && update.skipped() <= snapshot.skipped()) {
+        DeadLetterAttempt attempt = DeadLetterAttempt.newer(unlessFinished(snapshot.attempt(), merged), unlessFinished(update.attempt(), merged));
+        if (!movesRanges && merged.equals(progress) && update.skipped() <= snapshot.skipped() && Objects.equals(attempt, snapshot.attempt())) {
             return List.of();
         }
         List<ShareStateRecord> records = new ArrayList<>(1);
@@ -196,9 +205,15 @@ final class StoredPartition {
             rewrite.add(merged.ranges());
         }
         records.add(snapshotRecord(snapshot.stateEpoch(), leaderEpoch, leaderEpoch, movesRanges ? Progress.at(merged.startOffset()) : merged,
-                Math.max(snapshot.skipped(), update.skipped())));
+                Math.max(snapshot.skipped(), update.skipped()), attempt));
         rewrite.dropBelow(merged.startOffset());
         return records;
+    }
+
+    /** The records of an attempt are finished together. */
+    private DeadLetterAttempt unlessFinished(DeadLetterAttempt attempt, Progress unpaged) {
+        List<StateRange> first = attempt == null ? List.of() : attempt.ranges().subList(0, 1);
+        return attempt == null || withPages(unpaged, first).hasFinishedAny(first.get(0)) ? null : attempt;
     }
 
     PageRewrite pageRewrite(List<ShareStateRecord> records) {
@@ -208,7 +223,7 @@ final class StoredPartition {
     /** The first snapshot of a state epoch. An existing state keeps its partition count. */
     Snapshot startRecord(long stateEpoch, int leaderEpoch, long startOffset, int topicPartitions) {
         return new Snapshot(key, new SnapshotValue(stateEpoch, leaderEpoch, leaderEpoch, startOffset, List.of(),
-                snapshot == null ? topicPartitions : snapshot.topicPartitions(), stateEpoch, 0));
+                snapshot == null ? topicPartitions : snapshot.topicPartitions(), stateEpoch, 0, null));
     }
 
     /**

@@ -182,9 +182,10 @@ final class ReferenceQueue {
     /**
      * Checks the first delivery of a record in a group with priorities, before {@link #delivered}. No record that waits for nothing may outrank it.
      *
-     * @param visibleEnd the records below it could be read when the fetch was sent
+     * @param visibleEnd     the records below it could be read when the fetch was sent
+     * @param followsAborted such a record waits until the leader has stored that the aborted one of its key is finished
      */
-    void ranked(Delivery delivery, long visibleEnd) {
+    void ranked(Delivery delivery, long visibleEnd, Predicate<Job> followsAborted) {
         Fate chosen = records.get(delivery.offset);
         if (chosen == null) {
             return;
@@ -192,7 +193,7 @@ final class ReferenceQueue {
         for (Fate other : records.headMap(visibleEnd).values()) {
             boolean isUntouched = other.highestCount == 0 && !other.mayBeRejected && !other.mayBeExpedited;
             boolean isReady = other.previousOfKey == null && dueMs(other) == 0 && delivery.selector.test(other.job.colour);
-            PRIORITY.check(other.job.priority <= chosen.job.priority || !isUntouched || !isReady,
+            PRIORITY.check(other.job.priority <= chosen.job.priority || !isUntouched || !isReady || rules.ordered && followsAborted.test(other.job),
                     () -> chosen.job + " is delivered to " + delivery.member + " before " + other.job);
         }
     }

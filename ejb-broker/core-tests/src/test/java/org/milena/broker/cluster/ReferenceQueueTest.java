@@ -193,7 +193,7 @@ class ReferenceQueueTest {
     void aRecordThatTheLeaderCouldReadOutranksALowerPriority() {
         queue = new ReferenceQueue(RULES, List.of(new Job(0, null, null, 0, 4), new Job(1, null, null, 0, 5)));
         Delivery first = new Delivery(0, 1, "member", colour -> true, now(), now(), term, 0);
-        queue.ranked(first, 1);
-        assertViolates(22, "before", () -> queue.ranked(first, 2));
+        queue.ranked(first, 1, job -> false);
+        assertViolates(22, "before", () -> queue.ranked(first, 2, job -> false));
     }
 }

@@ -312,6 +312,11 @@ final class SimQueue {
         return Long.parseLong(Utils.utf8(new RecordHeaders(letter.headers()).lastHeader("milena.dead-letter." + name).value()));
     }
 
+    boolean followsAborted(TopicPartition partition, Job job) {
+        return job.key() != null && history.of(partition).committed().stream().anyMatch(entry -> entry.offset() < job.offset()
+                && entry.kind() == LogEntry.Kind.TRANSACTIONAL && !isReadable(entry) && job.key().equals(producer.job(entry).key()));
+    }
+
     private boolean isReadable(LogEntry entry) {
         return entry.kind() == LogEntry.Kind.PLAIN
                 || entry.kind() == LogEntry.Kind.TRANSACTIONAL && (!options.readCommitted() || history.transactions.isCommitted(entry));

@@ -219,7 +219,7 @@ final class SimShareConsumer {
                     history.seen(offset);
                     queue.checkIsolation(SimQueue.led(fetch.node, from), offset);
                     if (servedIn != null && fetch.rankedEnd > 0 && offset == data.acquiredRecords().get(0).firstOffset()) {
-                        history.add(model -> model.ranked(delivery, fetch.rankedEnd));
+                        history.add(model -> model.ranked(delivery, fetch.rankedEnd, job -> queue.followsAborted(from, job)));
                         queue.count("ranked deliveries");
                     }
                     history.add(model -> model.delivered(delivery, isFollower));

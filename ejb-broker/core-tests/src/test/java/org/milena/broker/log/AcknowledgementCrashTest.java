@@ -60,7 +60,7 @@ class AcknowledgementCrashTest {
         }
 
         ShareStateStore store() {
-            return new LocalShareStateStore(broker.groups().runtime(), broker.groups()::partitionFor, broker.coordinator());
+            return new LocalShareStateStore(broker.groups().runtime(), broker.groups()::partitionFor, broker.coordinator(), partition -> { });
         }
 
         ShareState open() {

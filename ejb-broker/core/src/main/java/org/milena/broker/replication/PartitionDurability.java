@@ -86,6 +86,14 @@ public final class PartitionDurability implements TransactionDurability {
         }
     }
 
+    /** A failure is left to the vote, which flushes again. */
+    public void startOffsetsFlush(int index) {
+        Partition partition = replicas.led(offsetsTopic, index);
+        if (partition != null) {
+            partition.flush();
+        }
+    }
+
     @Override
     public boolean allOnline() {
         return replicas.allOnline();

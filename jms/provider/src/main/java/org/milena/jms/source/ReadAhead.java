@@ -13,6 +13,9 @@ final class ReadAhead {
     /** So many records in a period cause no read-ahead yet. */
     private static final int FREE_TAKES = 8;
 
+    /** In the first period, the takes so far are extrapolated to its length, by at most this factor. */
+    private static final int MAX_EXTRAPOLATION = 8;
+
     private final int limit;
     private long periodStartNanos;
     private int current;
@@ -25,12 +28,17 @@ final class ReadAhead {
 
     void taken(long nowNanos) {
         advance(nowNanos);
+        if (previous == 0 && current == 0) {
+            periodStartNanos = nowNanos;
+        }
         current++;
     }
 
     int size(long nowNanos) {
         advance(nowNanos);
-        return Math.max(0, Math.min(limit, (Math.max(previous, current) - FREE_TAKES) / 2));
+        long elapsedNanos = Math.max(nowNanos - periodStartNanos, PERIOD_NANOS / MAX_EXTRAPOLATION);
+        long perPeriod = previous > 0 ? Math.max(previous, current) - FREE_TAKES : (current - FREE_TAKES) * PERIOD_NANOS / elapsedNanos;
+        return (int) Math.max(0, Math.min(limit, perPeriod / 2));
     }
 
     void reset() {

@@ -3,6 +3,7 @@ package org.milena.broker.group.share.state;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -22,10 +23,15 @@ public final class LocalShareStateStore implements ShareStateStore {
     private final CoordinatorRuntime<GroupCoordinatorShard> runtime;
     private final ToIntFunction<String> partitionFor;
     private final TransactionAdmission admission;
+    private final IntConsumer startFlush;
 
-    /** @param partitionFor returns the partition of {@code __consumer_offsets} that holds a group */
+    /**
+     * @param partitionFor returns the partition of {@code __consumer_offsets} that holds a group
+     * @param startFlush   begins to flush such a partition
+     */
     public LocalShareStateStore(CoordinatorRuntime<GroupCoordinatorShard> runtime, ToIntFunction<String> partitionFor,
-                                TransactionAdmission admission) {
+                                TransactionAdmission admission, IntConsumer startFlush) {
+        this.startFlush = startFlush;
         this.runtime = runtime;
         this.partitionFor = partitionFor;
         this.admission = admission;
@@ -72,11 +78,12 @@ public final class LocalShareStateStore implements ShareStateStore {
         return runtime.writeUnlessFull(partitionFor(key), Scope.offsets(key.groupId()), shard -> operation.apply(shard.shareStates()));
     }
 
+    /** A client prepares or commits right after its acknowledgement. The flush that the vote needs therefore begins before the client asks. */
     @Override
     public CompletableFuture<Void> acknowledge(ShareKey key, int leaderEpoch, long stateEpoch, TransactionalAck ack) {
         int partition = partitionFor(key);
         return admit(partition, ack).thenCompose(producer -> runtime.writeTransactional(partition, Scope.offsets(key.groupId()), producer,
-                shard -> shard.shareStates().acknowledge(key, leaderEpoch, stateEpoch, ack)));
+                shard -> shard.shareStates().acknowledge(key, leaderEpoch, stateEpoch, ack))).thenRun(() -> startFlush.accept(partition));
     }
 
     /** Adds the partition to the producer's transaction, unless the transaction is open there already (KIP-890). */

@@ -48,6 +48,7 @@ record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission
                 inDoubt::oldestSeconds);
         TransactionAdmission admission = routing.coordinators().admission(coordinator);
         return new TransactionStage(coordinator, admission, markers, durability, new ResourceManagerNames(),
-                new LocalShareStateStore(groups.coordinator().runtime(), groups.coordinator()::partitionFor, admission, durability::startOffsetsFlush));
+                new LocalShareStateStore(groups.coordinator().runtime(), groups.coordinator()::partitionFor, admission,
+                        durability::startOffsetsFlush));
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
@@ -100,10 +101,12 @@ public final class Broker implements AutoCloseable {
      * @throws IOException names the address that cannot be bound
      */
     public void listen() throws IOException {
-        ActivitySources activity = new ActivitySources(() -> listeners.ifStarted().map(ListenerStage::monitoring)
-                .orElseThrow(() -> Errors.BROKER_NOT_AVAILABLE.exception("The broker is starting")), new SecurityReport(this), transactions());
+        Supplier<ListenerStage> started = () -> listeners.ifStarted()
+                .orElseThrow(() -> Errors.BROKER_NOT_AVAILABLE.exception("The broker is starting"));
+        ActivitySources activity = new ActivitySources(() -> started.get().monitoring(), new SecurityReport(this), transactions(),
+                () -> started.get().problems().problems());
         listeners.set(ListenerStage.start(context, logs.get(), partitions.get(), groups.get(), transactions.get(), housekeeping.get(), access.get(),
-                activity));
+                activity, this::report));
     }
 
     /**

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.CordonedLogDirs;
 import org.milena.broker.config.Endpoint;
@@ -23,6 +24,7 @@ import org.milena.broker.network.Server;
 import org.milena.broker.network.peer.PeerLinks;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
 import org.milena.broker.network.tls.TlsListeners;
+import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.jms.ReplyTopicCleanup;
 import org.milena.broker.operation.statistics.ActivitySources;
@@ -30,8 +32,17 @@ import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.statistics.TopicRates;
 import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.operation.tiered.DisplacedRecordApis;
+import org.milena.broker.problem.DeliveryProblems;
+import org.milena.broker.problem.DiskProblems;
+import org.milena.broker.problem.GroupProblems;
+import org.milena.broker.problem.HealthProblems;
+import org.milena.broker.problem.PartitionProblems;
+import org.milena.broker.problem.ProblemMonitor;
+import org.milena.broker.problem.ProcessProblems;
+import org.milena.broker.problem.UploadProblems;
 import org.milena.broker.quota.QuotaManager;
 import org.milena.broker.remote.RemoteLogManager;
+import org.milena.broker.resource.JavaProcess;
 import org.milena.broker.service.ClientProperties;
 import org.milena.broker.service.ServiceOperations;
 import org.milena.broker.share.ExpirySweep;
@@ -42,13 +53,14 @@ import org.milena.broker.share.ExpirySweep;
  * @param self the advertised addresses, with the ports that were bound
  */
 record ListenerStage(ApiRegistry apis, Operations operations, Server server, BrokerImage self, BrokerMonitoring monitoring, ShareDelivery shares,
-                     ServiceOperations services) {
+                     ServiceOperations services, ProblemMonitor problems) {
 
     /** With two threads, a large page of records does not delay other operations. */
     private static final int OPERATION_THREADS = 2;
 
     static ListenerStage start(BrokerContext context, LogStage logs, PartitionStage partitions, GroupStage groups, TransactionStage transactions,
-                               HousekeepingStage housekeeping, AccessStage access, ActivitySources activity) throws IOException {
+                               HousekeepingStage housekeeping, AccessStage access, ActivitySources activity,
+                               Supplier<BrokerReport> reports) throws IOException {
         BrokerConfig config = context.config().get();
         BrokerMetrics metrics = context.metrics();
         Topology topology = partitions.topology();
@@ -107,7 +119,17 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         metrics.observeRetention(operations.retention()::local, operations.retention()::refusedBatches, context.clock());
         ServiceOperations services = context.resources().add(new ServiceOperations(access.control(), partitions.topics(),
                 new ClientProperties(context.config(), context.metadata()::image, self, encryption::clientTrust), context.clock()));
-        return new ListenerStage(apis, operations, server, self, monitoring, shares, services);
+        ProblemMonitor problems = new ProblemMonitor(context.clock(),
+                new HealthProblems(reports, topology::uncleanElections),
+                new DiskProblems(() -> monitoring.totals().disks(), logs.diskSpace()::states,
+                        () -> context.config().get().longValue("milena.log.dir.min.free")),
+                new ProcessProblems(logs.descriptors(), JavaProcess::gcMillis),
+                new PartitionProblems(partitions.replicas(), () -> context.config().get().intValue("transaction.max.timeout.ms"), context.clock()),
+                new UploadProblems(remoteLogs, logs.manager()),
+                new DeliveryProblems(shares.partitions()::statistics),
+                new GroupProblems(groups.coordinator(), groupListeners));
+        housekeeping.tasks().everySecond(problems::tick);
+        return new ListenerStage(apis, operations, server, self, monitoring, shares, services, problems);
     }
 
     private static ListenerRegistry startGroupListeners(BrokerContext context, GroupStage groups, HousekeepingStage housekeeping, ApiRegistry apis) {

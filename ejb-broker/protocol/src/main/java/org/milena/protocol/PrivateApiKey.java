@@ -27,6 +27,7 @@ import org.milena.protocol.schema.LagHistorySchemas;
 import org.milena.protocol.schema.ListenerSchemas;
 import org.milena.protocol.schema.OffsetResetSchemas;
 import org.milena.protocol.schema.PartitionSchemas;
+import org.milena.protocol.schema.ProblemSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
 import org.milena.protocol.schema.RetentionSchemas;
 import org.milena.protocol.schema.SchemaTopicSchemas;
@@ -135,6 +136,8 @@ public enum PrivateApiKey {
     LIST_DENIALS(30_110, "ListDenials", BROKER, new Version(StatisticsSchemas.REQUEST, DenialSchemas.RESPONSE)),
     /** Lists the clients that a broker has throttled recently. */
     LIST_THROTTLED_CLIENTS(30_119, "ListThrottledClients", BROKER, new Version(StatisticsSchemas.REQUEST, ThrottledClientSchemas.RESPONSE)),
+    /** Lists the conditions on a broker that need an operator. */
+    LIST_BROKER_PROBLEMS(30_118, "ListBrokerProblems", BROKER, new Version(StatisticsSchemas.REQUEST, ProblemSchemas.RESPONSE)),
     /** Lists a broker's followers that make no progress. */
     LIST_STALLED_FOLLOWERS(30_120, "ListStalledFollowers", BROKER, new Version(StatisticsSchemas.REQUEST, StalledFollowerSchemas.RESPONSE)),
     /** Returns the recent lag of the groups that a broker coordinates. */
@@ -159,7 +162,7 @@ public enum PrivateApiKey {
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
-            RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
+            RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS, LIST_BROKER_PROBLEMS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
             LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS);

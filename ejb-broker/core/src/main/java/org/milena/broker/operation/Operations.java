@@ -176,6 +176,8 @@ public final class Operations implements AutoCloseable {
                 CompletableFuture.supplyAsync(quotas::localResponse, responseExecutor)));
         registry.register(api(PrivateApiKey.LIST_STALLED_FOLLOWERS, () ->
                 CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(sources.replicas())), responseExecutor)));
+        registry.register(api(PrivateApiKey.LIST_BROKER_PROBLEMS, () ->
+                CompletableFuture.supplyAsync(activity::respondWithProblems, responseExecutor)));
         registry.register(api(PrivateApiKey.RETENTION_OFFSETS, request -> retentionOffsets.respond(request)));
         registry.register(api(PrivateApiKey.DESCRIBE_RETENTION, () ->
                 CompletableFuture.supplyAsync(() -> RetentionMessages.response(retention.local()), responseExecutor)));

@@ -502,8 +502,15 @@ public final class ReplicaManager implements PartitionLifecycle {
      * than the longest timeout ago. Kafka's measure for transactions that hang (KIP-664).
      */
     public long partitionsWithLateTransactions(long nowMs, long maxTransactionTimeoutMs) {
-        return partitions().stream().mapToLong(partition -> partition.log().oldestTransactionMs())
-                .filter(oldest -> oldest >= 0 && nowMs - oldest > maxTransactionTimeoutMs + LATE_TRANSACTION_BUFFER_MS).count();
+        return lateTransactions(nowMs, maxTransactionTimeoutMs).size();
+    }
+
+    /** The partitions that {@link #partitionsWithLateTransactions} counts. */
+    public List<TopicPartition> lateTransactions(long nowMs, long maxTransactionTimeoutMs) {
+        return partitions().stream().filter(partition -> {
+            long oldestMs = partition.log().oldestTransactionMs();
+            return oldestMs >= 0 && nowMs - oldestMs > maxTransactionTimeoutMs + LATE_TRANSACTION_BUFFER_MS;
+        }).map(Partition::topicPartition).toList();
     }
 
     private synchronized void retire(Topic topic) {

@@ -31,7 +31,7 @@ public final class DescriptorBudget implements BooleanSupplier {
     private volatile long open;
     /** Since the last sample: a burst of connections may come and go between two. */
     private volatile boolean refused;
-    private boolean refusing;
+    private volatile boolean refusing;
 
     public DescriptorBudget(FileDescriptors descriptors) {
         this.descriptors = descriptors;
@@ -62,6 +62,11 @@ public final class DescriptorBudget implements BooleanSupplier {
     /** Open descriptors of the process, at the last sample. */
     public long open() {
         return open;
+    }
+
+    /** Whether new connections were refused for lack of descriptors, at the last sample. */
+    public boolean isRefusing() {
+        return refusing;
     }
 
     /** How many of {@link #logFiles} are open now; must not block. Called by {@link #sample}. */

@@ -24,6 +24,12 @@ public final class JavaProcess {
         return systemAttribute("TotalPhysicalMemorySize");
     }
 
+    /** Returns the time that garbage collection has taken. The cycles of ZGC and Shenandoah do not count, because they run beside the broker. */
+    public static long gcMillis() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream().filter(collector -> !collector.getName().endsWith("Cycles"))
+                .mapToLong(collector -> Math.max(0, collector.getCollectionTime())).sum();
+    }
+
     private static long systemAttribute(String name) {
         try {
             ObjectName os = new ObjectName(ManagementFactory.OPERATING_SYSTEM_MXBEAN_NAME);

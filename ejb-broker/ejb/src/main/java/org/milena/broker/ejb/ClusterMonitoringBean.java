@@ -9,8 +9,10 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
+import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
@@ -49,6 +51,11 @@ public class ClusterMonitoringBean implements ClusterMonitoring {
     @Override
     public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query) {
         return monitoring.transactions(caller, query);
+    }
+
+    @Override
+    public CompletionStage<ByBroker<List<BrokerProblem>>> problems(Caller caller) {
+        return monitoring.problems(caller);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.milena.broker.api.cluster;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Certificate;
@@ -33,6 +34,14 @@ public interface ClusterMonitoring {
 
     /** Returns the transactions of {@link TransactionOperations#unfinished}, with the same limits on what the caller may see. */
     CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query);
+
+    /**
+     * Returns each broker's problems with itself and with the topics and groups that the caller may see. Other operations report replication,
+     * lag, retention, certificates, transactions and most problems of tiered storage.
+     */
+    default CompletionStage<ByBroker<List<BrokerProblem>>> problems(Caller caller) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not report problems"));
+    }
 
     /** Returns the denials of {@link AclOperations#denials}, and requires the same permission. */
     CompletionStage<RecentDenials> denials(Caller caller);

@@ -266,7 +266,7 @@ class ClusterActivityTest {
     void aStartingBrokerRespondsAndIsMarked() throws Exception {
         ActivitySources starting = new ActivitySources(() -> {
             throw new BrokerNotAvailableException("The broker is starting");
-        }, null, null);
+        }, null, null, null);
         PeerStatistics noPeers = new PeerStatistics(null, 2, null, null, null, null, time);
         ClusterActivity activity = new ClusterActivity(2, starting, noPeers, null, null, null, time);
 
@@ -369,7 +369,7 @@ class ClusterActivityTest {
         };
         Broker local = broker(1);
         StatisticsSources sources = new StatisticsSources(local.replicas(), local.groups(), null, () -> members, null, null, null,
-                new TestGate(), null, new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()));
+                new TestGate(), null, new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions(), List::of));
         Operations operations = new Operations(local.apis(), local.metadata()::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run,
                 Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()),
                 () -> BrokerShare.UNUSED);

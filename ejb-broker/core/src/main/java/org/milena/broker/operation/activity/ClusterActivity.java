@@ -1,6 +1,9 @@
 package org.milena.broker.operation.activity;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -9,10 +12,12 @@ import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Clients;
+import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.security.RecentDenials;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
@@ -29,10 +34,11 @@ import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.transaction.TransactionActivity;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.StatisticsSchemas;
 
 /**
- * Implements {@link ClusterMonitoring} with DescribeBrokerActivity, and responds to that request of other brokers. The request carries no user's
- * identity, so the caller is authorized here. Thread-safe.
+ * Implements {@link ClusterMonitoring} with DescribeBrokerActivity and ListBrokerProblems, and responds to those requests of other brokers.
+ * They carry no user's identity, so the caller is authorized here. Thread-safe.
  */
 public final class ClusterActivity implements ClusterMonitoring {
 
@@ -44,6 +50,7 @@ public final class ClusterActivity implements ClusterMonitoring {
     private final BrokerClock clock;
     private final Cached<ByBroker<BrokerSummary>> remoteSummaries;
     private final Cached<ByBroker<BrokerClients>> remoteClients;
+    private final Cached<ByBroker<List<BrokerProblem>>> remoteProblems;
 
     public ClusterActivity(int nodeId, ActivitySources sources, PeerStatistics peers, TransactionActivity transactions, AclRequests acls,
                            Authorizer authorizer, BrokerClock clock) {
@@ -57,6 +64,8 @@ public final class ClusterActivity implements ClusterMonitoring {
                 (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.summary(response, clock.millis())));
         this.remoteClients = peers.query(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, Part.CLIENTS.request(),
                 (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.clients(response)));
+        this.remoteProblems = peers.query(PrivateApiKey.LIST_BROKER_PROBLEMS, new Struct(StatisticsSchemas.REQUEST),
+                (broker, response) -> ActivityResponse.share(broker, response, ProblemMessages.problems(response)));
     }
 
     @Override
@@ -67,6 +76,23 @@ public final class ClusterActivity implements ClusterMonitoring {
     @Override
     public CompletionStage<ByBroker<BrokerClients>> clients(Caller caller) {
         return collect(caller, "The clients could not be listed", remoteClients, this::localClients);
+    }
+
+    @Override
+    public CompletionStage<ByBroker<List<BrokerProblem>>> problems(Caller caller) {
+        return collect(caller, "The brokers could not be checked", remoteProblems, sources.problems()).thenApply(all -> {
+            NameLimits limits = authorization(caller).nameLimits();
+            SortedMap<Integer, List<BrokerProblem>> visible = new TreeMap<>(all.values());
+            visible.replaceAll((broker, problems) -> limits == NameLimits.NONE ? problems : within(limits, problems));
+            return new ByBroker<>(visible, all.missing());
+        });
+    }
+
+    /** The reason of a failed check can name any partition. */
+    private static List<BrokerProblem> within(NameLimits limits, List<BrokerProblem> problems) {
+        return problems.stream().filter(problem -> problem.topic().isEmpty() || limits.topics().test(problem.topic()))
+                .filter(problem -> problem.group().isEmpty() || limits.groups().test(problem.group()))
+                .map(problem -> problem.kind() == BrokerProblem.Kind.CHECK_FAILED ? problem.withDetail("") : problem).toList();
     }
 
     private <T> CompletionStage<ByBroker<T>> collect(Caller caller, String failure, Cached<ByBroker<T>> remote, Supplier<T> local) {
@@ -106,6 +132,15 @@ public final class ClusterActivity implements ClusterMonitoring {
             };
         } catch (BrokerNotAvailableException starting) { // failing a private request would close the connection, which other requests share
             return CompletableFuture.completedFuture(ActivityResponse.unavailable());
+        }
+    }
+
+    /** Returns this broker's response to ListBrokerProblems. Must not be called on an event loop, because it visits every partition. */
+    public Struct respondWithProblems() {
+        try {
+            return ProblemMessages.response(sources.problems().get());
+        } catch (BrokerNotAvailableException starting) {
+            return ProblemMessages.unavailable();
         }
     }
 

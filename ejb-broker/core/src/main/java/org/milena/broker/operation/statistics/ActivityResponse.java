@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.types.Field;
+import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.MissingBroker;
@@ -43,10 +44,17 @@ public final class ActivityResponse {
         }
     }
 
-    private final Struct response = new Struct(RESPONSE).set(GAP.name, null).set(CHANGES.name, 0L).set(CONNECTION_COUNT.name, 0);
+    private final Struct response;
 
     public ActivityResponse() {
-        Stream.of(RESPONSE.fields()).filter(field -> field.def.type.isArray()).forEach(field -> response.set(field, new Object[0]));
+        this(RESPONSE);
+        response.set(CHANGES.name, 0L).set(CONNECTION_COUNT.name, 0);
+    }
+
+    /** Begins the response of another API, which has the same field {@code gap}. */
+    public ActivityResponse(Schema schema) {
+        response = new Struct(schema).set(GAP.name, null);
+        Stream.of(schema.fields()).filter(field -> field.def.type.isArray()).forEach(field -> response.set(field, new Object[0]));
     }
 
     public ActivityResponse set(Field field, Object value) {

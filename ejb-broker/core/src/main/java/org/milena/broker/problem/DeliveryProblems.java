@@ -1,0 +1,62 @@
+package org.milena.broker.problem;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.milena.broker.api.cluster.BrokerProblem;
+import org.milena.broker.api.cluster.BrokerProblem.Kind;
+import org.milena.broker.problem.Bursts.FirstValue;
+import org.milena.broker.share.SharePartitionStatistics;
+
+/** The records that wait for an operator or hold up others, in the share-partitions that this broker leads. */
+public final class DeliveryProblems implements ProblemFinder {
+
+    private record Key(String group, TopicPartition partition) {
+
+        static Key of(SharePartitionStatistics statistics) {
+            return new Key(statistics.groupId(), statistics.partition());
+        }
+
+        BrokerProblem problem(Kind kind) {
+            return BrokerProblem.of(kind).withGroup(group).withTopic(partition.topic()).withSubject(partition.toString());
+        }
+    }
+
+    private final Supplier<List<SharePartitionStatistics>> statistics;
+    private final Bursts<Key> selectorFailures = new Bursts<>(Duration.ofMinutes(15), FirstValue.GROWTH);
+    /** Every dead letter waits for a moment. */
+    private final LastingConditions<Key> deadLetters = new LastingConditions<>(Duration.ofMinutes(1));
+    private List<SharePartitionStatistics> led = List.of();
+
+    public DeliveryProblems(Supplier<List<SharePartitionStatistics>> statistics) {
+        this.statistics = statistics;
+    }
+
+    @Override
+    public void sample(long nowMs) {
+        led = statistics.get();
+        selectorFailures.sample(led.stream().filter(each -> each.waiting().selectorFailures() > 0)
+                .collect(Collectors.toMap(Key::of, each -> each.waiting().selectorFailures(), Math::max)), nowMs);
+        deadLetters.sample(led.stream().filter(each -> each.awaitingDeadLetter() > 0).map(Key::of).toList(), nowMs);
+    }
+
+    @Override
+    public Stream<BrokerProblem> problems(long nowMs) {
+        List<BrokerProblem> problems = new ArrayList<>();
+        for (SharePartitionStatistics each : led) {
+            if (each.waiting().withoutValidTime() > 0) {
+                problems.add(Key.of(each).problem(Kind.INVALID_DELIVERY_TIME).withAmount(each.waiting().withoutValidTime()));
+            }
+            if (each.waiting().limitReached()) {
+                problems.add(Key.of(each).problem(Kind.WAITING_LIMIT).withLimit(each.waiting().limit()));
+            }
+        }
+        selectorFailures.recent(nowMs).forEach(burst -> problems.add(burst.key().problem(Kind.SELECTOR_FAILING)));
+        deadLetters.lasting(nowMs).forEach(key -> problems.add(key.problem(Kind.DEAD_LETTERS_BLOCKED)));
+        return problems.stream();
+    }
+}

@@ -4,66 +4,58 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.time.Duration;
-import java.time.Instant;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.CheckNames;
 import org.milena.broker.api.Monitoring;
-import org.milena.broker.api.Monitoring.Disk;
-import org.milena.broker.api.Monitoring.Totals;
 import org.milena.broker.api.access.SplitTransactions;
-import org.milena.broker.api.access.SplitTransactions.Split;
+import org.milena.broker.api.cluster.BrokerProblem;
+import org.milena.broker.api.cluster.BrokerProblem.Kind;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.ClusterTransactions;
-import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
+import org.milena.broker.api.operation.BrokerOperations.Cluster;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.GroupOperations;
-import org.milena.broker.api.operation.GroupOperations.MissedRecords;
 import org.milena.broker.api.operation.GroupOperations.Troubles;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.MissingBroker;
+import org.milena.broker.api.operation.MissingBroker.Reason;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RetentionStatus;
+import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations;
-import org.milena.broker.api.operation.UnfinishedTransaction;
-import org.milena.broker.api.operation.UnfinishedTransaction.State;
 import org.milena.web.cluster.ClusterView;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
-import org.milena.web.page.Format;
 import org.milena.web.page.Texts;
 import org.milena.web.service.Service;
 import org.milena.web.service.ServiceReports;
 import org.milena.web.transactions.TransactionList;
 
 /**
- * The section of the overview page that lists the problems that need an operator's attention. Each problem is a {@link Point} of that list, and links
- * to the page that helps to fix it. Separate classes find the problems of replication ({@link ReplicationPoints}), of certificates
- * ({@link CertificatePoints}) and of each {@link Service} ({@link ServicePoints}).
+ * The section of the overview page that lists everything in the cluster that needs an operator, as far as the user may see it. This class queries
+ * the sources, and the classes named {@code …Points} turn their results into {@link ProblemList}s. A source that fails or is late becomes a problem
+ * itself, and a broker that does not respond is named, so the page reports no problems only if every check has run.
  */
 @Named
 @RequestScoped
 public class Attention {
 
-    /** This readiness check is not listed like the others, because {@link #addDisk} reports a full disk with a link to the largest topics. */
-    private static final String DISK_CHECK = CheckNames.DISK_SPACE;
-    private static final String DATABASE_CHECK = CheckNames.METADATA;
-    /** An open transaction that blocks consumers is reported once it is older than this. */
-    private static final Duration LONG_TRANSACTION_AGE = Duration.ofMinutes(1);
-    /** Only the oldest unfinished transactions are examined. */
-    private static final ListQuery OLDEST_TRANSACTIONS = new ListQuery("", 0, 20);
-    /** A split transaction is listed for this long after its report. */
-    private static final Duration RECENT_SPLIT_AGE = Duration.ofDays(1);
-    /** The maximum number of entries of one kind. */
-    private static final int MAX_ENTRIES = 3;
+    private static final ListQuery FIRST_PAGE = new ListQuery("", 0, ListQuery.MAX_SIZE);
+    /** The list of the checks that could not run. */
+    static final String UNKNOWN = "unknown";
 
     /**
      * One problem.
@@ -81,184 +73,153 @@ public class Attention {
 
     @EJB
     private Monitoring monitoring;
-
     @EJB
     private ClusterMonitoring clusterMonitoring;
-
     @EJB
     private GroupOperations groups;
-
+    @EJB
+    private ShareGroupOperations shares;
     @EJB
     private TopicOperations topics;
     @EJB
     private SplitTransactions splits;
+
     @Inject
     private CurrentUser me;
-
     @Inject
     private TransactionList transactionList;
-
-    @Inject
-    private DiskReserve reserve;
-
     @Inject
     private ClusterState cluster;
     @Inject
     private ClusterView view;
-
     @Inject
     private ServiceReports services;
 
+    /** Not final, so that a test can let a day pass. */
+    private Clock clock = Clock.systemUTC();
+
+    private final List<ProblemList> lists = new ArrayList<>();
+    private final Set<Point> unknown = new LinkedHashSet<>();
+    private final List<MissingBroker> missing = new ArrayList<>();
     private List<Point> points;
-    private List<MissingBroker> missingTransactions = List.of();
     private Map<String, Check> checks;
 
-    /** Returns the problems, the severe ones first. */
+    /** Returns the lines of the overview, the severe ones first. */
     public List<Point> getPoints() {
         if (points == null) {
-            points = findProblems();
+            findProblems();
+            points = lists.stream().sorted(Comparator.comparing(list -> !list.isSevere())).flatMap(list -> list.lines().stream()).toList();
         }
         return points;
     }
 
-    /** Returns the brokers whose throughput, certificates or transactions are missing, so that their problems may be unknown. */
+    /** Returns the list with this id. It is empty if there is no such problem. */
+    ProblemList list(String id) {
+        getPoints();
+        return lists.stream().filter(list -> list.id().equals(id)).findFirst().orElseGet(() -> new ProblemList(id, List.of(), null, false));
+    }
+
+    /** Returns the brokers whose problems may be unknown. */
     public List<MissingBroker> getMissing() {
         getPoints();
-        return ByBroker.without(missingTransactions).and(ByBroker.without(view.getMissing())).missing();
+        return ByBroker.without(missing).missing();
     }
 
-    /** Why the metadata database is unavailable; null while it is available. */
+    /** Why this broker cannot use the metadata database; null while it can. */
     public String getDatabaseFailure() {
-        Check check = checks().get(DATABASE_CHECK);
-        return check == null ? null : check.data().get(Check.WARNING);
-    }
-
-    /** Returns the broker's readiness checks by name. */
-    private Map<String, Check> checks() {
         if (checks == null) {
             checks = BrokerStatus.current().readiness();
         }
-        return checks;
+        Check check = checks.get(CheckNames.METADATA);
+        return check == null ? null : check.data().get(Check.WARNING);
     }
 
-    private List<Point> findProblems() {
+    private void findProblems() {
         // These requests start together, so that their waits for a hung broker overlap.
         view.preload();
-        CompletionStage<ClusterTransactions> transactions = clusterMonitoring.transactions(me.caller(), OLDEST_TRANSACTIONS);
+        CompletionStage<ByBroker<List<BrokerProblem>>> reported = clusterMonitoring.problems(me.caller());
+        CompletionStage<ClusterTransactions> transactions = clusterMonitoring.transactions(me.caller(), FIRST_PAGE);
         CompletionStage<Troubles> troubles = groups.troubles(me.caller(), me.limits());
+        CompletionStage<HighLags> lags = HighLags.find(groups, shares, me.caller(), me.limits());
         CompletionStage<RetentionStatus> retention = groups.retention(me.caller(), me.limits());
         CompletionStage<TieredStorageStatus> tiered = topics.tieredStorage(me.caller(), me.limits());
-        List<Point> problems = new ArrayList<>();
-        Totals totals = monitoring.totals();
-        checks().forEach((name, check) -> {
-            if (!check.up() && !name.equals(DISK_CHECK)) {
-                problems.add(new Point(String.join(", ", check.data().values()), CurrentUrl.ofPath("status"), true));
-            }
-        });
-        if (getDatabaseFailure() != null) {
-            problems.add(new Point(Texts.of("Health", "database.unavailable", getDatabaseFailure()), CurrentUrl.ofPath("status"), true));
+        TransactionPoints transactionPoints = new TransactionPoints(transactionList::address, clock.instant());
+
+        check(() -> brokerProblems(Await.result(reported)));
+        if (getDatabaseFailure() == null) { // else the query would wait for its timeout
+            check(() -> List.of(transactionPoints.splits(splits.list(me.caller(), FIRST_PAGE).entries())));
         } else {
-            runCheck(problems, () -> addSplitTransactions(problems));
+            addDatabaseFailure();
         }
-        ReplicationPoints replication = new ReplicationPoints(CurrentUrl.ofPath("brokers"), topic -> CurrentUrl.of("topic", "name", topic));
-        runCheck(problems, () -> problems.addAll(replication.of(cluster.replication())));
-        totals.disks().forEach(disk -> addDisk(problems, disk));
-        runCheck(problems, () -> problems.addAll(new TieredStoragePoints(CurrentUrl.ofPath("brokers") + "#tiered",
-                topic -> CurrentUrl.of("topic", "name", topic)).of(Await.result(tiered))));
-        problems.addAll(CertificatePoints.of(view.getCertificates(), Instant.now(), CurrentUrl.ofPath("brokers") + "#certificates"));
-        runCheck(problems, () -> addTransactions(problems, Await.result(transactions)));
-        runCheck(problems, () -> cluster.await(troubles).ifPresentOrElse(found -> addGroups(problems, found),
-                () -> problems.add(new Point(Texts.of("Overview", "groups.late"), CurrentUrl.ofPath("brokers"), false))));
-        runCheck(problems, () -> addRetention(problems, Await.result(retention), troubles));
+        check(() -> ReplicationPoints.of(cluster.replication()));
+        check(() -> TieredStoragePoints.of(await(tiered, TieredStorageStatus::missing),
+                resultSoFar(reported, all -> all.rows((broker, problems) -> problems.stream()))));
+        check(() -> {
+            missing.addAll(view.getMissing());
+            return List.of(ProblemList.of("certificates",
+                    CertificatePoints.of(view.getCertificates(), clock.instant(), Pages.brokers() + "#certificates").stream()));
+        });
+        check(() -> transactionPoints.of(await(transactions, ClusterTransactions::missing)));
+        checkGroups(troubles, GroupPoints::of);
+        checkGroups(lags, found -> List.of(GroupPoints.of(found)));
+        check(() -> RetentionPoints.of(await(retention, RetentionStatus::missing), resultSoFar(troubles, Troubles::missed), clock.instant()));
         for (Service service : Service.values()) {
-            runCheck(problems, () -> services.of(service)
-                    .ifPresent(report -> problems.addAll(ServicePoints.of(service).of(report, me.isLimited()))));
+            check(() -> services.of(service).map(report -> new ServicePoints(service).of(report, me.isLimited())).orElse(List.of()));
         }
-        addUnreplicatedTopics(problems);
-        monitoring.underusedBrokers().stream().limit(MAX_ENTRIES).forEach(broker ->
-                problems.add(new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.ofPath("balance"), false)));
-        problems.sort(Comparator.comparing(point -> !point.severe()));
-        return problems;
+        lists.add(ReplicationPoints.unreplicated(monitoring.singleCopies().stream().filter(me.limits().topics()).toList(), me.isOperator()));
+        lists.add(ProblemList.of("underused-brokers", monitoring.underusedBrokers().stream()
+                .map(broker -> new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.ofPath("balance"), false))));
+        lists.add(ProblemList.of(UNKNOWN, unknown.stream()));
     }
 
     /** Runs a check and lists its failure as a problem. A check that fails, for example just after startup, must not hide the other results. */
-    private static void runCheck(List<Point> problems, Runnable check) {
+    private void check(Supplier<List<ProblemList>> check) {
         try {
-            check.run();
+            lists.addAll(check.get());
         } catch (OperationException e) {
-            Point failure = new Point(Texts.of("Overview", "unknown", e.getMessage()), CurrentUrl.ofPath("status"), false);
-            if (!problems.contains(failure)) {
-                problems.add(failure);
-            }
+            unknown.add(new Point(Texts.of("Overview", "unknown", e.getMessage()), Pages.health(), false));
         }
     }
 
-    /** Reports the topics that have replication factor 1 although the cluster has more than one broker. */
-    private void addUnreplicatedTopics(List<Point> problems) {
-        List<String> unreplicated = monitoring.singleCopies().stream().filter(me.limits().topics()).toList();
-        if (!unreplicated.isEmpty()) {
-            String names = String.join(", ", unreplicated.subList(0, Math.min(MAX_ENTRIES, unreplicated.size())))
-                    + (unreplicated.size() > MAX_ENTRIES ? ", …" : "");
-            problems.add(new Point(Texts.of("Overview", "single", unreplicated.size(), names),
-                    me.isOperator() ? CurrentUrl.ofPath("more-copies") : CurrentUrl.of("topic", "name", unreplicated.get(0)), false));
+    /** Checks the result of an operation that a hung broker can delay for long. */
+    private <T> void checkGroups(CompletionStage<T> operation, Function<T, List<ProblemList>> problems) {
+        check(() -> cluster.await(operation).map(problems).orElseGet(() -> {
+            unknown.add(new Point(Texts.of("Overview", "groups.late"), Pages.brokers(), false));
+            return List.of();
+        }));
+    }
+
+    /** Waits for an operation, and notes the brokers that its result lacks. */
+    private <T> T await(CompletionStage<T> operation, Function<T, List<MissingBroker>> lacking) {
+        T result = Await.result(operation);
+        missing.addAll(lacking.apply(result));
+        return result;
+    }
+
+    /** Reads a part of a result that another check has waited for. It is empty if that operation has failed or was late. */
+    private static <T, E> List<E> resultSoFar(CompletionStage<T> operation, Function<T, List<E>> part) {
+        return operation.toCompletableFuture().thenApply(part).exceptionally(failed -> List.of()).getNow(List.of());
+    }
+
+    private List<ProblemList> brokerProblems(ByBroker<List<BrokerProblem>> reported) {
+        missing.addAll(reported.missing());
+        List<ProblemList> found = new ArrayList<>(new BrokerPoints(cluster.getLocalBroker()).of(reported));
+        Cluster described = cluster.getCluster();
+        if (described != null && (described.controller() < 0 || isSilent(described.controller(), reported.missing()))) {
+            found.add(ProblemList.of("controller", new Point(Texts.of("Overview", "controller.silent"), Pages.brokers(), false)));
         }
+        return found;
     }
 
-    /** Reports prepared XA transaction branches that are in doubt, and open transactions that have blocked consumers for too long. */
-    private void addTransactions(List<Point> problems, ClusterTransactions transactions) {
-        missingTransactions = transactions.missing();
-        int inDoubt = transactions.inDoubt();
-        List<UnfinishedTransaction> oldest = transactions.page().entries().stream().map(CoordinatedTransaction::transaction).toList();
-        if (inDoubt > 0) {
-            problems.add(new Point(Texts.of("Overview", "in.doubt", inDoubt),
-                    transactionUrl(inDoubt == 1 ? oldest.stream().filter(txn -> txn.state() == State.IN_DOUBT).toList() : List.of()), true));
-        }
-        List<UnfinishedTransaction> hanging = oldest.stream().filter(txn -> txn.state() == State.OPEN && !txn.held().isEmpty()
-                && txn.since().isBefore(Instant.now().minus(LONG_TRANSACTION_AGE))).toList();
-        if (!hanging.isEmpty()) {
-            problems.add(new Point(Texts.of("Overview", hanging.size() == 1 ? "open" : "open.several", hanging.get(0).transactionalId(),
-                    Format.age(hanging.get(0).since()), hanging.size()), transactionUrl(hanging), false));
-        }
+    private static boolean isSilent(int broker, List<MissingBroker> missing) {
+        return missing.contains(new MissingBroker(broker, Reason.NO_RESPONSE)) || missing.contains(new MissingBroker(broker, Reason.OFFLINE));
     }
 
-    private void addSplitTransactions(List<Point> problems) {
-        Instant since = Instant.now().minus(RECENT_SPLIT_AGE);
-        List<Split> recent = splits.list(me.caller(), new ListQuery("", 0, ListQuery.MAX_SIZE)).entries().stream()
-                .filter(split -> split.reportedAt().isAfter(since)).toList();
-        if (!recent.isEmpty()) {
-            String count = Format.count(recent.size()) + (recent.size() == ListQuery.MAX_SIZE ? "+" : "");
-            problems.add(new Point(Texts.of("Overview", "split", count, recent.get(0).source(), recent.get(0).server()),
-                    CurrentUrl.ofPath("transactions") + "#splits", true));
-        }
-    }
-
-    /** Returns the URL of the transaction if there is exactly one, otherwise the URL of the transaction list. */
-    private String transactionUrl(List<UnfinishedTransaction> candidates) {
-        return candidates.size() == 1 ? transactionList.address(candidates.get(0)) : CurrentUrl.ofPath("transactions");
-    }
-
-    /** Reports the groups whose committed offset has stalled, and the groups whose records were deleted before they were consumed. */
-    private static void addGroups(List<Point> problems, Troubles troubles) {
-        troubles.stuck().stream().limit(MAX_ENTRIES).forEach(group -> problems.add(new Point(Texts.of("Overview", "stuck", group.group(),
-                Format.duration(group.waited().toMillis())), CurrentUrl.of("group", "name", group.group()), false)));
-        troubles.missed().stream().limit(MAX_ENTRIES).forEach(missed -> problems.add(new Point(
-                Texts.of("Overview", "missed", missed.topic(), Format.count(missed.records()), missed.group()),
-                CurrentUrl.of("topic-settings", "name", missed.topic(), "q", "retention"), false)));
-    }
-
-    /** Does not wait for {@code troubles} again, which may have been late. */
-    private static void addRetention(List<Point> problems, RetentionStatus retention, CompletionStage<Troubles> troubles) {
-        List<MissedRecords> missed = troubles.toCompletableFuture().thenApply(Troubles::missed).exceptionally(failed -> List.of()).getNow(List.of());
-        problems.addAll(new RetentionPoints(topic -> CurrentUrl.of("topic", "name", topic), group -> CurrentUrl.of("group", "name", group))
-                .of(retention, missed, Instant.now()));
-    }
-
-    private void addDisk(List<Point> problems, Disk disk) {
-        long reserveBytes = reserve.bytes(me.caller());
-        if (disk.full()) {
-            problems.add(new Point(DiskAdvice.fullWarning(disk, reserveBytes), CurrentUrl.ofPath("topics?sort=-size"), true));
-        } else if (DiskAdvice.isNearlyFull(disk, reserveBytes)) {
-            problems.add(new Point(DiskAdvice.nearlyFullWarning(disk, reserveBytes), CurrentUrl.ofPath("topics?sort=-size"), false));
+    /** A standalone broker sends no heartbeats, so only its health check knows of an outage. */
+    private void addDatabaseFailure() {
+        String id = BrokerPoints.id(Kind.METADATA_DATABASE_UNAVAILABLE);
+        if (lists.stream().noneMatch(list -> list.id().equals(id))) {
+            lists.add(ProblemList.of(id, new Point(Texts.of("Health", "database.unavailable", getDatabaseFailure()), Pages.health(), true)));
         }
     }
 }

@@ -23,6 +23,8 @@ import org.milena.web.page.Await;
 public class Overview {
 
     private static final ListQuery TOP_FIVE = new ListQuery("", 0, 5);
+    private static final TopicQuery LISTED_TOPICS = new TopicQuery(new ListQuery("", 0, 0), TopicQuery.Order.NAME, /* descending */ false,
+            /* internal */ true, /* unhealthy */ false, TopicQuery.Owner.APPLICATIONS);
     private static final int MAX_CHANGES = 5;
     private static final int AUDIT_ENTRIES_TO_SCAN = 50;
     private static final int MAX_REQUESTS = 5;
@@ -43,6 +45,7 @@ public class Overview {
     private CurrentUser me;
 
     private Totals totals;
+    private int topicCount = -1;
     private List<TopicOverview> largest;
     private List<RequestTimes> slowest;
     private List<AuditTrail.Entry> changes;
@@ -54,6 +57,14 @@ public class Overview {
         return totals;
     }
 
+    /** The number of topics that the topic list shows this user by default. */
+    public int getTopicCount() {
+        if (topicCount < 0) {
+            topicCount = Await.result(topics.overview(me.caller(), LISTED_TOPICS, me.limits())).total();
+        }
+        return topicCount;
+    }
+
     /** Returns the advertised addresses as a value for {@code bootstrap.servers}. */
     public String getBootstrap() {
         return String.join(",", listener.advertised());
@@ -62,7 +73,8 @@ public class Overview {
     public List<TopicOverview> getLargest() {
         if (largest == null) {
             largest = Await.result(topics.overview(me.caller(),
-                    new TopicQuery(TOP_FIVE, TopicQuery.Order.BYTES, /* descending */ true, /* internal */ false), me.limits())).entries();
+                    new TopicQuery(TOP_FIVE, TopicQuery.Order.BYTES, /* descending */ true, /* internal */ true, /* unhealthy */ false,
+                            TopicQuery.Owner.APPLICATIONS), me.limits())).entries();
         }
         return largest;
     }

@@ -78,6 +78,10 @@
     <function-signature>java.lang.String count(long)</function-signature>
   </function>
   <function>
+    <function-name>countOrBound</function-name><function-class>org.milena.web.page.Format</function-class>
+    <function-signature>java.lang.String countOrBound(long, boolean)</function-signature>
+  </function>
+  <function>
     <function-name>rate</function-name><function-class>org.milena.web.page.Format</function-class>
     <function-signature>java.lang.String rate(double)</function-signature>
   </function>

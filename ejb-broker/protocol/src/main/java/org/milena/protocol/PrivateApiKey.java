@@ -71,7 +71,8 @@ public enum PrivateApiKey {
     /** Returns the sizes, rates and offsets of the partitions that a broker leads. */
     TOPIC_STATISTICS(30_009, "TopicStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.TOPICS_RESPONSE)),
     /** Returns the state and lag of the groups that a broker coordinates. */
-    GROUP_STATISTICS(30_010, "GroupStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.GROUPS_RESPONSE)),
+    GROUP_STATISTICS(30_010, "GroupStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.GROUPS_RESPONSE),
+            new Version(StatisticsSchemas.GROUPS_REQUEST_V1, StatisticsSchemas.GROUPS_RESPONSE_V1)),
     /** Reports the total size of a broker's logs, for the placement of new partitions. */
     REPORT_LOG_SIZE(30_011, "ReportLogSize", BROKER, new Version(ControllerSchemas.SIZE_REQUEST, ControllerSchemas.RESPONSE)),
     /** A leader's request to change what its tiered partitions have to settle with the bucket. */

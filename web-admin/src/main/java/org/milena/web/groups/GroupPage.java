@@ -107,7 +107,7 @@ public class GroupPage {
         if (name == null || name.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "name.missing"));
         }
-        CompletionStage<List<Progress>> progressFuture = groups.progress(me.caller(), name);
+        CompletionStage<List<Progress>> progressFuture = groups.progressOfAllPartitions(me.caller(), name);
         CompletionStage<List<LagHistory>> historyFuture = groups.lagHistories(me.caller(), List.of(name));
         CompletionStage<List<GroupListener>> listenersFuture = groups.listeners(me.caller(), name);
         description = Await.result(groups.describe(me.caller(), name));
@@ -236,7 +236,7 @@ public class GroupPage {
             case GROWING -> Texts.of(TEXTS, "trend.rate", Format.rate(trend.perSecond() * 60));
             case SHRINKING -> Texts.of(TEXTS, "trend.catch.up", Format.duration(trend.catchUpMs()));
             case STEADY -> "";
-            case UNKNOWN -> Texts.of(TEXTS, "trend.wait");
+            case UNKNOWN -> lag.partial() ? "" : Texts.of(TEXTS, "trend.wait");
         };
     }
 

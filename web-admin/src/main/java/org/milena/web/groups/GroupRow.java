@@ -27,14 +27,16 @@ public record GroupRow(GroupOverview group, LagSummary lag) {
 
     /** The row of a group whose coordinator or leaders have not responded in time. Its lag is shown as a lower bound. */
     public static GroupRow withoutAge(GroupOverview group) {
-        return new GroupRow(group, LagSummary.of(group.lag(), false, -1, LagHistory.empty(group.name()), Instant.now()));
+        return new GroupRow(group, LagSummary.atLeast(group, LagHistory.empty(group.name()), Instant.now()));
     }
 
     private static CompletableFuture<LagSummary> lag(GroupOperations groups, Caller caller, GroupOverview group, LagHistory history) {
         if (group.lag() == 0) {
-            return CompletableFuture.completedFuture(LagSummary.of(0, true, 0, history, Instant.now()));
+            return CompletableFuture.completedFuture(group.complete() ? LagSummary.of(0, true, 0, history, Instant.now())
+                    : LagSummary.atLeast(group, history, Instant.now()));
         }
-        return groups.progress(caller, group.name()).thenApply(partitions -> LagSummary.of(partitions, history, Instant.now()))
-                .exceptionally(unavailable -> LagSummary.of(group.lag(), false, -1, history, Instant.now())).toCompletableFuture();
+        return (group.complete() ? groups.progress(caller, group.name()) : groups.progressOfAllPartitions(caller, group.name()))
+                .thenApply(partitions -> LagSummary.of(partitions, history, Instant.now()))
+                .exceptionally(unavailable -> LagSummary.atLeast(group, history, Instant.now())).toCompletableFuture();
     }
 }

@@ -14,6 +14,8 @@ import org.milena.broker.api.operation.LagHistory.Sample;
  */
 public record LagTrend(Direction direction, double perSecond, long catchUpMs) {
 
+    static final LagTrend UNKNOWN = new LagTrend(Direction.UNKNOWN, 0, -1);
+
     private static final Duration WINDOW = Duration.ofMinutes(3);
     private static final int MIN_SAMPLES = 4;
     /** The slope must be this many times its standard error. */
@@ -31,7 +33,7 @@ public record LagTrend(Direction direction, double perSecond, long catchUpMs) {
             return STEADY;
         }
         if (recent.size() < MIN_SAMPLES) {
-            return new LagTrend(Direction.UNKNOWN, 0, -1);
+            return UNKNOWN;
         }
         double slope = significantSlope(recent, now);
         if (slope * (lag - recent.get(recent.size() / 2).lag()) <= 0) { // also if the change has stopped or reversed since

@@ -30,10 +30,13 @@ public record PartitionRow(String topic, int partition, long offset, long start,
     }
 
     /**
-     * Returns the resource bundle key of a text that explains why the lag differs from {@code end - offset}. Returns null if the lag does not differ
-     * or is unknown.
+     * Returns the resource bundle key of a text that explains why the lag differs from {@code end - offset}. Returns null if the lag does not differ,
+     * or the partition is unavailable.
      */
     public String explanation() {
+        if (offset < 0) {
+            return end > start ? "lag.no.commit" : null;
+        }
         if (lag < 0 || lag == end - offset) {
             return null;
         }

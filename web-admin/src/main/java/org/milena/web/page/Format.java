@@ -40,6 +40,11 @@ public final class Format {
         return number < 0 ? UNKNOWN : NumberFormat.getIntegerInstance(Faces.getLocale()).format(number);
     }
 
+    /** Formats a number that may be only a lower bound. A lower bound of 0 says nothing, and is shown as unknown. */
+    public static String countOrBound(long number, boolean isExact) {
+        return isExact ? count(number) : number <= 0 ? UNKNOWN : "≥ " + count(number);
+    }
+
     /** Formats a rate per second. A nonzero rate below ten has one decimal place. */
     public static String rate(double perSecond) {
         return perSecond >= 10 ? count(Math.round(perSecond)) : String.format(Locale.ROOT, perSecond == 0 ? "0" : "%.1f", perSecond);

@@ -84,9 +84,9 @@ public class GroupResource {
     @Path("{group}")
     public CompletionStage<GroupView> get(@PathParam("group") String group) {
         Caller caller = me.caller();
-        return replies.respond(groups.describe(caller, group).thenCompose(description -> groups.progress(caller, group).thenCombine(
-                groups.lagHistories(caller, List.of(group)), (progress, histories) -> GroupView.of(description, progress, histories.get(0)))),
-                Function.identity());
+        return replies.respond(groups.describe(caller, group).thenCompose(description -> groups.progressOfAllPartitions(caller, group)
+                .thenCombine(groups.lagHistories(caller, List.of(group)),
+                        (progress, histories) -> GroupView.of(description, progress, histories.get(0)))), Function.identity());
     }
 
     /** Lists the listener methods of deployed applications that consume in this group, with the status that each last reported. */

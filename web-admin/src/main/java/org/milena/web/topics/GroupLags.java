@@ -65,7 +65,8 @@ final class GroupLags {
 
     private Reader corrected(TopicOverview topic, Reader reader) {
         List<Long> lags = await(request(reader)).stream().filter(each -> each.topic().equals(topic.name())).map(Progress::lag).toList();
-        return lags.isEmpty() || lags.contains(-1L) ? reader : new Reader(reader.group(), lags.stream().mapToLong(Long::longValue).sum());
+        return lags.isEmpty() || lags.contains(-1L) ? reader
+                : new Reader(reader.group(), lags.stream().mapToLong(Long::longValue).sum(), reader.complete());
     }
 
     private List<Progress> await(CompletionStage<List<Progress>> request) {

@@ -186,6 +186,7 @@ class RolesTest {
         all.add(new Operation(subject, "retention", Role.VIEWER, caller -> groups.retention(caller, NameLimits.NONE)));
         all.add(new Operation(subject, "describe", Role.VIEWER, caller -> groups.describe(caller, GROUP)));
         all.add(new Operation(subject, "progress", Role.VIEWER, caller -> groups.progress(caller, GROUP)));
+        all.add(new Operation(subject, "progressOfAllPartitions", Role.VIEWER, caller -> groups.progressOfAllPartitions(caller, GROUP)));
         all.add(new Operation(subject, "lagHistories", Role.VIEWER, caller -> groups.lagHistories(caller, List.of(GROUP))));
         all.add(new Operation(subject, "listeners", Role.VIEWER, caller -> groups.listeners(caller, GROUP)));
         all.add(new Operation(subject, "tasks", Role.VIEWER, caller -> groups.tasks(caller, GROUP)));

@@ -1,6 +1,7 @@
 package org.milena.broker.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -25,14 +26,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.Group;
 import org.milena.broker.api.operation.GroupOperations.GroupDescription;
+import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupOperations.Member;
 import org.milena.broker.api.operation.GroupOperations.Members;
 import org.milena.broker.api.operation.GroupOperations.NewOffset;
 import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.broker.api.operation.GroupOperations.Progress;
+import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.testing.Wait;
 
 /** Tests the consumer group operations of the console. */
@@ -58,6 +63,32 @@ class GroupRequestsTest extends OperationsFixture {
     private KafkaConsumer<String, String> consumer(String protocol) {
         return new KafkaConsumer<>(broker.properties("group.id", "billing", "group.protocol", protocol, "auto.offset.reset", "earliest",
                 "enable.auto.commit", "false"), new StringDeserializer(), new StringDeserializer());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void theLagOfAPartitionWithoutACommitIsUnknownUnlessItIsEmpty(String protocol) throws Exception {
+        try (KafkaConsumer<String, String> consumer = consumer(protocol)) {
+            consumer.subscribe(List.of("orders"));
+            Wait.until("a record", () -> !consumer.poll(Duration.ofMillis(50)).isEmpty());
+
+            assertThat(get(groups().progress(ANNA, "billing"))).isEmpty();
+            Wait.untilAsserted("the assignment", () -> assertThat(get(groups().progressOfAllPartitions(ANNA, "billing")))
+                    .extracting(Progress::offset, Progress::lag, Progress::uncommitted).containsExactly(tuple(-1L, -1L, 5L), tuple(-1L, 0L, 0L)));
+            awaitOverview(0, 5, false);
+            assertThat(get(operations().topics().overview(ANNA, "orders", NameLimits.NONE)).readers())
+                    .containsExactly(new Reader("billing", 0, false));
+
+            consumer.commitSync(Map.of(FIRST, new OffsetAndMetadata(3)));
+            awaitOverview(2, 0, true);
+        }
+    }
+
+    private void awaitOverview(long lag, long uncommitted, boolean complete) {
+        GroupQuery all = new GroupQuery(new ListQuery("", 0, 10), "", GroupQuery.Order.NAME, false);
+        Wait.untilAsserted("the overview", () -> assertThat(get(groups().overview(ANNA, all, NameLimits.NONE)).entries())
+                .extracting(GroupOverview::lag, GroupOverview::uncommitted, GroupOverview::complete)
+                .containsExactly(tuple(lag, uncommitted, complete)));
     }
 
     @ParameterizedTest

@@ -60,9 +60,12 @@ import org.milena.broker.testing.ManualTime;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.StatisticsSchemas;
 
 /** Tests operations in a cluster whose brokers 2 and 3 are simulated. They hang unless a test supplies a response. The test advances the time. */
 class RemoteBrokersTest extends OperationsFixture {
+
+    private static final Struct GROUPS_REQUEST = new Struct(StatisticsSchemas.REQUEST);
 
     private final ManualTime time = new ManualTime();
     private final List<BrokerImage> simulatedBrokers =
@@ -118,8 +121,8 @@ class RemoteBrokersTest extends OperationsFixture {
         responses.put(PrivateApiKey.GROUP_STATISTICS, response);
         CompletableFuture<Page<GroupOverview>> overview = groupOverview();
         time.advance(2_001);
-        response.complete(StatisticsMessages.groupsResponse(
-                List.of(new GroupLag("shop", Group.Type.CLASSIC, "Stable", 1, 0, new UnreadRecords(Map.of(), Map.of(), -1)))));
+        response.complete(StatisticsMessages.groupsResponse(GROUPS_REQUEST,
+                List.of(new GroupLag("shop", Group.Type.CLASSIC, "Stable", 1, 0, new UnreadRecords(Map.of(), Map.of(), -1, Map.of(), Set.of())))));
         time.advance(1_000);
         assertThat(get(overview).entries()).extracting(GroupOverview::name).containsExactly("shop");
         assertThat(groupOverview()).as("the snapshot is reused although its load was slow").isCompleted();
@@ -174,7 +177,8 @@ class RemoteBrokersTest extends OperationsFixture {
         get(broker.broker().groups().resetOffsets(new OffsetReset("shop", OffsetReset.MemberHandling.REQUIRE_EMPTY, Map.of(
                 new TopicPartition("bills", 0), new TargetOffset(id, 7), new TopicPartition("bills", 1), new TargetOffset(Uuid.randomUuid(), 1)))));
         simulatedBrokers.removeIf(each -> each.id() == 3);
-        responses.put(PrivateApiKey.GROUP_STATISTICS, CompletableFuture.completedFuture(StatisticsMessages.groupsResponse(List.of())));
+        responses.put(PrivateApiKey.GROUP_STATISTICS,
+                CompletableFuture.completedFuture(StatisticsMessages.groupsResponse(GROUPS_REQUEST, List.of())));
         responses.put(PrivateApiKey.TOPIC_STATISTICS, CompletableFuture.completedFuture(StatisticsMessages.topicsResponse(Map.of("bills",
                 new TopicStatistics(0, TopicRates.Rate.ZERO, new Retention(true, false, -1, -1, false),
                         Map.of(0, new Readable(0, 10), 1, new Readable(0, 10)), List.of())))));

@@ -2,6 +2,7 @@ package org.milena.broker.group;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.group.record.GroupRecord;
 
@@ -58,6 +59,9 @@ public interface Group {
 
     /** No members: offsets may be reset, the group deleted. */
     boolean isEmpty();
+
+    /** The topics that its members consume, as far as that is known. */
+    Set<String> subscribedTopics();
 
     /** True too when it can't be known; such offsets neither expire nor can be deleted. */
     boolean isSubscribedToTopic(String topic);

@@ -399,12 +399,12 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     public GroupSummary summary(Group group) {
         return new GroupSummary(group.groupId(), group.type(), group.state(), group.protocolType(), group.memberCount(),
-                fetches.committed(group.groupId()));
+                fetches.committed(group.groupId()), group.type() == Group.Type.SHARE ? Set.of() : fetches.uncommitted(group));
     }
 
     List<GroupLag> lags(BiFunction<TopicPartition, Uuid, GroupSummary.Readable> readable) {
         return committingGroups().map(group -> new GroupLag(group.groupId(), group.type(), group.state(), group.memberCount(),
-                absentMs(group), fetches.unread(group.groupId(), readable))).toList();
+                absentMs(group), fetches.unread(group, readable))).toList();
     }
 
     List<GroupActivity> activity() {

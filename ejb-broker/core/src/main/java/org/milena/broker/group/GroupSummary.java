@@ -3,6 +3,7 @@ package org.milena.broker.group;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 
@@ -11,9 +12,10 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param state   Kafka's name, e.g. {@code Stable}
  * @param offsets the committed offsets
+ * @param uncommitted the partitions that the members consume without one
  */
 public record GroupSummary(String groupId, Group.Type type, String state, String protocolType, int members,
-                           Map<TopicPartition, Long> offsets) {
+                           Map<TopicPartition, Long> offsets, Set<TopicPartition> uncommitted) {
 
     public GroupSummary {
         offsets = Map.copyOf(offsets);

@@ -89,8 +89,10 @@ public final class GroupSummaries implements GroupSource {
 
     private void addRemoteLag(List<Shard> answered) {
         Set<TopicPartition> missing = new HashSet<>();
-        answered.forEach(shard -> shard.answer.forEach(group ->
-                group.committed().keySet().stream().filter(partition -> !group.lag().containsKey(partition)).forEach(missing::add)));
+        answered.forEach(shard -> shard.answer.forEach(group -> {
+            group.committed().keySet().stream().filter(partition -> !group.lag().containsKey(partition)).forEach(missing::add);
+            group.uncommitted().keySet().stream().filter(partition -> group.uncommitted().get(partition) < 0).forEach(missing::add);
+        }));
         List<CompletableFuture<Map<TopicPartition, Readable>>> responses = leaders.request(missing);
         await(List.copyOf(responses), patienceMs);
         Map<TopicPartition, Readable> remote = new HashMap<>();
@@ -114,7 +116,13 @@ public final class GroupSummaries implements GroupSource {
                 lag.put(partition, readable.from(offset));
             }
         });
-        return new GroupSnapshot(group.groupId(), group.state(), group.members(), group.committed(), lag, group.share(), states);
+        Map<TopicPartition, Long> uncommitted = new HashMap<>(group.uncommitted());
+        uncommitted.replaceAll((partition, known) -> known >= 0 ? known : size(logs.apply(partition)));
+        return new GroupSnapshot(group.groupId(), group.state(), group.members(), group.committed(), lag, group.share(), states, uncommitted);
+    }
+
+    private static Long size(Readable log) {
+        return log == null ? -1 : log.from(0);
     }
 
     /** Asks those that owe no answer, and returns the questions. */
@@ -152,14 +160,15 @@ public final class GroupSummaries implements GroupSource {
     /** @param summaries null while the groups are being loaded */
     private static List<GroupSnapshot> snapshots(List<GroupSummary> summaries, Function<TopicPartition, Readable> readable) {
         return summaries == null ? List.of() : summaries.stream()
-                .map(g -> new GroupSnapshot(g.groupId(), g.state(), g.members(), g.offsets(), g.lag(readable))).toList();
+                .map(g -> new GroupSnapshot(g.groupId(), g.state(), g.members(), g.offsets(), g.lag(readable), false, Map.of(),
+                        g.uncommitted().stream().collect(Collectors.toMap(each -> each, each -> size(readable.apply(each)))))).toList();
     }
 
     /** @param groups null while the groups are being loaded */
     private List<GroupSnapshot> shareSnapshots(List<ShareProgress> groups, Function<TopicPartition, Readable> readable) {
         return groups == null ? List.of() : groups.stream().map(group -> withLag(new GroupSnapshot(group.groupId(), group.state(), group.members(),
                 group.positions().stream().collect(Collectors.toMap(Position::partition, Position::startOffset)), Map.of(), true,
-                states(group)), readable)).toList();
+                states(group), Map.of()), readable)).toList();
     }
 
     private Map<TopicPartition, SharePosition> states(ShareProgress group) {

@@ -77,7 +77,8 @@ public final class ReadableLag implements GroupSource {
     private GroupSnapshot corrected(GroupSnapshot group) {
         Map<TopicPartition, Long> lags = new HashMap<>(group.lag());
         lags.replaceAll((partition, lag) -> isConsumed(Gap.of(group, partition)) ? Long.valueOf(0) : lag);
-        return new GroupSnapshot(group.groupId(), group.state(), group.members(), group.committed(), lags, group.share(), group.states());
+        return new GroupSnapshot(group.groupId(), group.state(), group.members(), group.committed(), lags, group.share(), group.states(),
+                group.uncommitted());
     }
 
     private boolean isConsumed(Gap gap) {

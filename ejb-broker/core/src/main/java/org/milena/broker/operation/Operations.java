@@ -167,7 +167,8 @@ public final class Operations implements AutoCloseable {
     public void register(ApiRegistry registry) {
         registry.register(api(PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
                 StatisticsMessages.topicsResponse(TopicStatistics.collectLocal(sources.replicas(), sources.rates())), responseExecutor)));
-        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> lagCache.localGroups().thenApply(StatisticsMessages::groupsResponse)));
+        registry.register(api(PrivateApiKey.GROUP_STATISTICS, request ->
+                lagCache.localGroups().thenApply(local -> StatisticsMessages.groupsResponse(request, local))));
         registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
                 CompletableFuture.completedFuture(CacheMessages.response(nodeId, sources.cache().get()))));
         registry.register(api(PrivateApiKey.LIST_DENIALS, () ->

@@ -69,6 +69,11 @@ public class GroupOperationsBean implements GroupOperations {
     }
 
     @Override
+    public CompletionStage<List<Progress>> progressOfAllPartitions(Caller caller, String group) {
+        return operations.progressOfAllPartitions(caller, group);
+    }
+
+    @Override
     public CompletionStage<List<LagHistory>> lagHistories(Caller caller, List<String> groups) {
         return operations.lagHistories(caller, groups);
     }

@@ -35,10 +35,16 @@ public final class StatisticsSchemas {
     public static final Field LAGS = new Field("topics", new ArrayOf(new Schema(NAME, RECORDS)), "The lag per topic");
     public static final Field MISSED = new Field("missed", new ArrayOf(new Schema(NAME, RECORDS)));
     public static final Field ALL_GROUPS = new Field("groups", new ArrayOf(new Schema(NAME, TYPE, STATE, MEMBERS, ABSENT, STANDING, LAGS, MISSED)));
+    public static final Field UNCOMMITTED = new Field("uncommitted", new ArrayOf(new Schema(NAME, RECORDS)), "In partitions without an offset");
+    public static final Field UNAVAILABLE = new Field("unavailable", new ArrayOf(Type.STRING), "The topics with a partition of unknown offsets");
+    public static final Field ALL_GROUPS_V1 = new Field(ALL_GROUPS.name,
+            new ArrayOf(new Schema(NAME, TYPE, STATE, MEMBERS, ABSENT, STANDING, LAGS, MISSED, UNCOMMITTED, UNAVAILABLE)));
 
     public static final Schema REQUEST = new Schema();
     public static final Schema TOPICS_RESPONSE = new Schema(ALL_TOPICS);
     public static final Schema GROUPS_RESPONSE = new Schema(ALL_GROUPS);
+    public static final Schema GROUPS_REQUEST_V1 = new Schema();
+    public static final Schema GROUPS_RESPONSE_V1 = new Schema(ALL_GROUPS_V1);
 
     private StatisticsSchemas() {
     }

@@ -18,9 +18,11 @@ import org.milena.web.groups.LagTrend.Direction;
  * @param lagMs      the age of the oldest unread record; null if it is unknown
  * @param catchUpMs  the estimated time until the lag is zero; null unless it is shrinking
  * @param lagHistory up to 30 minutes, oldest first
+ * @param lagComplete false if more than {@code lag} may be unread
+ * @param uncommitted the records in the assigned partitions without a committed offset
  */
 public record GroupView(String name, String type, String state, String assignor, long lag, Long lagMs, Direction trend, Long catchUpMs,
-                        List<GroupMember> members, List<GroupOffset> offsets, List<LagSample> lagHistory) {
+                        List<GroupMember> members, List<GroupOffset> offsets, List<LagSample> lagHistory, boolean lagComplete, long uncommitted) {
 
     /**
      * A member of the group.
@@ -60,7 +62,7 @@ public record GroupView(String name, String type, String state, String assignor,
         LagSummary lag = LagSummary.of(progress, history, Instant.now());
         return new GroupView(group.name(), group.type(), group.state(), group.assignor(), lag.records(), ViewNumbers.orNull(lag.ageMs()),
                 lag.trend().direction(), ViewNumbers.orNull(lag.trend().catchUpMs()), group.members().stream().map(GroupMember::of).toList(),
-                progress.stream().map(each -> GroupOffset.of(each, history)).toList(),
-                history.samples().stream().map(sample -> new LagSample(sample.at(), sample.lag())).toList());
+                progress.stream().filter(each -> each.offset() >= 0).map(each -> GroupOffset.of(each, history)).toList(),
+                history.samples().stream().map(sample -> new LagSample(sample.at(), sample.lag())).toList(), !lag.partial(), lag.uncommitted());
     }
 }

@@ -20,11 +20,14 @@ public record TopicSummary(String name, String id, boolean internal, int partiti
                            int underReplicatedPartitions, Long messages, long bytes, double recordsPerSecond, double bytesPerSecond,
                            Keeping retention, long lag, List<GroupLag> groups, Optional<TieredUsageView> tiered) {
 
-    /** @param lag in records */
-    public record GroupLag(String group, long lag) {
+    /**
+     * @param lag         in records
+     * @param lagComplete false if the lag lacks a partition
+     */
+    public record GroupLag(String group, long lag, boolean lagComplete) {
 
         static GroupLag of(Reader reader) {
-            return new GroupLag(reader.group(), reader.lag());
+            return new GroupLag(reader.group(), reader.lag(), reader.complete());
         }
     }
 

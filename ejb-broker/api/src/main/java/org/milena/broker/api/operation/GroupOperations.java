@@ -26,6 +26,14 @@ public interface GroupOperations {
     /** Returns the committed offset and lag of each partition for which the group has a committed offset, sorted by topic and partition. */
     CompletionStage<List<Progress>> progress(Caller caller, String group);
 
+    /**
+     * Like {@link #progress}, and also returns the partitions that are assigned to a member but have no committed offset. Their offset is -1, and
+     * their lag is unknown unless they are empty.
+     */
+    default CompletionStage<List<Progress>> progressOfAllPartitions(Caller caller, String group) {
+        return progress(caller, group);
+    }
+
     /** Returns the lag history of each group, in the order given. The history is empty if the group is unknown or the caller may not see it. */
     default CompletionStage<List<LagHistory>> lagHistories(Caller caller, List<String> groups) {
         return CompletableFuture.completedStage(groups.stream().map(LagHistory::empty).toList());
@@ -131,8 +139,15 @@ public interface GroupOperations {
      * @param members the number of members
      * @param topics the number of topics for which it has committed offsets
      * @param lag the total lag of all its partitions
+     * @param uncommitted the records in the partitions that its members consume without a committed offset; any of them may be unread
+     * @param complete false if there are such records, if a partition is unavailable, or if no partition of the group is known
      */
-    record GroupOverview(String name, String type, String state, int members, int topics, long lag) {
+    record GroupOverview(String name, String type, String state, int members, int topics, long lag, long uncommitted, boolean complete) {
+
+        /** Creates a group that has a committed offset in each of its partitions. */
+        public GroupOverview(String name, String type, String state, int members, int topics, long lag) {
+            this(name, type, state, members, topics, lag, 0, topics > 0);
+        }
     }
 
     /**
@@ -175,7 +190,7 @@ public interface GroupOperations {
     /**
      * The position of a group in a partition.
      *
-     * @param offset the committed offset, which is the offset of the next record to consume
+     * @param offset the committed offset, which is the offset of the next record to consume; -1 if there is none
      * @param start the log start offset; -1 if currently unavailable
      * @param end the high watermark; -1 if currently unavailable
      * @param age the age of the oldest unconsumed record; zero if there is no lag, null if unknown
@@ -199,7 +214,12 @@ public interface GroupOperations {
          * transaction markers and aborted records remain.
          */
         public long lag() {
-            return end < 0 ? -1 : Duration.ZERO.equals(age) ? 0 : Math.max(0, end - Math.max(start, offset) - finished);
+            return end < 0 || uncommitted() > 0 ? -1 : Duration.ZERO.equals(age) ? 0 : Math.max(0, end - Math.max(start, offset) - finished);
+        }
+
+        /** Returns the number of records in a partition without a committed offset, and otherwise 0. */
+        public long uncommitted() {
+            return offset >= 0 || Duration.ZERO.equals(age) ? 0 : end - start;
         }
     }
 

@@ -206,8 +206,14 @@ public interface TopicOperations {
      * A consumer group of a topic.
      *
      * @param lag the group's total lag on the topic
+     * @param complete false if the lag lacks a partition that is unavailable, or has records but no committed offset
      */
-    record Reader(String group, long lag) {
+    record Reader(String group, long lag, boolean complete) {
+
+        /** Creates a group whose lag is complete. */
+        public Reader(String group, long lag) {
+            this(group, lag, true);
+        }
     }
 
     /**

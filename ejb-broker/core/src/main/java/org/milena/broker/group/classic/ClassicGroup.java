@@ -385,6 +385,11 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
+    public Set<String> subscribedTopics() {
+        return subscribedTopics == null || isEmpty() ? Set.of() : subscribedTopics;
+    }
+
+    @Override
     public boolean isSubscribedToTopic(String topic) {
         return subscribedTopics == null ? usesConsumerProtocolType() : subscribedTopics.contains(topic);
     }

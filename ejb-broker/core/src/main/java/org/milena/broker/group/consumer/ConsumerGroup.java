@@ -232,7 +232,8 @@ final class ConsumerGroup implements Group {
     }
 
     /** The names that all members together are subscribed to. */
-    Set<String> subscribedTopics() {
+    @Override
+    public Set<String> subscribedTopics() {
         if (subscribedTopics == null) {
             Set<String> topics = new HashSet<>();
             members.values().forEach(member -> topics.addAll(topicsOf(member)));

@@ -3,8 +3,10 @@ package org.milena.broker.group.offset;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.TopicPartition;
@@ -138,7 +140,9 @@ public final class OffsetFetches {
      * @param readable of a partition whose topic has this id, or any where the offset knows none; null when there is no such partition, or nothing
      *                 is known of it: it is left out
      */
-    public UnreadRecords unread(String groupId, BiFunction<TopicPartition, Uuid, Readable> readable) {
+    public UnreadRecords unread(Group group, BiFunction<TopicPartition, Uuid, Readable> readable) {
+        String groupId = group.groupId();
+        Set<String> unavailable = new HashSet<>(0);
         Map<String, Long> lag = new HashMap<>();
         Map<String, Long> missed = new HashMap<>(0);
         long[] standing = {Long.MAX_VALUE};
@@ -153,9 +157,37 @@ public final class OffsetFetches {
                 if (left > 0) {
                     standing[0] = Math.min(standing[0], store.committedMs(groupId, tp));
                 }
+            } else if (context.metadata().get().topic(tp.topic()) != null && isOf(tp.topic(), Uuid.ZERO_UUID, offset)) {
+                unavailable.add(tp.topic());
             }
         });
-        return new UnreadRecords(lag, missed, standing[0] == Long.MAX_VALUE ? -1 : Math.max(0, context.clock().monotonicMillis() - standing[0]));
+        Map<String, Long> uncommitted = new HashMap<>(0);
+        for (TopicPartition partition : uncommitted(group)) {
+            Readable now = readable.apply(partition, Uuid.ZERO_UUID);
+            if (now == null) {
+                unavailable.add(partition.topic());
+            } else {
+                uncommitted.merge(partition.topic(), now.from(0), Long::sum);
+            }
+        }
+        return new UnreadRecords(lag, missed, standing[0] == Long.MAX_VALUE ? -1 : Math.max(0, context.clock().monotonicMillis() - standing[0]),
+                uncommitted, unavailable);
+    }
+
+    /** The partitions that the group's members consume without a committed offset. */
+    public Set<TopicPartition> uncommitted(Group group) {
+        Set<TopicPartition> partitions = new HashSet<>(0);
+        for (String name : group.subscribedTopics()) {
+            TopicImage topic = context.metadata().get().topic(name);
+            for (int index = 0; topic != null && index < topic.partitions().size(); index++) {
+                TopicPartition partition = new TopicPartition(name, index);
+                OffsetCommit offset = store.offset(group.groupId(), partition);
+                if (offset == null || !isOf(name, topic.id(), offset)) {
+                    partitions.add(partition);
+                }
+            }
+        }
+        return partitions;
     }
 
     /** False: the topic was deleted and made again, the offset says nothing about the new one. Who asks by name only means the one that is there. */

@@ -83,7 +83,8 @@ final class ShareGroup implements Group {
     }
 
     /** A live view, sorted. */
-    Set<String> subscribedTopics() {
+    @Override
+    public Set<String> subscribedTopics() {
         return subscribers.keySet();
     }
 

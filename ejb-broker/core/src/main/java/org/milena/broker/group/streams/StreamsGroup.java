@@ -206,6 +206,11 @@ final class StreamsGroup implements Group {
     }
 
     @Override
+    public Set<String> subscribedTopics() {
+        return isEmpty() ? Set.of() : consumingSubtopologies.keySet();
+    }
+
+    @Override
     public boolean isSubscribedToTopic(String topic) {
         return !isEmpty() && consumingSubtopologies.containsKey(topic);
     }

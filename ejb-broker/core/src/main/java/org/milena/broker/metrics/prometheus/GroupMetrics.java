@@ -60,6 +60,11 @@ final class GroupMetrics implements MultiCollector {
         group.lag().forEach((partition, lag) -> sums.merge(partition.topic(), lag, Long::sum));
         sums.forEach((topic, lag) -> out.gauge("kafka_consumergroup_lag_sum", "Lag of the group, summed over the topic's partitions", lag,
                 "consumergroup", group.groupId(), "group", group.groupId(), "topic", topic));
+        group.uncommitted().entrySet().stream().filter(each -> each.getValue() >= 0)
+                .collect(Collectors.toMap(each -> each.getKey().topic(), Map.Entry::getValue, Long::sum))
+                .forEach((topic, records) -> out.gauge("milena_consumer_group_uncommitted_records",
+                        "Records in the partitions that the members consume without a committed offset, which the lag does not cover", records,
+                        "consumergroup", group.groupId(), "group", group.groupId(), "topic", topic));
     }
 
     private static void lags(Collection<GroupSnapshot> groups, Snapshots out) {

@@ -21,13 +21,14 @@ public interface GroupSource {
      * @param lag       how many records there were to read after them, of the partitions whose leader is known and has responded
      * @param share     whether it is a share group; {@code committed} then holds its start offsets
      * @param states    the durable state of each partition of a share group
+     * @param uncommitted the records in each partition that a consumer group's members consume without a committed offset; -1 if unknown
      */
     record GroupSnapshot(String groupId, String state, int members, Map<TopicPartition, Long> committed, Map<TopicPartition, Long> lag,
-                         boolean share, Map<TopicPartition, SharePosition> states) {
+                         boolean share, Map<TopicPartition, SharePosition> states, Map<TopicPartition, Long> uncommitted) {
 
         /** A consumer group. */
         public GroupSnapshot(String groupId, String state, int members, Map<TopicPartition, Long> committed, Map<TopicPartition, Long> lag) {
-            this(groupId, state, members, committed, lag, false, Map.of());
+            this(groupId, state, members, committed, lag, false, Map.of(), Map.of());
         }
     }
 

@@ -74,7 +74,16 @@ final class GroupOffsets {
 
     /** Returns the group's offset and lag in each partition in which it has an offset, sorted by topic and partition. */
     CompletionStage<List<Progress>> progress(Caller caller, String group) {
-        return Failures.wrap("The lag of group " + group + " can't be read", () -> positions(caller, group).thenCompose(positions ->
+        return progress(caller, group, Set.of());
+    }
+
+    /** @param assigned these are included even without an offset */
+    CompletionStage<List<Progress>> progress(Caller caller, String group, Set<TopicPartition> assigned) {
+        return Failures.wrap("The lag of group " + group + " can't be read", () -> positions(caller, group).thenApply(stored -> {
+            Map<TopicPartition, StartOffset> positions = new HashMap<>(stored);
+            assigned.forEach(partition -> positions.putIfAbsent(partition, new StartOffset(BacklogMessages.NO_OFFSET, UNKNOWN)));
+            return positions;
+        }).thenCompose(positions ->
                 backlogs.describe(caller, offsets(positions)).thenApply(partitionBacklogs -> positions.entrySet().stream()
                         .map(position -> progress(position.getKey(), position.getValue(), partitionBacklogs.get(position.getKey())))
                         .sorted(Comparator.comparing(Progress::topic).thenComparing(Progress::partition)).toList())));
@@ -85,6 +94,10 @@ final class GroupOffsets {
         long offset = position.offset();
         if (backlog == null) {
             return new Progress(partition.topic(), partition.partition(), offset, UNKNOWN, UNKNOWN, null);
+        }
+        if (offset < 0) {
+            return new Progress(partition.topic(), partition.partition(), NO_OFFSET, backlog.logStartOffset(), backlog.highWatermark(),
+                    backlog.highWatermark() > backlog.logStartOffset() ? null : Duration.ZERO);
         }
         if (backlog.isConsumed(offset)) {
             return new Progress(partition.topic(), partition.partition(), offset, backlog.logStartOffset(), backlog.highWatermark(), Duration.ZERO);

@@ -190,6 +190,20 @@ public final class GroupRequests implements GroupOperations {
     }
 
     @Override
+    public CompletionStage<List<Progress>> progressOfAllPartitions(Caller caller, String group) {
+        return describe(caller, group).thenCompose(description -> offsets.progress(caller, group, description.members().stream()
+                .flatMap(member -> member.assigned().stream()).map(GroupRequests::partitionOf)
+                .filter(partition -> router.limits(caller).topics().test(partition.topic()) && router.image().topic(partition.topic()) != null)
+                .collect(Collectors.toSet())));
+    }
+
+    /** @param name as in {@link Member#assigned} */
+    private static TopicPartition partitionOf(String name) {
+        int dash = name.lastIndexOf('-');
+        return new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
+    }
+
+    @Override
     public CompletionStage<List<LagHistory>> lagHistories(Caller caller, List<String> groups) {
         return Failures.wrap("Cannot read the lag history", () -> histories.of(groups, router.limits(caller)));
     }
@@ -207,7 +221,7 @@ public final class GroupRequests implements GroupOperations {
         CompletableFuture<Set<String>> topics = describeAnyType(SERVER, group)
                 .thenCombine(offsets.positions(SERVER, group), (description, positions) -> {
             Stream<String> assigned = description.members().stream().flatMap(member -> member.assigned().stream())
-                    .map(partition -> partition.substring(0, partition.lastIndexOf('-')));
+                    .map(partition -> partitionOf(partition).topic());
             return Stream.concat(assigned, positions.keySet().stream().map(TopicPartition::topic)).collect(Collectors.toSet());
         });
         return FutureUtils.recover(topics, GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Set.of()));

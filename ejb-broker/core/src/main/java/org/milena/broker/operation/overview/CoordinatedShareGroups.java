@@ -1,14 +1,17 @@
 package org.milena.broker.operation.overview;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.config.QueueOptions;
 import org.milena.broker.group.Group;
@@ -60,12 +63,15 @@ public final class CoordinatedShareGroups {
         return all().thenApply(groups -> groups.stream().map(group -> lag(group, readable)).toList());
     }
 
-    private static GroupLag lag(ShareProgress group, Function<TopicPartition, Readable> readable) {
+    private GroupLag lag(ShareProgress group, Function<TopicPartition, Readable> readable) {
         Map<String, Long> lag = new HashMap<>();
         Map<String, Long> missed = new HashMap<>(0);
+        Set<String> unavailable = new HashSet<>(0);
         for (Position position : group.positions()) {
             Readable log = readable.apply(position.partition());
-            if (log != null) {
+            if (log == null) {
+                unavailable.add(position.partition().topic());
+            } else {
                 lag.merge(position.partition().topic(), ShareStateFigures.lag(position.state(), log.start(), log.end()), Long::sum);
                 long deleted = ShareStateFigures.deletedUnnoticed(position.state(), log.start());
                 if (deleted > 1) { // a single offset may be the last transaction marker
@@ -73,7 +79,25 @@ public final class CoordinatedShareGroups {
                 }
             }
         }
-        return new GroupLag(group.groupId(), Group.Type.SHARE, group.state(), group.members(), absentMs(group), new UnreadRecords(lag, missed, -1));
+        Map<String, Long> unstarted = new HashMap<>(0);
+        for (TopicPartition partition : withoutStartOffset(group)) {
+            Readable log = readable.apply(partition);
+            if (log == null) {
+                unavailable.add(partition.topic());
+            } else {
+                unstarted.merge(partition.topic(), log.from(0), Long::sum);
+            }
+        }
+        return new GroupLag(group.groupId(), Group.Type.SHARE, group.state(), group.members(), absentMs(group),
+                new UnreadRecords(lag, missed, -1, unstarted, unavailable));
+    }
+
+    /** The other partitions of the subscribed topics in which the group has a start offset. */
+    private List<TopicPartition> withoutStartOffset(ShareProgress group) {
+        Set<TopicPartition> started = group.positions().stream().filter(Position::subscribed).map(Position::partition).collect(Collectors.toSet());
+        return started.stream().map(TopicPartition::topic).distinct().map(metadata.get()::topic).filter(Objects::nonNull)
+                .flatMap(topic -> topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.index())))
+                .filter(partition -> !started.contains(partition)).toList();
     }
 
     /** The groups that have start offsets. */

@@ -139,9 +139,10 @@ public final class GroupLagCache {
 
     private static Map<String, List<Reader>> readersByTopic(List<GroupLag> groups) {
         Map<String, List<Reader>> byTopic = new HashMap<>();
-        groups.forEach(group -> group.lagByTopic().forEach((topic, lag) ->
-                byTopic.computeIfAbsent(topic, name -> new ArrayList<>(2)).add(new Reader(group.groupId(), lag))));
-        byTopic.values().forEach(readers -> readers.sort(Comparator.comparingLong(Reader::lag).reversed().thenComparing(Reader::group)));
+        groups.forEach(group -> group.unread().topics().forEach(topic -> byTopic.computeIfAbsent(topic, name -> new ArrayList<>(2))
+                .add(new Reader(group.groupId(), group.lagByTopic().getOrDefault(topic, 0L), group.unread().isComplete(topic)))));
+        byTopic.values().forEach(readers ->
+                readers.sort(Comparator.comparingLong(Reader::lag).reversed().thenComparing(Reader::complete).thenComparing(Reader::group)));
         return byTopic;
     }
 }

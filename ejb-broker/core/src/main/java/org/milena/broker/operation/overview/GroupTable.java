@@ -12,6 +12,7 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupLag;
+import org.milena.broker.group.UnreadRecords;
 
 /** Sorts, searches and pages groups with their lag. */
 final class GroupTable {
@@ -34,7 +35,7 @@ final class GroupTable {
             case STATE -> Comparator.comparing(GroupOverview::state);
             case MEMBERS -> Comparator.comparingInt(GroupOverview::members);
             case TOPICS -> Comparator.comparingInt(GroupOverview::topics);
-            case LAG -> Comparator.comparingLong(GroupOverview::lag);
+            case LAG -> Comparator.comparingLong(GroupOverview::lag).thenComparingLong(GroupOverview::uncommitted);
         };
         List<GroupOverview> matching = groups.stream()
                 .filter(group -> search.isEmpty() || JmsSearch.text(group.groupId()).contains(search))
@@ -61,6 +62,10 @@ final class GroupTable {
                 lag += topic.getValue();
             }
         }
-        return new GroupOverview(group.groupId(), group.type().toString(), group.state(), group.members(), topics, lag);
+        UnreadRecords unread = group.unread();
+        List<String> consumed = unread.topics().stream().filter(limits.topics()).toList();
+        return new GroupOverview(group.groupId(), group.type().toString(), group.state(), group.members(), topics, lag,
+                consumed.stream().mapToLong(topic -> unread.uncommittedByTopic().getOrDefault(topic, 0L)).sum(),
+                !consumed.isEmpty() && consumed.stream().allMatch(unread::isComplete));
     }
 }

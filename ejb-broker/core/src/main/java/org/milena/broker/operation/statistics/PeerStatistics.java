@@ -26,6 +26,7 @@ import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.StatisticsSchemas;
@@ -78,8 +79,15 @@ public final class PeerStatistics {
 
     /** Returns the groups that other brokers coordinate. */
     public CompletableFuture<List<GroupLag>> groups() {
-        return sendToAll(PrivateApiKey.GROUP_STATISTICS)
-                .thenApply(responses -> responses.stream().flatMap(response -> StatisticsMessages.readGroups(response).stream()).toList());
+        return gather(otherBrokers(), LONGER_TIMEOUTS_MS.get(PrivateApiKey.GROUP_STATISTICS),
+                id -> groupStatistics(id).thenApply(response -> ByBroker.of(id, response))).thenApply(responses ->
+                responses.values().values().stream().flatMap(response -> StatisticsMessages.readGroups(response).stream()).toList());
+    }
+
+    /** Release 0.4 knows only version 0. */
+    private CompletableFuture<Struct> groupStatistics(int broker) {
+        return FutureUtils.recover(peers.send(broker, PrivateApiKey.GROUP_STATISTICS, new Struct(StatisticsSchemas.GROUPS_REQUEST_V1)),
+                UnsupportedVersionException.class, () -> peers.send(broker, PrivateApiKey.GROUP_STATISTICS, new Struct(StatisticsSchemas.REQUEST)));
     }
 
     /** Returns the segment cache use by broker id. */

@@ -10,7 +10,9 @@ import static org.milena.protocol.schema.StatisticsSchemas.BYTE_RATE;
 import static org.milena.protocol.schema.StatisticsSchemas.COMPACT;
 import static org.milena.protocol.schema.StatisticsSchemas.DELETE;
 import static org.milena.protocol.schema.StatisticsSchemas.END;
+import static org.milena.protocol.schema.StatisticsSchemas.GROUPS_REQUEST_V1;
 import static org.milena.protocol.schema.StatisticsSchemas.GROUPS_RESPONSE;
+import static org.milena.protocol.schema.StatisticsSchemas.GROUPS_RESPONSE_V1;
 import static org.milena.protocol.schema.StatisticsSchemas.HELD;
 import static org.milena.protocol.schema.StatisticsSchemas.LAGS;
 import static org.milena.protocol.schema.StatisticsSchemas.MEMBERS;
@@ -27,12 +29,16 @@ import static org.milena.protocol.schema.StatisticsSchemas.START;
 import static org.milena.protocol.schema.StatisticsSchemas.STATE;
 import static org.milena.protocol.schema.StatisticsSchemas.TOPICS_RESPONSE;
 import static org.milena.protocol.schema.StatisticsSchemas.TYPE;
+import static org.milena.protocol.schema.StatisticsSchemas.UNAVAILABLE;
+import static org.milena.protocol.schema.StatisticsSchemas.UNCOMMITTED;
 
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.types.Field;
 import org.apache.kafka.common.protocol.types.Struct;
@@ -89,12 +95,16 @@ public final class StatisticsMessages {
     }
 
     /** Writes a GroupStatistics response. */
-    public static Struct groupsResponse(Collection<GroupLag> groups) {
-        Struct response = new Struct(GROUPS_RESPONSE);
+    public static Struct groupsResponse(Struct request, Collection<GroupLag> groups) {
+        Struct response = new Struct(request.schema() == GROUPS_REQUEST_V1 ? GROUPS_RESPONSE_V1 : GROUPS_RESPONSE);
         return response.set(ALL_GROUPS.name, groups.stream().map(group -> {
             Struct groupStruct = response.instance(ALL_GROUPS.name).set(NAME.name, group.groupId()).set(TYPE.name, group.type().name())
                     .set(STATE.name, group.state()).set(MEMBERS.name, group.members()).set(ABSENT.name, group.absentMs())
                     .set(STANDING.name, group.unread().sinceCommitMs());
+            if (groupStruct.hasField(UNCOMMITTED.name)) {
+                groupStruct.set(UNCOMMITTED.name, writeCounts(groupStruct, UNCOMMITTED, group.unread().uncommittedByTopic()))
+                        .set(UNAVAILABLE.name, group.unread().unavailableTopics().toArray());
+            }
             return groupStruct.set(LAGS.name, writeCounts(groupStruct, LAGS, group.lagByTopic()))
                     .set(MISSED.name, writeCounts(groupStruct, MISSED, group.unread().missedByTopic()));
         }).toArray());
@@ -108,8 +118,14 @@ public final class StatisticsMessages {
     /** Reads a GroupStatistics response. */
     static List<GroupLag> readGroups(Struct response) {
         return array(response, ALL_GROUPS).map(group -> new GroupLag(group.getString(NAME.name), Group.Type.valueOf(group.getString(TYPE.name)),
-                group.getString(STATE.name), group.getInt(MEMBERS.name), group.getLong(ABSENT.name),
-                new UnreadRecords(readCounts(group, LAGS), readCounts(group, MISSED), group.getLong(STANDING.name)))).toList();
+                group.getString(STATE.name), group.getInt(MEMBERS.name), group.getLong(ABSENT.name), readUnread(group))).toList();
+    }
+
+    private static UnreadRecords readUnread(Struct group) {
+        boolean isV1 = group.hasField(UNCOMMITTED.name);
+        return new UnreadRecords(readCounts(group, LAGS), readCounts(group, MISSED), group.getLong(STANDING.name),
+                isV1 ? readCounts(group, UNCOMMITTED) : Map.of(),
+                isV1 ? Arrays.stream(group.getArray(UNAVAILABLE.name)).map(String.class::cast).collect(Collectors.toSet()) : Set.of());
     }
 
     private static Map<String, Long> readCounts(Struct group, Field field) {

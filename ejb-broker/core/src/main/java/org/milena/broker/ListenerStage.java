@@ -56,6 +56,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         ApiRegistry apis = new Apis(context, partitions, groups.coordinator(), transactions, shares).registry(access.control());
         JmsSetup.start(context, partitions, groups.coordinator(), housekeeping, apis);
         housekeeping.tasks().everySecond(new ExpirySweep(shares.partitions(), partitions.replicas())::tick);
+        housekeeping.tasks().everySecond(shares.partitions()::readWaitingRecords);
 
         Executor responses = context.pool("operations", OPERATION_THREADS);
         TopicRates rates = new TopicRates(partitions.replicas()::traffic, context.clock());

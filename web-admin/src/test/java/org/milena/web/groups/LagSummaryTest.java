@@ -52,6 +52,19 @@ class LagSummaryTest {
     }
 
     @Test
+    void aGroupWithoutACommitIsNotCaughtUp() {
+        LagHistory history = new LagHistory("g", List.of(new LagHistory.Sample(NOW.minusSeconds(15), 0)), List.of(), List.of());
+        Progress consumed = new Progress("t", 0, 1, 0, 1, Duration.ZERO);
+
+        LagSummary stuck = LagSummary.of(List.of(consumed, new Progress("t", 1, -1, 0, 500, null)), history, NOW);
+
+        assertThat(stuck).extracting(LagSummary::partial, LagSummary::uncommitted, LagSummary::ageMs, LagSummary::trend)
+                .containsExactly(true, 500L, -1L, LagTrend.UNKNOWN);
+        assertThat(LagSummary.of(List.of(), history, NOW).trend()).isEqualTo(LagTrend.UNKNOWN);
+        assertThat(LagSummary.of(List.of(consumed, new Progress("t", 1, -1, 7, 7, Duration.ZERO)), history, NOW).partial()).isFalse();
+    }
+
+    @Test
     void missingSamplesAreOneGap() {
         assertThat(summary(5, -1, -1, 6, 7).values()).containsExactly(5, -1, 6, 7);
     }

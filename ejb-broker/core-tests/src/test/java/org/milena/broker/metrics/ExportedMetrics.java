@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -99,7 +100,10 @@ final class ExportedMetrics {
             useShareGroup(first);
             try (EmbeddedBroker second = EmbeddedBroker.startMember(dir.resolve("2"), store.forAnother(),
                     Tiering.brokerConfigs(dir.resolve("bucket"), "node.id", "2", "milena.segment.cache.bytes", "0"));
-                 Admin admin = Admin.create(first.properties())) {
+                 Admin admin = Admin.create(first.properties());
+                 var withoutCommit = new KafkaConsumer<>(first.properties("group.id", "billing-test", "group.protocol", "consumer",
+                         "enable.auto.commit", "false"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                withoutCommit.subscribe(List.of("orders"));
                 Wait.until("the second broker has joined", () -> hasBrokers(first, 2) && hasBrokers(second, 2));
                 admin.createTopics(List.of(new NewTopic("replicated", Map.of(0, List.of(2, 1))),
                         new NewTopic("tiered", Map.of(0, List.of(1))).configs(Tiering.topicConfigs()))).all().get();
@@ -109,6 +113,7 @@ final class ExportedMetrics {
                 Wait.untilAsserted("every metric is exported", () -> {
                     ListenerReports.send(first.broker().apis(), "billing", ListenerReports.RUNNING);
                     first.broker().operations().lagSampler().sample().join();
+                    withoutCommit.poll(Duration.ZERO);
                     latest.set(of(first));
                     assertThat(declared).allMatch(latest.get()::hasNameStartingWith);
                 });

@@ -76,7 +76,7 @@ class GroupRequestsTest extends OperationsFixture {
             Wait.untilAsserted("the assignment", () -> assertThat(get(groups().progressOfAllPartitions(ANNA, "billing")))
                     .extracting(Progress::offset, Progress::lag, Progress::uncommitted).containsExactly(tuple(-1L, -1L, 5L), tuple(-1L, 0L, 0L)));
             awaitOverview(0, 5, false);
-            assertThat(get(operations().topics().overview(ANNA, "orders", NameLimits.NONE)).readers())
+            assertThat(get(operations().topics().summary(ANNA, "orders")).readers())
                     .containsExactly(new Reader("billing", 0, false));
 
             consumer.commitSync(Map.of(FIRST, new OffsetAndMetadata(3)));

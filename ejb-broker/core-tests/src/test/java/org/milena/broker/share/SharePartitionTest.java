@@ -128,6 +128,18 @@ class SharePartitionTest {
     }
 
     @Test
+    void oneInWhichARecordWaitsStaysLoaded() {
+        store.stored = new ShareState(1, 0, 0, List.of(StateRange.waiting(0, 0, 1, StateRange.NEVER)), List.of());
+        SharePartition share = open();
+        for (int second = 0; second < 310; second++) {
+            time.advance(1_000);
+            store.completeWrites();
+        }
+        assertThat(share.isClosed()).isFalse();
+        assertThat(partitions.statistics()).singleElement().matches(statistics -> statistics.waiting().withoutValidTime() == 1);
+    }
+
+    @Test
     void waitingFetchesAreWokenInTurnWhenLocksExpire() {
         SharePartition share = open();
         acquire(share, 10);

@@ -1,5 +1,6 @@
 package org.milena.broker.operation;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -22,6 +23,7 @@ import org.milena.broker.api.security.QuotaOperations;
 import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.group.GroupActivity;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.Routing;
@@ -38,6 +40,7 @@ import org.milena.broker.operation.group.GroupRequests;
 import org.milena.broker.operation.group.RetentionReport;
 import org.milena.broker.operation.group.ShareGroupRequests;
 import org.milena.broker.operation.group.ShareStatistics;
+import org.milena.broker.operation.group.WaitingRecordLoader;
 import org.milena.broker.operation.jms.JmsRequests;
 import org.milena.broker.operation.lag.LagHistories;
 import org.milena.broker.operation.lag.LagSampler;
@@ -102,6 +105,7 @@ public final class Operations implements AutoCloseable {
     private final RetentionOffsets retentionOffsets;
     private final RetentionReport retention;
     private final LagSampler lagSampler;
+    private final WaitingRecordLoader waitingLoader;
     private final LagHistories lagHistories;
     private final GroupListeners listeners;
     private final ClusterActivity activity;
@@ -146,7 +150,7 @@ public final class Operations implements AutoCloseable {
         this.retentionOffsets = new RetentionOffsets(nodeId, metadata, sources.replicas(), sources.groups(), peers);
         SkipCounter skips = new SkipCounter(retentionOffsets::deletions, clock);
         this.retention = new RetentionReport(sources.replicas(), skips, peerStatistics, clock);
-        this.lagSampler = new LagSampler(() -> FutureUtils.concat(sources.groups().activity(), coordinatedShares.activity()),
+        this.lagSampler = new LagSampler(() -> FutureUtils.concat(sources.groups().activity(), sampleShareGroups(coordinatedShares)),
                 new BacklogLookup(router)::describeAvailable, skips, responseExecutor, clock);
         this.lagHistories = new LagHistories(lagSampler, peerStatistics);
         this.listeners = new GroupListeners(router, coordinators, nodeId, sources.listeners(), peers, authorizer, responseExecutor);
@@ -154,6 +158,7 @@ public final class Operations implements AutoCloseable {
         this.groups = groupRequests;
         this.shareStatistics = new ShareStatistics(sources.sharePartitions(), coordinatedShares, peerStatistics);
         this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics);
+        this.waitingLoader = new WaitingRecordLoader(metadata, shareGroups);
         this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
         this.records = new RecordRequests(router, clock);
         this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay,
@@ -161,6 +166,13 @@ public final class Operations implements AutoCloseable {
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
         this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock);
+    }
+
+    private CompletableFuture<List<GroupActivity>> sampleShareGroups(CoordinatedShareGroups coordinated) {
+        return coordinated.all().thenApply(all -> {
+            waitingLoader.load(all);
+            return coordinated.activity(all);
+        });
     }
 
     /** Registers the inter-broker APIs with which other brokers collect this broker's statistics. A standalone broker does not need them. */

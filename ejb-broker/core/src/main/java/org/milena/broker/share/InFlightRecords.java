@@ -146,9 +146,10 @@ final class InFlightRecords {
                 : Math.min(runs.nextDeadlineMs(), records.waiting.nextPromotionMs(nowMs, records.wallMs()));
     }
 
-    /** Whether nothing would be lost or delayed if the state were dropped and loaded again. */
+    /** Whether nothing would be lost, delayed or missing from the statistics if the state were dropped. */
     boolean isIdle() {
-        return runs.unfinished() == runs.count(AVAILABLE) && !hasChanges() && records.expiry.isEmpty() && !records.lookAhead.isAhead();
+        return runs.unfinished() == runs.count(AVAILABLE) && records.waiting.size() == 0 && awaitingRedelivery() == 0 && !hasChanges()
+                && records.expiry.isEmpty() && !records.lookAhead.isAhead();
     }
 
     /** Whether records wait for earlier ones of their keys, and none is ready. */
@@ -518,13 +519,16 @@ final class InFlightRecords {
         records.changes.wantWrite();
     }
 
-    SharePartitionStatistics statistics(String groupId, TopicPartition partition) {
-        long awaitingRedelivery = records.waiting.redeliveries() + (runs.count(AVAILABLE) == 0 ? 0
+    private long awaitingRedelivery() {
+        return records.waiting.redeliveries() + (runs.count(AVAILABLE) == 0 ? 0
                 : matching(run -> run.state == AVAILABLE && run.deliveryCount > 0).stream().mapToLong(Run::size).sum());
+    }
+
+    SharePartitionStatistics statistics(String groupId, TopicPartition partition) {
         long heldForDeadLetter = matching(run -> run.state == ACQUIRED && run.awaitsDeadLetter).stream().mapToLong(Run::size).sum();
         return new SharePartitionStatistics(groupId, partition, (int) (runs.count(ACQUIRED) - heldForDeadLetter), (int) runs.count(PENDING),
-                (int) awaitingRedelivery, (int) (runs.count(ARCHIVING) + heldForDeadLetter), config.maxRecordLocks(), accepted, released, rejected,
-                lockTimeouts, dispatcher.redeliveries(), exhausted, archiving.deadLetters(), waitingStatistics());
+                (int) awaitingRedelivery(), (int) (runs.count(ARCHIVING) + heldForDeadLetter), config.maxRecordLocks(), accepted, released,
+                rejected, lockTimeouts, dispatcher.redeliveries(), exhausted, archiving.deadLetters(), waitingStatistics());
     }
 
     WaitingStatistics waitingStatistics() {

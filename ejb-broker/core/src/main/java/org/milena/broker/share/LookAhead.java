@@ -71,6 +71,16 @@ final class LookAhead {
         return step(unread, bound, unread <= lastWithExpiration);
     }
 
+    /**
+     * What to read after the state was loaded, to know what its records wait for; null for nothing. Records that wait for their keys are not
+     * stored, so it goes on as a fetch would, until a record is ready.
+     */
+    Step forStatistics(long bound) {
+        WaitingRecords waiting = records.waiting;
+        boolean isUnknown = waiting.size(Stage.UNREAD) > 0 || waiting.size() > 0 && waiting.size(Stage.READY) == 0;
+        return isUnknown && records.mode.readsRecords() ? step(records.firstUnread(), bound, true) : null;
+    }
+
     private Step step(long unread, long bound, boolean admits) {
         long offset = admits ? unread : Math.max(unread, scannedEnd);
         return offset < bound && room() > 0 && !records.changes.areMany() ? new Step(offset, admits) : null;

@@ -9,8 +9,9 @@ import org.milena.broker.group.share.state.ShareKey;
 import org.milena.broker.replication.Partition;
 
 /**
- * The share-partitions that this broker has loaded. One is loaded by its first fetch or by the {@link ExpirySweep}, and removes itself when its
- * leader epoch or state epoch ends or it has been unused for some minutes. Thread-safe; no method blocks.
+ * The share-partitions that this broker has loaded. One is loaded by its first fetch, by a listing or by the {@link ExpirySweep}. It removes
+ * itself when its leader epoch or state epoch ends, or when no record waits in it and it has been unused for some minutes. Thread-safe; no method
+ * blocks.
  */
 public final class SharePartitions implements AutoCloseable {
 
@@ -72,6 +73,11 @@ public final class SharePartitions implements AutoCloseable {
 
     private static ShareKey key(String groupId, Partition partition) {
         return new ShareKey(groupId, partition.topicId(), partition.topicPartition().partition());
+    }
+
+    /** Called once a second, so that the statistics of a new leader are complete without a fetch. */
+    public void readWaitingRecords() {
+        loaded.values().forEach(partition -> partition.reader.readWaitingRecords());
     }
 
     public GroupConfigCache configOf(String groupId) {

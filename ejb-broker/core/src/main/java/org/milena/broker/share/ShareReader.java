@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -39,6 +40,7 @@ final class ShareReader {
     private long lookAheadBytes;
     /** Of the latest read from remote storage. */
     private long remoteBytesPerOffset;
+    private volatile boolean hasReadWaiting;
 
     ShareReader(SharePartition share) {
         this.share = share;
@@ -77,19 +79,35 @@ final class ShareReader {
 
     /** Reads the expiration times of the backlog, in steps on the log directory's threads. The future tells whether it has reached the end. */
     CompletableFuture<Boolean> readExpirations() {
-        CompletableFuture<Boolean> complete = new CompletableFuture<>();
         CompletableFuture<Void> loaded = share.inspect(Objects::isNull) ? share.confirm() : CompletableFuture.completedFuture(null);
-        return loaded.thenRun(() -> readExpirations(complete)).thenCompose(begun -> complete);
+        return loaded.thenCompose(done -> readWithoutFetch(LookAhead::forExpiry))
+                .thenApply(done -> share.inspect(records -> records.unfinished().lookAhead.knowsExpirations(share.partition().highWatermark())));
     }
 
-    private void readExpirations(CompletableFuture<Boolean> complete) {
+    /** Reads what the records of a newly loaded state wait for, once. Does not block. */
+    void readWaitingRecords() {
+        if (!hasReadWaiting && share.inspect(Objects::nonNull) && share.partition().knowsCommitted()) {
+            hasReadWaiting = true;
+            if (share.inspect(records -> records.unfinished().waiting.size() > 0)) {
+                readWithoutFetch(LookAhead::forStatistics).whenComplete((done, error) -> hasReadWaiting = error == null);
+            }
+        }
+    }
+
+    /** Takes steps on the log directory's threads, as long as the plan has one for the bound of the log. */
+    private CompletableFuture<Void> readWithoutFetch(BiFunction<LookAhead, Long, LookAhead.Step> plan) {
+        CompletableFuture<Void> complete = new CompletableFuture<>();
+        readWithoutFetch(plan, complete);
+        return complete;
+    }
+
+    private void readWithoutFetch(BiFunction<LookAhead, Long, LookAhead.Step> plan, CompletableFuture<Void> complete) {
         share.partition().executeRead(() -> {
             try {
-                if (!share.isClosed() && readNextExpirations()) {
-                    readExpirations(complete);
+                if (!share.isClosed() && takeStep(plan)) {
+                    readWithoutFetch(plan, complete);
                 } else {
-                    long end = share.partition().highWatermark();
-                    complete.complete(share.inspect(records -> records.unfinished().lookAhead.knowsExpirations(end)));
+                    complete.complete(null);
                 }
             } catch (RuntimeException e) {
                 complete.completeExceptionally(e);
@@ -100,11 +118,11 @@ final class ShareReader {
     }
 
     /** Returns whether it has read anything. */
-    private synchronized boolean readNextExpirations() {
+    private synchronized boolean takeStep(BiFunction<LookAhead, Long, LookAhead.Step> plan) {
         share.partition().ensureLeading();
         ReadView view = settledView();
         long fetchBytes = lookAheadBytes;
-        boolean hasRead = lookAhead(view, NO_MEMBER, share.inspect(records -> records.unfinished().lookAhead.forExpiry(view.bound())));
+        boolean hasRead = lookAhead(view, NO_MEMBER, share.inspect(records -> plan.apply(records.unfinished().lookAhead, view.bound())));
         lookAheadBytes = fetchBytes;
         return hasRead;
     }

@@ -139,7 +139,7 @@ public final class ShareStatistics {
     public record Load(long delayed, long inFlight) {
     }
 
-    /** Sends one request to each broker, which must not run release 0.3. Omits a group that no leader has served in the last minutes. */
+    /** Sends one request to each broker, which must not run release 0.3. Omits a group that no leader has loaded. */
     public CompletableFuture<Map<String, Load>> loads(Set<String> groups) {
         if (groups.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());

@@ -101,10 +101,9 @@ public final class CoordinatedShareGroups {
     }
 
     /** The groups that have start offsets. */
-    public CompletableFuture<List<GroupActivity>> activity() {
-        return all().thenApply(groups -> groups.stream().filter(group -> !group.positions().isEmpty()).map(group -> new GroupActivity(
-                group.groupId(), group.members(), absentMs(group),
-                group.positions().stream().map(position -> commit(group, position)).toList())).toList());
+    public List<GroupActivity> activity(List<ShareProgress> groups) {
+        return groups.stream().filter(group -> !group.positions().isEmpty()).map(group -> new GroupActivity(group.groupId(), group.members(),
+                absentMs(group), group.positions().stream().map(position -> commit(group, position)).toList())).toList();
     }
 
     /**

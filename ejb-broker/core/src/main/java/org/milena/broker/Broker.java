@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaValidatorSlot;
 import org.milena.broker.cache.SegmentCache;
@@ -100,6 +101,9 @@ public final class Broker implements AutoCloseable {
      * @throws IOException names the address that cannot be bound
      */
     public void listen() throws IOException {
+        // Only now are the dynamic configs known, one of which may be the missing one. The other warnings are logged when the configs are read.
+        config().get().warnings().stream().filter(warning -> warning.kind() == ConfigWarning.Kind.NEEDS_OTHER_KEY)
+                .forEach(warning -> System.getLogger(Broker.class.getName()).log(System.Logger.Level.WARNING, warning.text()));
         ActivitySources activity = new ActivitySources(() -> listeners.ifStarted().map(ListenerStage::monitoring)
                 .orElseThrow(() -> Errors.BROKER_NOT_AVAILABLE.exception("The broker is starting")), new SecurityReport(this), transactions());
         listeners.set(ListenerStage.start(context, logs.get(), partitions.get(), groups.get(), transactions.get(), housekeeping.get(), access.get(),

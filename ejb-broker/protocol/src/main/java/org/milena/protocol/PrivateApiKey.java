@@ -17,6 +17,7 @@ import org.milena.protocol.schema.BacklogSchemas;
 import org.milena.protocol.schema.BrokerProofSchemas;
 import org.milena.protocol.schema.CacheSchemas;
 import org.milena.protocol.schema.CachedChunkSchemas;
+import org.milena.protocol.schema.ConfigWarningSchemas;
 import org.milena.protocol.schema.ControllerSchemas;
 import org.milena.protocol.schema.CoordinatorSchemas;
 import org.milena.protocol.schema.DenialSchemas;
@@ -149,6 +150,8 @@ public enum PrivateApiKey {
     /** Returns the sizes and the upload lag of the tiered partitions that a broker leads, and its problems with tiered storage. */
     DESCRIBE_TIERED_STORAGE(30_125, "DescribeTieredStorage", BROKER, new Version(StatisticsSchemas.REQUEST, TieredStorageSchemas.RESPONSE)),
 
+    /** Lists the warnings about a broker's static configs. */
+    LIST_CONFIG_WARNINGS(30_129, "ListConfigWarnings", BROKER, new Version(StatisticsSchemas.REQUEST, ConfigWarningSchemas.RESPONSE)),
     /** Returns a broker's throughput, listeners, certificates, clients or unfinished transactions. */
     DESCRIBE_BROKER_ACTIVITY(30_130, "DescribeBrokerActivity", BROKER, new Version(ActivitySchemas.REQUEST, ActivitySchemas.RESPONSE));
 
@@ -159,6 +162,7 @@ public enum PrivateApiKey {
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
+            LIST_CONFIG_WARNINGS,
             RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.common.config.ConfigKey;
 
@@ -34,10 +35,12 @@ public final class BrokerConfig {
     private final Map<String, String> derivedDefaults;
     private final Map<String, String> clusterWide;
     private final Map<String, String> perBroker;
+    private final List<ConfigWarning> warnings;
     private final Map<String, Object> values = new HashMap<>();
 
     private BrokerConfig(Map<String, String> statics, Map<String, String> derivedDefaults, Map<String, String> clusterWide,
-                         Map<String, String> perBroker) {
+                         Map<String, String> perBroker, List<ConfigWarning> warnings) {
+        this.warnings = List.copyOf(warnings);
         this.statics = Collections.unmodifiableMap(statics);
         this.derivedDefaults = derivedDefaults;
         this.clusterWide = Map.copyOf(clusterWide);
@@ -76,7 +79,7 @@ public final class BrokerConfig {
             statics.putIfAbsent("node.id", statics.get("broker.id"));
         }
         derived.put("broker.id", statics.getOrDefault("node.id", BrokerKeys.KEYS.get("node.id").defaultValue()));
-        return RemoteStorageRules.checkStatic(new BrokerConfig(statics, derived, Map.of(), Map.of()));
+        return RemoteStorageRules.checkStatic(new BrokerConfig(statics, derived, Map.of(), Map.of(), List.of()));
     }
 
     /** For tests: a map that names {@code milena.data.dir} or {@code log.dirs}. */
@@ -84,7 +87,7 @@ public final class BrokerConfig {
         refuseUnknown(values);
         BrokerConfig config = of(name -> Optional.ofNullable(values.get(name)), Path.of("milena-data"));
         config.refuseKeysOfUnknownListeners(values);
-        return config;
+        return config.withWarnings(DependentKeys.warnings(config, name -> "the broker's configuration"));
     }
 
     /**
@@ -124,7 +127,17 @@ public final class BrokerConfig {
         if (newClusterWide.equals(clusterWide) && newPerBroker.equals(perBroker)) {
             return this;
         }
-        return new BrokerConfig(statics, derivedDefaults, dynamicOnly(newClusterWide), dynamicOnly(newPerBroker));
+        return new BrokerConfig(statics, derivedDefaults, dynamicOnly(newClusterWide), dynamicOnly(newPerBroker), warnings);
+    }
+
+    /** The same configuration with the warnings that were found where its static values were read. */
+    public BrokerConfig withWarnings(List<ConfigWarning> found) {
+        return found.equals(warnings) ? this : new BrokerConfig(statics, derivedDefaults, clusterWide, perBroker, found);
+    }
+
+    /** The static values that are probably not what the operator meant. A dynamic value can supply what a static one lacks. */
+    public List<ConfigWarning> warnings() {
+        return warnings.stream().filter(warning -> DependentKeys.applies(warning, this)).toList();
     }
 
     /** The configuration under the dynamic values of an image. */

@@ -160,7 +160,8 @@ public final class Operations implements AutoCloseable {
                 config);
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
-        this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock);
+        this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock,
+                () -> config.get().warnings());
     }
 
     /** Registers the inter-broker APIs with which other brokers collect this broker's statistics. A standalone broker does not need them. */
@@ -187,6 +188,7 @@ public final class Operations implements AutoCloseable {
                 CompletableFuture.supplyAsync(() -> listeners.respond(request), responseExecutor)));
         registry.register(api(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, request ->
                 CompletableFuture.completedFuture(request).thenComposeAsync(activity::respond, responseExecutor)));
+        registry.register(api(PrivateApiKey.LIST_CONFIG_WARNINGS, () -> CompletableFuture.completedFuture(activity.configWarningsResponse())));
     }
 
     private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Supplier<CompletableFuture<Struct>> response) {

@@ -9,9 +9,11 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.cluster.ClusterMonitoring;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -54,6 +56,11 @@ public class ClusterMonitoringBean implements ClusterMonitoring {
     @Override
     public CompletionStage<RecentDenials> denials(Caller caller) {
         return monitoring.denials(caller);
+    }
+
+    @Override
+    public CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
+        return monitoring.configWarnings(caller);
     }
 
     @Override

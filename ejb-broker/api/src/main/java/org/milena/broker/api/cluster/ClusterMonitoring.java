@@ -1,6 +1,7 @@
 package org.milena.broker.api.cluster;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Certificate;
@@ -36,6 +37,14 @@ public interface ClusterMonitoring {
 
     /** Returns the denials of {@link AclOperations#denials}, and requires the same permission. */
     CompletionStage<RecentDenials> denials(Caller caller);
+
+    /**
+     * Returns the warnings about each broker's static configs. Like the configs themselves, they are open to every user of the console. A broker of
+     * release 0.4 or earlier has none, and is reported as missing with {@link MissingBroker.Reason#EARLIER_RELEASE}.
+     */
+    default CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not list config warnings"));
+    }
 
     /**
      * Returns a number that changes when {@link Monitoring#changes} of another broker does, or when one stops or resumes responding. It is 0 on a

@@ -47,6 +47,7 @@ import org.milena.broker.api.cluster.ClusterMonitoring.BrokerClients;
 import org.milena.broker.api.cluster.ClusterMonitoring.BrokerSummary;
 import org.milena.broker.api.cluster.ClusterMonitoring.ClusterTransactions;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -109,7 +110,7 @@ class ClusterActivityTest {
         Path keystore = CertificateAuthority.writePemKeystore(new CertificateAuthority().issue("CN=three"), dir.resolve("key.pem"));
         Map<String, String> plain = Map.of("milena.segment.cache.bytes", "0");
         Map<String, String> tls = Map.of("milena.segment.cache.bytes", "0", "listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0",
-                "ssl.keystore.type", "PEM", "ssl.keystore.location", keystore.toString());
+                "ssl.keystore.type", "PEM", "ssl.keystore.location", keystore.toString(), "milena.remote.s3.region", "eu-west-1");
         brokers = new Brokers(dir, id -> id == 3 ? tls : plain, new UnsyncedDisk());
         for (int id = 1; id <= 3; id++) {
             broker(id).access().users().save(ANNA, new User("shop", Role.OPERATOR, List.of("shop."), List.of("shop."), false));
@@ -162,6 +163,19 @@ class ClusterActivityTest {
             assertThat(three.traffic()).anyMatch(sample -> sample.records() > 0 && sample.bytesIn() > 0);
         });
         assertThatThrownBy(() -> get(view(1).summaries(new Caller("eve", Caller.Origin.REST, null)))).hasMessageContaining("There is no user eve");
+    }
+
+    @Test
+    void aBrokerShowsTheConfigWarningsOfTheOthers() throws Exception {
+        Wait.untilAsserted("the warnings", () -> {
+            ByBroker<List<ConfigWarning>> warnings = get(view(1).configWarnings(SHOP));
+            assertThat(warnings.missing()).isEmpty();
+            assertThat(warnings.values().get(2)).isEmpty();
+            assertThat(warnings.values().get(3)).isEqualTo(broker(3).config().get().warnings()).extracting(ConfigWarning::kind, ConfigWarning::key)
+                    .containsExactly(tuple(ConfigWarning.Kind.NEEDS_OTHER_KEY, "milena.remote.s3.region"));
+        });
+        assertThatThrownBy(() -> get(view(1).configWarnings(new Caller("eve", Caller.Origin.REST, null))))
+                .hasMessageContaining("There is no user eve");
     }
 
     @Test
@@ -268,7 +282,7 @@ class ClusterActivityTest {
             throw new BrokerNotAvailableException("The broker is starting");
         }, null, null);
         PeerStatistics noPeers = new PeerStatistics(null, 2, null, null, null, null, time);
-        ClusterActivity activity = new ClusterActivity(2, starting, noPeers, null, null, null, time);
+        ClusterActivity activity = new ClusterActivity(2, starting, noPeers, null, null, null, time, List::of);
 
         for (Part part : List.of(Part.SUMMARY, Part.CLIENTS)) {
             assertThat(ActivityResponse.share(2, get(activity.respond(part.request())), "nothing"))

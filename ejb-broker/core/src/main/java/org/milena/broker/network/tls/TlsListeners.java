@@ -75,9 +75,6 @@ public final class TlsListeners implements Encryption, AutoCloseable {
                             + ". Remove it, or change listener.security.protocol.map");
                 }
             }
-            if (statics.isSet(key) && plaintext.size() == statics.listeners().size()) {
-                LOG.log(Level.WARNING, "{0} has no effect, because no listener uses TLS. Add an SSL or SASL_SSL listener to listeners.", key);
-            }
         }
     }
 

@@ -131,7 +131,7 @@ final class ActivityMessages {
         return Arrays.stream(array).map(String.class::cast).toList();
     }
 
-    private static String cut(String text) {
+    static String cut(String text) {
         return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "…";
     }
 }

@@ -1,5 +1,6 @@
 package org.milena.broker.operation.activity;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,6 +11,7 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Clients;
 import org.milena.broker.api.cluster.ClusterMonitoring;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -29,6 +31,7 @@ import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.transaction.TransactionActivity;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.StatisticsSchemas;
 
 /**
  * Implements {@link ClusterMonitoring} with DescribeBrokerActivity, and responds to that request of other brokers. The request carries no user's
@@ -44,9 +47,11 @@ public final class ClusterActivity implements ClusterMonitoring {
     private final BrokerClock clock;
     private final Cached<ByBroker<BrokerSummary>> remoteSummaries;
     private final Cached<ByBroker<BrokerClients>> remoteClients;
+    private final Supplier<List<ConfigWarning>> configWarnings;
+    private final Cached<ByBroker<List<ConfigWarning>>> remoteConfigWarnings;
 
     public ClusterActivity(int nodeId, ActivitySources sources, PeerStatistics peers, TransactionActivity transactions, AclRequests acls,
-                           Authorizer authorizer, BrokerClock clock) {
+                           Authorizer authorizer, BrokerClock clock, Supplier<List<ConfigWarning>> configWarnings) {
         this.nodeId = nodeId;
         this.sources = sources;
         this.transactions = transactions;
@@ -57,6 +62,9 @@ public final class ClusterActivity implements ClusterMonitoring {
                 (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.summary(response, clock.millis())));
         this.remoteClients = peers.query(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, Part.CLIENTS.request(),
                 (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.clients(response)));
+        this.configWarnings = configWarnings;
+        this.remoteConfigWarnings = peers.query(PrivateApiKey.LIST_CONFIG_WARNINGS, new Struct(StatisticsSchemas.REQUEST),
+                (broker, response) -> ByBroker.of(broker, ConfigWarningMessages.warnings(response)));
     }
 
     @Override
@@ -88,6 +96,19 @@ public final class ClusterActivity implements ClusterMonitoring {
     @Override
     public CompletionStage<RecentDenials> denials(Caller caller) {
         return acls.denials(caller, /* current */ false);
+    }
+
+    @Override
+    public CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
+        return Failures.wrap("The config warnings could not be listed", () -> {
+            authorization(caller).require(Operation.DESCRIBE_BROKER_CONFIGS, Resource.CLUSTER);
+            return remoteConfigWarnings.get().thenApply(ByBroker.of(nodeId, configWarnings.get())::and);
+        });
+    }
+
+    /** Returns this broker's response to ListConfigWarnings. */
+    public Struct configWarningsResponse() {
+        return ConfigWarningMessages.response(configWarnings.get());
     }
 
     @Override

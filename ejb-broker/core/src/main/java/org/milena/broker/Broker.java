@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaValidatorSlot;
 import org.milena.broker.cache.SegmentCache;
@@ -101,6 +102,9 @@ public final class Broker implements AutoCloseable {
      * @throws IOException names the address that cannot be bound
      */
     public void listen() throws IOException {
+        // Only now are the dynamic configs known, one of which may be the missing one. The other warnings are logged when the configs are read.
+        config().get().warnings().stream().filter(warning -> warning.kind() == ConfigWarning.Kind.NEEDS_OTHER_KEY)
+                .forEach(warning -> System.getLogger(Broker.class.getName()).log(System.Logger.Level.WARNING, warning.text()));
         Supplier<ListenerStage> started = () -> listeners.ifStarted()
                 .orElseThrow(() -> Errors.BROKER_NOT_AVAILABLE.exception("The broker is starting"));
         ActivitySources activity = new ActivitySources(() -> started.get().monitoring(), new SecurityReport(this), transactions(),

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -61,6 +62,11 @@ public class ClusterMonitoringBean implements ClusterMonitoring {
     @Override
     public CompletionStage<RecentDenials> denials(Caller caller) {
         return monitoring.denials(caller);
+    }
+
+    @Override
+    public CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
+        return monitoring.configWarnings(caller);
     }
 
     @Override

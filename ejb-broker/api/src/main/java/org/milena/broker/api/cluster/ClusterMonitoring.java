@@ -47,6 +47,14 @@ public interface ClusterMonitoring {
     CompletionStage<RecentDenials> denials(Caller caller);
 
     /**
+     * Returns the warnings about each broker's static configs. Like the configs themselves, they are open to every user of the console. A broker of
+     * release 0.4 or earlier has none, and is reported as missing with {@link MissingBroker.Reason#EARLIER_RELEASE}.
+     */
+    default CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not list config warnings"));
+    }
+
+    /**
      * Returns a number that changes when {@link Monitoring#changes} of another broker does, or when one stops or resumes responding. It is 0 on a
      * standalone broker.
      */

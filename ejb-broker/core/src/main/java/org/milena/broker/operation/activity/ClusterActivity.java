@@ -14,6 +14,7 @@ import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Clients;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -51,9 +52,11 @@ public final class ClusterActivity implements ClusterMonitoring {
     private final Cached<ByBroker<BrokerSummary>> remoteSummaries;
     private final Cached<ByBroker<BrokerClients>> remoteClients;
     private final Cached<ByBroker<List<BrokerProblem>>> remoteProblems;
+    private final Supplier<List<ConfigWarning>> configWarnings;
+    private final Cached<ByBroker<List<ConfigWarning>>> remoteConfigWarnings;
 
     public ClusterActivity(int nodeId, ActivitySources sources, PeerStatistics peers, TransactionActivity transactions, AclRequests acls,
-                           Authorizer authorizer, BrokerClock clock) {
+                           Authorizer authorizer, BrokerClock clock, Supplier<List<ConfigWarning>> configWarnings) {
         this.nodeId = nodeId;
         this.sources = sources;
         this.transactions = transactions;
@@ -66,6 +69,9 @@ public final class ClusterActivity implements ClusterMonitoring {
                 (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.clients(response)));
         this.remoteProblems = peers.query(PrivateApiKey.LIST_BROKER_PROBLEMS, new Struct(StatisticsSchemas.REQUEST),
                 (broker, response) -> ActivityResponse.share(broker, response, ProblemMessages.problems(response)));
+        this.configWarnings = configWarnings;
+        this.remoteConfigWarnings = peers.query(PrivateApiKey.LIST_CONFIG_WARNINGS, new Struct(StatisticsSchemas.REQUEST),
+                (broker, response) -> ByBroker.of(broker, ConfigWarningMessages.warnings(response)));
     }
 
     @Override
@@ -114,6 +120,19 @@ public final class ClusterActivity implements ClusterMonitoring {
     @Override
     public CompletionStage<RecentDenials> denials(Caller caller) {
         return acls.denials(caller, /* current */ false);
+    }
+
+    @Override
+    public CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
+        return Failures.wrap("The config warnings could not be listed", () -> {
+            authorization(caller).require(Operation.DESCRIBE_BROKER_CONFIGS, Resource.CLUSTER);
+            return remoteConfigWarnings.get().thenApply(ByBroker.of(nodeId, configWarnings.get())::and);
+        });
+    }
+
+    /** Returns this broker's response to ListConfigWarnings. */
+    public Struct configWarningsResponse() {
+        return ConfigWarningMessages.response(configWarnings.get());
     }
 
     @Override

@@ -6,7 +6,6 @@
   <artifactId>milena-web-admin</artifactId>
   <packaging>war</packaging>
   <name>Milena: web console</name>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <!-- Tests evaluate expressions as Jakarta EE 11 does. These come before the API of Jakarta EE 10, against which the console is compiled. -->
     <dependency><groupId>jakarta.el</groupId><artifactId>jakarta.el-api</artifactId><version>6.0.1</version><scope>test</scope></dependency>
@@ -32,6 +31,14 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <milena.test.kafka.libs>${project.basedir}/../arquillian-tests/kafka-libs/target</milena.test.kafka.libs>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-war-plugin</artifactId>
         <configuration>
           <failOnMissingWebXml>true</failOnMissingWebXml>
@@ -47,6 +54,11 @@
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
         <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
+        <!-- Only for the build order: a test runs Kafka's tools from that module's files. -->
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-kafka-libs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
         <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
       </dependencies>
     </profile>

@@ -185,6 +185,15 @@ groups:
         annotations:
           summary: "Group {{ $labels.consumergroup }} has members and lag, but commits no new offset for {{ $labels.topic }}-{{ $labels.partition }}."
           runbook: docs/operate/troubleshooting.md#consumer-lag-grows
+      - alert: MilenaConsumerNotCommitting
+        # Exclude the groups that store their offsets elsewhere.
+        expr: max by (job, consumergroup, topic) (milena_consumer_group_uncommitted_records{job=~"milena.*"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Group {{ $labels.consumergroup }} has no committed offset for {{ $value | humanize }} records of {{ $labels.topic }}."
+          runbook: docs/operate/troubleshooting.md#consumer-lag-grows
       - alert: MilenaRetentionRefusesProducers
         expr: |-
           sum by (job, group, topic) (milena_retention_held_bytes{job=~"milena.*"})
@@ -264,7 +273,11 @@ groups:
           summary: "{{ $value }} records of {{ $labels.topic }} have no valid delivery time, and wait for an operator in share group {{ $labels.group }}."
           runbook: docs/operate/troubleshooting.md#share-group-lag-grows
       - alert: MilenaShareGroupSelectorFailing
-        expr: sum by (job, group, topic) (increase(milena_share_group_selector_failures_total{job=~"milena.*"}[15m])) > 0
+        # The series appears with a member's first fetch, so its first value may already count failures.
+        expr: |-
+          sum by (job, group, topic) (increase(milena_share_group_selector_failures_total{job=~"milena.*"}[15m]) > 0
+          or (milena_share_group_selector_failures_total{job=~"milena.*"}
+          unless last_over_time(milena_share_group_selector_failures_total{job=~"milena.*"}[1h] offset 15m))) > 0
         labels:
           severity: warning
         annotations:
@@ -344,7 +357,8 @@ groups:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors."
           runbook: docs/operate/troubleshooting.md#the-broker-is-slow-or-out-of-memory
       - alert: MilenaGarbageCollectionHigh
-        expr: sum by (job, instance) (rate(jvm_gc_collection_seconds_sum{job=~"milena.*"}[5m])) > 0.2
+        # The cycles of ZGC and Shenandoah run beside the broker.
+        expr: sum by (job, instance) (rate(jvm_gc_collection_seconds_sum{job=~"milena.*", gc!~".*Cycles"}[5m])) > 0.2
         for: 10m
         labels:
           severity: warning

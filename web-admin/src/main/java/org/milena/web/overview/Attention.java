@@ -11,9 +11,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.CheckNames;
@@ -23,13 +25,16 @@ import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.BrokerProblem.Kind;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.ClusterTransactions;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.BrokerOperations.Cluster;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.Troubles;
+import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.MissingBroker;
 import org.milena.broker.api.operation.MissingBroker.Reason;
+import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RetentionStatus;
 import org.milena.broker.api.operation.ShareGroupOperations;
@@ -143,17 +148,19 @@ public class Attention {
         CompletionStage<HighLags> lags = HighLags.find(groups, shares, me.caller(), me.limits());
         CompletionStage<RetentionStatus> retention = groups.retention(me.caller(), me.limits());
         CompletionStage<TieredStorageStatus> tiered = topics.tieredStorage(me.caller(), me.limits());
+        CompletionStage<ByBroker<List<ConfigWarning>>> configs = me.isAdministrator() ? clusterMonitoring.configWarnings(me.caller())
+                : CompletableFuture.completedStage(ByBroker.without(List.of()));
         TransactionPoints transactionPoints = new TransactionPoints(transactionList::address, clock.instant());
 
         check(() -> brokerProblems(Await.result(reported)));
+        List<BrokerProblem> problems = resultSoFar(reported, all -> all.rows((broker, own) -> own.stream()));
         if (getDatabaseFailure() == null) { // else the query would wait for its timeout
             check(() -> List.of(transactionPoints.splits(splits.list(me.caller(), FIRST_PAGE).entries())));
         } else {
             addDatabaseFailure();
         }
         check(() -> ReplicationPoints.of(cluster.replication()));
-        check(() -> TieredStoragePoints.of(await(tiered, TieredStorageStatus::missing),
-                resultSoFar(reported, all -> all.rows((broker, problems) -> problems.stream()))));
+        check(() -> TieredStoragePoints.of(await(tiered, TieredStorageStatus::missing), problems));
         check(() -> {
             missing.addAll(view.getMissing());
             return List.of(ProblemList.of("certificates",
@@ -162,10 +169,12 @@ public class Attention {
         check(() -> transactionPoints.of(await(transactions, ClusterTransactions::missing)));
         checkGroups(troubles, GroupPoints::of);
         checkGroups(lags, found -> List.of(GroupPoints.of(found)));
+        checkUncommitted(problems);
         check(() -> RetentionPoints.of(await(retention, RetentionStatus::missing), resultSoFar(troubles, Troubles::missed), clock.instant()));
         for (Service service : Service.values()) {
             check(() -> services.of(service).map(report -> new ServicePoints(service).of(report, me.isLimited())).orElse(List.of()));
         }
+        check(() -> List.of(ConfigPoints.of(await(configs, ByBroker::missing))));
         lists.add(ReplicationPoints.unreplicated(monitoring.singleCopies().stream().filter(me.limits().topics()).toList(), me.isOperator()));
         lists.add(ProblemList.of("underused-brokers", monitoring.underusedBrokers().stream()
                 .map(broker -> new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.ofPath("balance"), false))));
@@ -187,6 +196,15 @@ public class Attention {
             unknown.add(new Point(Texts.of("Overview", "groups.late"), Pages.brokers(), false));
             return List.of();
         }));
+    }
+
+    private void checkUncommitted(List<BrokerProblem> problems) {
+        Set<String> suspects = problems.stream().filter(problem -> problem.kind() == Kind.NO_COMMITTED_OFFSET).map(BrokerProblem::group)
+                .collect(Collectors.toSet());
+        if (!suspects.isEmpty()) {
+            checkGroups(groups.overview(me.caller(), new GroupQuery(FIRST_PAGE, "", GroupQuery.Order.LAG, /* descending */ true),
+                    me.limits().and(new NameLimits(topic -> true, suspects::contains))), page -> List.of(GroupPoints.uncommitted(page)));
+        }
     }
 
     /** Waits for an operation, and notes the brokers that its result lacks. */

@@ -3,6 +3,7 @@ package org.milena.web.overview;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.milena.broker.api.cluster.BrokerProblem;
@@ -21,6 +22,9 @@ import org.milena.web.page.Texts;
  */
 record BrokerPoints(int localBroker) {
 
+    /** {@link TieredStoragePoints} and {@link GroupPoints} describe these, together with figures from other sources. */
+    private static final Set<Kind> DESCRIBED_ELSEWHERE = Set.of(Kind.UNTIERED_HISTORY, Kind.NO_COMMITTED_OFFSET);
+
     private record Report(int broker, BrokerProblem problem) {
 
         /** Reports with the same key are one entry. */
@@ -35,10 +39,9 @@ record BrokerPoints(int localBroker) {
         }
     }
 
-    /** Omits {@link Kind#UNTIERED_HISTORY}, which {@link TieredStoragePoints} describes. */
     List<ProblemList> of(ByBroker<List<BrokerProblem>> problems) {
         return problems.rows((broker, reported) -> reported.stream().map(problem -> new Report(broker, problem))).stream()
-                .filter(report -> report.problem().kind() != Kind.UNTIERED_HISTORY)
+                .filter(report -> !DESCRIBED_ELSEWHERE.contains(report.problem().kind()))
                 .collect(Collectors.groupingBy(report -> report.problem().kind(), TreeMap::new,
                         Collectors.groupingBy(Report::key, LinkedHashMap::new, Collectors.toList())))
                 .entrySet().stream().map(kind -> ProblemList.of(id(kind.getKey()), kind.getValue().values().stream().map(this::entry))).toList();
@@ -81,7 +84,7 @@ record BrokerPoints(int localBroker) {
             case WAITING_LIMIT -> new Point(text(kind, first.group(), subjects, Format.count(first.limit())), group, false);
             case SELECTOR_FAILING, DEAD_LETTERS_BLOCKED -> new Point(text(kind, first.group(), subjects), group, false);
             case SHARE_RECORDS_SKIPPED -> new Point(text(kind, first.group(), first.topic(), amount), Pages.retention(first.topic()), false);
-            case UNTIERED_HISTORY, OTHER -> new Point(text(Kind.OTHER, brokers, subjects), Pages.brokers(), false);
+            case UNTIERED_HISTORY, NO_COMMITTED_OFFSET, OTHER -> new Point(text(Kind.OTHER, brokers, subjects), Pages.brokers(), false);
         };
     }
 

@@ -30,8 +30,15 @@ record ServicePoints(Service service) {
                 shorten(failure.cause()), failure.task()), page(failure), true);
     }
 
-    private Point flagged(Failure query) {
-        return new Point(Texts.of("Services", "flagged.sql", query.name(), shorten(query.cause())), page(query), false);
+    private Point flagged(Failure job) {
+        if (service == Service.SQL) {
+            return new Point(Texts.of("Services", "flagged.sql", job.name(), shorten(job.cause())), page(job), false);
+        }
+        return switch (job.cause()) {
+            case "plugins" -> new Point(Texts.of("Overview", "connect.plugins"), CurrentUrl.ofPath("connect-plugins"), false);
+            case "records", "unassigned" -> new Point(Texts.of("Overview", "connect." + job.cause(), job.name(), job.task()), page(job), false);
+            default -> new Point(job.name() + ": " + shorten(job.cause()), page(job), false); // from a later release
+        };
     }
 
     private String page(Failure job) {

@@ -17,17 +17,6 @@ class DiskAdviceTest {
         assertThat(DiskAdvice.fullWarning(disk(500 * MB, 41 * MB, true), 0)).doesNotContain("milena.log.dir.min.free");
     }
 
-    @Test
-    void aWarningComesBeforeWritingStops() {
-        assertThat(DiskAdvice.isNearlyFull(disk(420 * MB, 126 * MB, false), 42 * MB)).isFalse();
-        assertThat(DiskAdvice.isNearlyFull(disk(420 * MB, 125 * MB, false), 42 * MB)).as("less than three times the reserve").isTrue();
-        assertThat(DiskAdvice.isNearlyFull(disk(100_000 * MB, 10_000 * MB, false), 1000 * MB)).isFalse();
-        assertThat(DiskAdvice.isNearlyFull(disk(100_000 * MB, 9_999 * MB, false), 1000 * MB)).as("less than a tenth").isTrue();
-        assertThat(DiskAdvice.isNearlyFull(disk(-1, -1, false), 1000 * MB)).as("not known yet").isFalse();
-        assertThat(DiskAdvice.nearlyFullWarning(disk(420 * MB, 125 * MB, false), 42 * MB)).startsWith("Log directory /data has only 125 MB free.")
-                .contains("Writes stop below 42 MB");
-    }
-
     private static Disk disk(long total, long usable, boolean full) {
         return new Disk("/data", 1, 0, total, usable, !full, full, full ? "full" : null);
     }

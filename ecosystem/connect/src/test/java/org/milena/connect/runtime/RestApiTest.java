@@ -80,6 +80,7 @@ class RestApiTest {
             assertThat(List.of("records", "errors", "deadLetters", "lag")).map(name -> task.path(name).asInt(-1)).containsExactly(2, 1, 1, 0);
             assertThat(task.path("recordsPerSecond").isNumber()).isTrue();
         });
+        assertThat(new ConnectStatus(worker.supervisor()).get().flagged()).contains(new ServiceStatus.Failure("orders", 0, "records"));
         assertThat(await("GET", "/milena/figures", null, 200).json().at("/connectors/orders/creator").asText()).isEqualTo("anna");
         assertThat(metric("milena_connect_task_dead_letters_total", Map.of("connector", "orders", "task", "0"))).isEqualTo(1);
 

@@ -102,6 +102,7 @@ class SupervisionTest {
         try (EmbeddedBroker broker = startBroker(0); TestWorker worker = TestWorker.beside(broker, directory, Map.of()).awaitRunning()) {
             assertThat(worker.get("/milena/worker").json().path("pluginProblems").toString())
                 .contains("missing.jar", "com.example.Missing", "corrupt.jar", "truncated.jar");
+            assertThat(new ConnectStatus(worker.supervisor()).get().flagged()).containsExactly(new ServiceStatus.Failure("", -1, "plugins"));
             for (Path plugin : List.of(missing, corrupt, truncated)) {
                 Files.delete(plugin);
             }

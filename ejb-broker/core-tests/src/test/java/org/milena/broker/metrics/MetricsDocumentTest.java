@@ -99,7 +99,7 @@ class MetricsDocumentTest {
         List<String> used = new ArrayList<>(shownLabels);
         groups(LABEL_LIST, query).forEach(list -> used.addAll(groups("(\\w+)", list)));
         assertThat(used).as("labels in " + query).isSubsetOf(available);
-        String rest = query.replaceAll(SELECTOR + "|" + LABEL_LIST + "|\\[[^]]*]", "").replaceAll("\\w+\\s*\\(", "(");
+        String rest = query.replaceAll(SELECTOR + "|" + LABEL_LIST + "|\\[[^]]*]|offset \\w+", "").replaceAll("\\w+\\s*\\(", "(");
         assertThat(groups("([a-zA-Z_]\\w*)", rest)).as("names without a selector in " + query).isSubsetOf("and", "or", "unless");
     }
 

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Follows counters, and remembers those that have grown recently. A counter that falls or disappears is forgotten. Not thread-safe. */
+/**
+ * Follows counters, and remembers those that have grown recently. A new counter has grown from 0, and one that falls or disappears is forgotten.
+ * Not thread-safe.
+ */
 final class Bursts<K> {
 
     /**
@@ -18,16 +21,18 @@ final class Bursts<K> {
     record Burst<K>(K key, long value, long amount, long firstMs, long latestMs) {
     }
 
-    /** What the first value of a counter means. */
-    enum FirstValue { GROWTH, BASELINE }
-
     private final long quietMs;
-    private final FirstValue firstValue;
     private Map<K, Burst<K>> bursts = Map.of();
 
-    Bursts(Duration quietPeriod, FirstValue firstValue) {
+    Bursts(Duration quietPeriod) {
         this.quietMs = quietPeriod.toMillis();
-        this.firstValue = firstValue;
+    }
+
+    /** Sets values that the counters have reached at an unknown time, so that they do not count as growth. */
+    Bursts<K> startingAt(Map<K, Long> counters) {
+        bursts = new HashMap<>();
+        counters.forEach((key, value) -> bursts.put(key, new Burst<>(key, value, 0, 0, 0)));
+        return this;
     }
 
     void sample(Map<K, Long> counters, long nowMs) {
@@ -39,7 +44,7 @@ final class Bursts<K> {
     private Burst<K> advance(K key, long value, long nowMs) {
         Burst<K> before = bursts.get(key);
         if (before == null) {
-            return new Burst<>(key, value, firstValue == FirstValue.GROWTH ? value : 0, nowMs, nowMs);
+            return new Burst<>(key, value, value, nowMs, nowMs);
         }
         long growth = value - before.value();
         if (growth < 0 || !isRecent(before, nowMs)) {

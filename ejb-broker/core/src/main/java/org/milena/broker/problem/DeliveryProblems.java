@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.BrokerProblem.Kind;
-import org.milena.broker.problem.Bursts.FirstValue;
 import org.milena.broker.share.SharePartitionStatistics;
 
 /** The records that wait for an operator or hold up others, in the share-partitions that this broker leads. */
@@ -27,7 +26,7 @@ public final class DeliveryProblems implements ProblemFinder {
     }
 
     private final Supplier<List<SharePartitionStatistics>> statistics;
-    private final Bursts<Key> selectorFailures = new Bursts<>(Duration.ofMinutes(15), FirstValue.GROWTH);
+    private final Bursts<Key> selectorFailures = new Bursts<>(Duration.ofMinutes(15));
     /** Every dead letter waits for a moment. */
     private final LastingConditions<Key> deadLetters = new LastingConditions<>(Duration.ofMinutes(1));
     private List<SharePartitionStatistics> led = List.of();

@@ -14,14 +14,13 @@ import org.milena.broker.api.LogManagement.Directory;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.BrokerProblem.Kind;
 import org.milena.broker.operation.BrokerReport;
-import org.milena.broker.problem.Bursts.FirstValue;
 
 /** The broker's failed health checks and their warnings, its heartbeats, and its unclean elections. */
 public final class HealthProblems implements ProblemFinder {
 
     private final Supplier<BrokerReport> reports;
     private final LongSupplier uncleanElections;
-    private final Bursts<Kind> elections = new Bursts<>(Duration.ofDays(1), FirstValue.GROWTH);
+    private final Bursts<Kind> elections = new Bursts<>(Duration.ofDays(1));
 
     public HealthProblems(Supplier<BrokerReport> reports, LongSupplier uncleanElections) {
         this.reports = reports;

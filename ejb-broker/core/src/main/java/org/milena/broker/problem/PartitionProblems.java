@@ -7,7 +7,6 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.BrokerProblem.Kind;
-import org.milena.broker.problem.Bursts.FirstValue;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
 
@@ -20,7 +19,7 @@ public final class PartitionProblems implements ProblemFinder {
     private final ReplicaManager replicas;
     private final IntSupplier maxTransactionTimeoutMs;
     private final BrokerClock clock;
-    private final Bursts<String> failures = new Bursts<>(Duration.ofMinutes(5), FirstValue.GROWTH);
+    private final Bursts<String> failures = new Bursts<>(Duration.ofMinutes(5));
 
     public PartitionProblems(ReplicaManager replicas, IntSupplier maxTransactionTimeoutMs, BrokerClock clock) {
         this.replicas = replicas;

@@ -17,6 +17,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.UnsyncedDisk;
+import org.milena.broker.time.BrokerClock;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
@@ -35,6 +36,7 @@ public final class Brokers implements AutoCloseable {
     /** Maps a broker id to that broker's own configs, which override those that all brokers share. */
     private final IntFunction<Map<String, String>> overrides;
     private final Disk disk;
+    private final BrokerClock clock;
 
     /** Starts brokers 1, 2 and 3 in subdirectories of {@code dir}, and waits until they know each other. */
     public Brokers(Path dir) {
@@ -52,6 +54,12 @@ public final class Brokers implements AutoCloseable {
      * @param disk the file access that all brokers use
      */
     public Brokers(Path dir, IntFunction<Map<String, String>> overrides, Disk disk) {
+        this(dir, overrides, disk, BrokerClock.SYSTEM);
+    }
+
+    /** As {@link #Brokers(Path, IntFunction, Disk)}, with a clock that all brokers share. */
+    public Brokers(Path dir, IntFunction<Map<String, String>> overrides, Disk disk, BrokerClock clock) {
+        this.clock = clock;
         this.disk = disk;
         this.overrides = overrides;
         this.dir = dir;
@@ -72,11 +80,11 @@ public final class Brokers implements AutoCloseable {
                 "transaction.state.log.replication.factor", "3", "transaction.state.log.min.isr", "2"));
         config.putAll(overrides.apply(id));
         storeHandles.put(id, store.forAnother());
-        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), storeHandles.get(id), config, disk));
+        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), storeHandles.get(id), config, disk, clock));
     }
 
     /** Simulates an outage of the metadata store: all later calls from the running brokers throw {@code error}. Null ends the outage. */
-    void failStoreWith(RuntimeException error) {
+    public void failStoreWith(RuntimeException error) {
         storeHandles.values().forEach(handle -> handle.failWith(error));
     }
 

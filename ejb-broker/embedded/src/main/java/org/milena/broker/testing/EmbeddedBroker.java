@@ -64,7 +64,11 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     public static EmbeddedBroker startMember(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings, Disk disk) {
-        return start(dataDir, store, settings, Thread::new, BrokerClock.SYSTEM, disk, store);
+        return startMember(dataDir, store, settings, disk, BrokerClock.SYSTEM);
+    }
+
+    public static EmbeddedBroker startMember(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings, Disk disk, BrokerClock clock) {
+        return start(dataDir, store, settings, Thread::new, clock, disk, store);
     }
 
     private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, ThreadFactory threads, BrokerClock clock,

@@ -46,6 +46,8 @@ public record BrokerProblem(Kind kind, String group, String topic, String subjec
         HANGING_TRANSACTION,
         /** The group's listener method {@code subject} is in the state {@code detail}: STUCK or OUTAGE. */
         LISTENER_BLOCKED,
+        /** The group's members have consumed a partition of the topic for five minutes without a committed offset. It may be empty. */
+        NO_COMMITTED_OFFSET,
         /** In the partition {@code subject}, {@code amount} records of the share group have no valid delivery time. */
         INVALID_DELIVERY_TIME,
         /** In the partition {@code subject}, more than {@code limit} records of the share group wait. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,7 @@ import org.milena.broker.api.Monitoring.Sample;
 import org.milena.broker.api.Monitoring.Source;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
+import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.BrokerClients;
 import org.milena.broker.api.cluster.ClusterMonitoring.BrokerSummary;
@@ -190,6 +192,24 @@ class ClusterActivityTest {
             assertThat(two.libraries().clients()).filteredOn(library -> library.name().equals("apache-kafka-java"))
                     .flatExtracting(Client::sources).extracting(Source::clientId).contains("till");
         });
+    }
+
+    @Test
+    void aKindOfProblemOfALaterReleaseIsKept() {
+        BrokerProblem problem = new BrokerProblem(BrokerProblem.Kind.WAITING_LIMIT, "결제", "jobs", "jobs-0", 7, 5, "x");
+        Struct response = ProblemMessages.response(List.of(problem, problem));
+        ((Struct) response.getArray("problems")[1]).set("kind", "NEW_KIND");
+
+        assertThat(ProblemMessages.problems(response))
+                .containsExactly(problem, new BrokerProblem(BrokerProblem.Kind.OTHER, "결제", "jobs", "NEW_KIND", 7, 5, "x"));
+    }
+
+    @Test
+    void aBrokerWithTooManyProblemsOrThatIsStartingIsMarked() {
+        List<BrokerProblem> many = Collections.nCopies(2_000, BrokerProblem.of(BrokerProblem.Kind.CHECK_FAILED).withDetail("x".repeat(40_000)));
+
+        assertThat(ActivityResponse.share(2, ProblemMessages.response(many), "").missing()).containsExactly(new MissingBroker(2, Reason.TRUNCATED));
+        assertThat(ActivityResponse.share(2, ProblemMessages.unavailable(), "").missing()).containsExactly(new MissingBroker(2, Reason.NO_RESPONSE));
     }
 
     @Test

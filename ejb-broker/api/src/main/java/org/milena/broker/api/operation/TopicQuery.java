@@ -13,10 +13,7 @@ import java.util.Objects;
  */
 public record TopicQuery(ListQuery part, Order order, boolean descending, boolean internal, boolean unhealthy, Owner owner) {
 
-    /**
-     * Tells Milena's own topics from all others. Its own are Kafka's internal topics, the schema registry's {@code _schemas}, and the topics whose
-     * names are reserved for Connect and SQL.
-     */
+    /** Tells Milena's own topics from all others, as {@link NameOwner} does. */
     public enum Owner { ANY, APPLICATIONS, MILENA }
 
     /** The sort keys for topics. */

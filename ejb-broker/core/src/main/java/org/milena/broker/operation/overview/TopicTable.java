@@ -9,13 +9,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToDoubleFunction;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.broker.api.operation.TopicQuery.Owner;
-import org.milena.broker.api.registry.SchemaStorage;
-import org.milena.broker.authorizer.Service;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
@@ -35,8 +34,7 @@ final class TopicTable {
         }
 
         private static Owner ownerOf(TopicImage topic) {
-            boolean own = topic.internal() || topic.name().equals(SchemaStorage.TOPIC) || Service.isReservedTopic(topic.name());
-            return own ? Owner.MILENA : Owner.APPLICATIONS;
+            return NameOwner.ofTopic(topic.name()).isInternal() ? Owner.MILENA : Owner.APPLICATIONS;
         }
 
         boolean matches(TopicQuery query, String search) {

@@ -18,6 +18,8 @@
     <resource-bundle><base-name>org.milena.web.text.Messages</base-name><var>messagesText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Schemas</base-name><var>schemasText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Groups</base-name><var>groupsText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Queues</base-name><var>queuesText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Internal</base-name><var>internalText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Jms</base-name><var>jmsText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Transactions</base-name><var>transactionsText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Brokers</base-name><var>brokersText</var></resource-bundle>

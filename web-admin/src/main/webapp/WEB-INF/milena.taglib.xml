@@ -24,6 +24,11 @@
     <tag-name>topic-tabs</tag-name><source>tags/topic-tabs.xhtml</source>
   </tag>
   <tag><description>A search field that goes into the address: name, value, label.</description><tag-name>search</tag-name><source>tags/search.xhtml</source></tag>
+  <tag>
+    <description>The link that shows or hides Milena's own entries of a list: of (topics, groups or transactions), count.</description>
+    <tag-name>internal</tag-name><source>tags/internal.xhtml</source>
+  </tag>
+  <tag><description>A badge for a name that is Milena's own: of (a NameOwner).</description><tag-name>owner</tag-name><source>tags/owner.xhtml</source></tag>
   <tag><description>The state of a group, in a word: state, as Kafka names it.</description><tag-name>group-state</tag-name><source>tags/group-state.xhtml</source></tag>
   <tag><description>The pages about one group: group, shown, share.</description><tag-name>group-tabs</tag-name><source>tags/group-tabs.xhtml</source></tag>
   <tag><description>The fields for the target of an offset reset: label, strategies, target (a Target).</description><tag-name>offset-target</tag-name><source>tags/offset-target.xhtml</source></tag>

@@ -16,6 +16,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
+import org.milena.web.page.Menu;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
@@ -34,6 +35,9 @@ public class GroupCleanup {
     @Inject
     private Notices notices;
 
+    @Inject
+    private Menu menu;
+
     private String name;
     private String confirmation;
     private GroupKind kind;
@@ -49,6 +53,7 @@ public class GroupCleanup {
     public void load() {
         GroupDescription group = Await.result(groups.describe(me.caller(), name));
         kind = GroupKind.of(group.type());
+        menu.showAs(kind.page());
         members = group.members();
         topics = Await.result(groups.progress(me.caller(), name)).stream().map(Progress::topic).distinct().toList();
     }
@@ -80,7 +85,7 @@ public class GroupCleanup {
         }
         String notice = getKind().text("deleted", name);
         Await.result(groups.delete(me.caller(), name));
-        notices.addAndRedirect(notice, CurrentUrl.of("groups"));
+        notices.addAndRedirect(notice, CurrentUrl.of(kind.listPage()));
     }
 
     /**

@@ -3,7 +3,7 @@ package org.milena.web.groups;
 import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.web.page.Texts;
 
-/** Consumer groups and share groups use the same pages. Where their wording differs, the share group's text has the prefix {@code share.}. */
+/** Consumer groups and share groups use the same forms. Where their wording differs, the share group's text has the prefix {@code share.}. */
 public enum GroupKind {
 
     CONSUMER(""), SHARE("share.");
@@ -21,6 +21,16 @@ public enum GroupKind {
 
     public boolean isShare() {
         return this == SHARE;
+    }
+
+    /** The page of one group of this kind. */
+    public String page() {
+        return isShare() ? "queue" : "group";
+    }
+
+    /** The page that lists the groups of this kind. */
+    public String listPage() {
+        return isShare() ? "queues" : "groups";
     }
 
     /** The key of this kind's wording in the bundle {@code Groups}. */

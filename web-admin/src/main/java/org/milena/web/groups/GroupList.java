@@ -12,29 +12,27 @@ import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.GroupQuery.Kind;
 import org.milena.broker.api.operation.GroupQuery.Order;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.Page;
-import org.milena.broker.api.operation.ShareGroupOperations;
-import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
+import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.ListParameters;
 import org.omnifaces.util.Faces;
 
-/** The list of consumer groups and share groups, filtered and sorted by the query parameters. */
+/** The list of consumer groups, filtered and sorted by the query parameters. Milena's own groups are hidden unless they are searched for. */
 @Named
 @RequestScoped
 public class GroupList {
 
     private static final Map<String, Order> ORDERS = Map.of("name", Order.NAME, "state", Order.STATE, "members", Order.MEMBERS,
             "topics", Order.TOPICS, "lag", Order.LAG);
-    private static final Map<String, Kind> KINDS = Map.of("consumer", Kind.CONSUMER, "share", Kind.SHARE);
+    private static final NameLimits OWN_GROUPS = new NameLimits(topic -> true, group -> NameOwner.ofGroup(group).isInternal());
     private static final List<String> STATES = List.of("Stable", "Rebalancing", "Empty");
 
     @EJB
     private GroupOperations groups;
-
-    @EJB
-    private ShareGroupOperations shares;
 
     @Inject
     private CurrentUser me;
@@ -43,26 +41,41 @@ public class GroupList {
     private ListParameters parameters;
 
     private Page<GroupRow> page;
-    private Map<String, Deliveries> deliveries = Map.of();
+    private int ownCount;
+    private int shareCount;
 
+    /** Release 0.4 listed share groups here too, with the parameter {@code type}. */
     public void load() {
+        if ("share".equals(Faces.getRequestParameter("type"))) {
+            Faces.redirect(getQueuesUrl());
+            return;
+        }
+        ListQuery part = new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize());
+        NameLimits listed = parameters.isHidingInternal() ? NameOwner.APPLICATION_GROUPS : NameLimits.NONE;
+        page = Await.result(GroupRow.of(groups, me.caller(), overview(part, Kind.CONSUMER, listed)));
+        ListQuery totalOnly = new ListQuery(parameters.getSearch(), 0, 0);
+        ownCount = overview(totalOnly, Kind.CONSUMER, OWN_GROUPS).total();
+        shareCount = overview(totalOnly, Kind.SHARE, NameLimits.NONE).total();
+    }
+
+    private Page<GroupOverview> overview(ListQuery part, Kind kind, NameLimits listed) {
         Order order = ORDERS.getOrDefault(parameters.getColumn(), Order.NAME);
-        GroupQuery query = new GroupQuery(new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize()), getState(), order,
-                parameters.isDescending(), KINDS.getOrDefault(getType(), Kind.ALL));
-        Page<GroupOverview> found = Await.result(groups.overview(me.caller(), query, me.limits()));
-        page = Await.result(GroupRow.of(groups, me.caller(), found));
-        deliveries = Await.result(ShareTotals.of(shares, me.caller(), found));
+        GroupQuery query = new GroupQuery(part, getState(), order, parameters.isDescending(), kind);
+        return Await.result(groups.overview(me.caller(), query, me.limits().and(listed)));
     }
 
-    /** Returns the record counts by delivery state (acquired, awaiting redelivery and so on) of the share groups on this page, by group id. */
-    public Map<String, Deliveries> getDeliveries() {
-        return deliveries;
+    /** The number of Milena's own groups that pass the filters, whether or not they are listed. */
+    public int getOwnCount() {
+        return ownCount;
     }
 
-    /** The type filter: {@code consumer}, {@code share}, or "" for both. */
-    public String getType() {
-        String type = Faces.getRequestParameter("type");
-        return type != null && KINDS.containsKey(type) ? type : "";
+    /** Whether share groups pass the filters. They are listed as queues. */
+    public boolean isAnyShareGroup() {
+        return shareCount > 0;
+    }
+
+    public String getQueuesUrl() {
+        return CurrentUrl.of("queues", "q", parameters.getSearch());
     }
 
     public Page<GroupRow> getPage() {
@@ -80,6 +93,6 @@ public class GroupList {
     }
 
     public boolean isFiltered() {
-        return !getState().isEmpty() || !getType().isEmpty() || !parameters.getSearch().isEmpty();
+        return !getState().isEmpty() || !parameters.getSearch().isEmpty();
     }
 }

@@ -39,6 +39,7 @@ import org.milena.web.page.LineChart;
 import org.milena.web.page.ListParameters;
 import org.milena.web.page.Texts;
 import org.milena.web.transactions.TransactionList;
+import org.omnifaces.util.Faces;
 
 /**
  * The page of one group. It shows the lag with its history and trend, the partitions, the members, and the listener methods ({@link GroupListener})
@@ -104,13 +105,22 @@ public class GroupPage {
     private int taskCount;
 
     public void load() {
+        loadAs(GroupKind.CONSUMER);
+    }
+
+    /** Redirects to the group's page if it is of the other kind. */
+    public void loadAs(GroupKind expected) {
         if (name == null || name.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "name.missing"));
+        }
+        description = Await.result(groups.describe(me.caller(), name));
+        if (getKind() != expected) {
+            Faces.redirect(CurrentUrl.ofPath(getKind().page()) + "?" + Faces.getRequestQueryString());
+            return;
         }
         CompletionStage<List<Progress>> progressFuture = groups.progressOfAllPartitions(me.caller(), name);
         CompletionStage<List<LagHistory>> historyFuture = groups.lagHistories(me.caller(), List.of(name));
         CompletionStage<List<GroupListener>> listenersFuture = groups.listeners(me.caller(), name);
-        description = Await.result(groups.describe(me.caller(), name));
         List<Progress> progress = Await.result(progressFuture);
         LagHistory history = Await.result(historyFuture).get(0);
         listeners = Await.result(listenersFuture).stream().map(ListenerRow::new).toList();

@@ -66,7 +66,7 @@ public class NewGroupForm {
         }
         List<String> adjusted = OffsetPlanner.adjusted(planned);
         notices.addAndRedirect(getKind().text(adjusted.isEmpty() ? "created" : "created.adjusted", group, PartitionNames.abbreviate(adjusted)),
-                CurrentUrl.of("group", "name", group));
+                CurrentUrl.of(getKind().page(), "name", group));
     }
 
     private Stream<PartitionName> partitions(String topic) {

@@ -22,6 +22,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
+import org.milena.web.page.Menu;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
@@ -56,6 +57,9 @@ public class OffsetForm {
 
     @Inject
     private Notices notices;
+
+    @Inject
+    private Menu menu;
 
     private String name;
     private String topic;
@@ -93,6 +97,7 @@ public class OffsetForm {
     private Map<String, OffsetRow> rows() {
         if (rows == null) {
             group = Await.result(groups.describe(me.caller(), name));
+            menu.showAs(GroupKind.of(group.type()).page());
             List<PartitionName> partitions = partitions();
             total = partitions.size();
             List<OffsetRow> found = planner.rows(partitions.subList(0, Math.min(total, MAX_ROWS)));
@@ -162,7 +167,7 @@ public class OffsetForm {
         }
         int removed = Await.result(groups.setOffsets(me.caller(), name, offsets, parameter("rejoin").equals("true") ? Members.REJOIN : Members.NONE));
         notices.addAndRedirect(getKind().text(removed == 0 ? "offsets.set" : "offsets.set.rejoin", name, changed, removed),
-                CurrentUrl.of("group", "name", name));
+                CurrentUrl.of(getKind().page(), "name", name));
     }
 
     /** Returns display text that explains why a row's new offset is missing or is not the requested one; "" if there is nothing to explain. */

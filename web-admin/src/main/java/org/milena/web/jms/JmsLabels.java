@@ -9,6 +9,7 @@ import org.milena.broker.api.operation.JmsOperations.Definition;
 import org.milena.broker.api.operation.JmsOperations.Destination;
 import org.milena.common.ForeignJmsFeature;
 import org.milena.web.login.CurrentUser;
+import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Texts;
 
 /** What a topic or share group is for JMS clients, for the pages of topics and groups. A text is "" if JMS clients do not use the topic or group. */
@@ -25,10 +26,25 @@ public class JmsLabels {
         return jms.destination(me.caller(), topic).map(JmsLabels::label).orElse("");
     }
 
-    public String ofGroup(String group) {
+    /** The page of the JMS queue that the topic is, or else the list of the subscriptions to it. */
+    public String addressOf(String topic) {
+        return jms.destination(me.caller(), topic).filter(Destination::queue).isPresent() ? CurrentUrl.of("queue", "name", topic)
+                : CurrentUrl.of("queues", "type", "subscription", "q", topic);
+    }
+
+    /** The JMS name of the topic, or else its own. */
+    public String topicName(String topic) {
+        return jms.destination(me.caller(), topic).map(Destination::name).orElse(topic);
+    }
+
+    /** The name of the JMS queue or subscription whose group this is, or else the group's id. */
+    public String groupName(String group) {
+        if (group == null) {
+            return ""; // the page then shows only its error
+        }
         Definition subscription = subscription(group);
-        return subscription != null ? Texts.of("Jms", "label.subscription", subscription.name(), subscription.topic().name())
-                : jms.queueOfGroup(me.caller(), group).map(JmsLabels::label).orElse("");
+        return subscription != null ? subscription.name()
+                : jms.destination(me.caller(), group).filter(Destination::queue).map(Destination::name).orElse(group);
     }
 
     private static String label(Destination destination) {

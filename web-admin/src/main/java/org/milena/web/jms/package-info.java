@@ -1,5 +1,2 @@
-/**
- * The page of JMS queues, topics and subscriptions, and the JMS names that other pages show. The broker maps the names and counts the messages. The
- * pages of topics, groups and dead letters do everything else.
- */
+/** The JMS names that the pages of topics and queues show, and their warnings about JMS clients. The broker maps the names. */
 package org.milena.web.jms;

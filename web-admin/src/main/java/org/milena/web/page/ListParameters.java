@@ -20,6 +20,16 @@ public class ListParameters {
         return search == null ? "" : search.strip();
     }
 
+    /** Whether the user has chosen to list Milena's own topics, groups or transactions too. */
+    public boolean isInternal() {
+        return "true".equals(Faces.getRequestParameter("internal"));
+    }
+
+    /** Whether a list omits Milena's own entries. A search includes them, so that it cannot wrongly come up empty. */
+    public boolean isHidingInternal() {
+        return !isInternal() && getSearch().isEmpty();
+    }
+
     /** Returns the column to sort by, prefixed with a minus sign for descending order; "" if the URL specifies none. */
     public String getSort() {
         String sort = Faces.getRequestParameter("sort");

@@ -1,13 +1,11 @@
 package org.milena.web.page;
 
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Set;
 import org.milena.broker.api.access.Role;
-import org.milena.broker.api.operation.JmsOperations;
 import org.milena.web.login.CurrentUser;
 import org.omnifaces.util.Faces;
 
@@ -50,10 +48,10 @@ public class Menu {
                             "topic-displaced"),
                     new Entry("messages", Role.READER, "new-message"),
                     new Entry("schemas", Role.VIEWER, "schema", "new-schema", "schema-config", "schema-delete"),
-                    new Entry("groups", Role.VIEWER, "group", "new-group", "group-offsets", "group-cleanup", "group-settings", "group-records"),
-                    new Entry("jms", Role.VIEWER),
-                    new Entry("transactions", Role.VIEWER, "transaction"),
-                    new Entry("dead-letters", Role.READER, "dead-letter-topic")),
+                    new Entry("groups", Role.VIEWER, "group", "new-group", "group-offsets", "group-cleanup"),
+                    new Entry("queues", Role.VIEWER, "queue", "group-settings", "group-records"),
+                    new Entry("dead-letters", Role.READER, "dead-letter-topic"),
+                    new Entry("transactions", Role.VIEWER, "transaction")),
             new Section("processing",
                     new Entry("connectors", Role.VIEWER, "connector", "connector-config", "connector-offsets", "connector-delete", "connect-plugins",
                             "new-connector"),
@@ -70,16 +68,13 @@ public class Menu {
                     new Entry("client-config", Role.VIEWER),
                     new Entry("api", Role.VIEWER)));
 
-    @EJB
-    private JmsOperations jms;
     @Inject
     private CurrentUser me;
 
     private String currentPage;
-    private Boolean hasJmsDestinations;
 
     public List<Section> getSections() {
-        return SECTIONS.stream().map(section -> new Section(section.name(), section.entries().stream().filter(this::isListed).toList()))
+        return SECTIONS.stream().map(section -> new Section(section.name(), section.entries().stream().filter(this::isPermitted).toList()))
                 .filter(section -> !section.entries().isEmpty()).toList();
     }
 
@@ -94,16 +89,9 @@ public class Menu {
                 .filter(entry -> entry.details().contains(currentPage()) && isPermitted(entry)).map(Entry::page).findFirst().orElse("");
     }
 
-    /** The JMS page is listed only where JMS is used. */
-    private boolean isListed(Entry entry) {
-        return isPermitted(entry) && (!entry.page().equals("jms") || isCurrent(entry) || hasJmsDestinations());
-    }
-
-    private boolean hasJmsDestinations() {
-        if (hasJmsDestinations == null) {
-            hasJmsDestinations = jms.hasDestinations(me.caller());
-        }
-        return hasJmsDestinations;
+    /** Places the requested page where {@code page} is. It is for a page that several entries share. */
+    public void showAs(String page) {
+        currentPage = page;
     }
 
     private boolean isPermitted(Entry entry) {
@@ -115,6 +103,8 @@ public class Menu {
             currentPage = Faces.getViewId().replaceFirst(".*/([^/]+)\\.xhtml$", "$1");
             if (currentPage.equals("messages") && !Faces.getRequestParameterMap().getOrDefault("topic", "").isEmpty()) {
                 currentPage = "topic"; // the messages of one topic are a tab of the topic page
+            } else if (currentPage.equals("new-group") && "share".equals(Faces.getRequestParameter("type"))) {
+                currentPage = "queue";
             }
         }
         return currentPage;

@@ -31,6 +31,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.groups.GroupRow;
 import org.milena.web.groups.ShareTotals;
 import org.milena.web.login.CurrentUser;
+import org.milena.web.page.InternalNames;
 import org.milena.web.rest.json.EnumNames;
 import org.milena.web.rest.view.GroupListenerView;
 import org.milena.web.rest.view.GroupSummary;
@@ -114,9 +115,11 @@ public class GroupResource {
     @Path("{group}/offsets")
     public CompletionStage<OffsetsView> setOffsets(@PathParam("group") String group, @QueryParam("dryRun") String dryRun, NewOffsetsInput input) {
         OffsetChanges changes = new OffsetChanges(groups, topics, me.caller(), group);
+        String warning = InternalNames.groupWarning(group);
         boolean isDryRun = Parameters.bool("dryRun", dryRun, false);
         return replies.respond(changes.plan(input)
-                .thenCompose(plan -> isDryRun ? OffsetChanges.unapplied(plan) : changes.apply(plan, input.members())), Function.identity());
+                .thenCompose(plan -> isDryRun ? OffsetChanges.unapplied(plan) : changes.apply(plan, input.members())),
+                result -> result.withWarning(warning));
     }
 
     @DELETE

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.milena.broker.api.operation.Setting;
 import org.milena.web.page.InputException;
 import org.milena.web.page.ListParameters;
@@ -22,7 +24,7 @@ import org.omnifaces.util.Faces;
  */
 public abstract class SettingsPage {
 
-    /** A section of the list of configs. The title is empty if the list shows none of the {@link #commonConfigNames} configs. */
+    /** A section of the list of configs. Its title may be empty. */
     public record ConfigSection(String title, List<Setting> entries) {
     }
 
@@ -107,14 +109,44 @@ public abstract class SettingsPage {
     /** The configs that match the search: the common ones, then the overridden ones, then the rest. */
     public List<ConfigSection> getGroups() {
         if (groups == null) {
-            String search = parameters.getSearch().toLowerCase(Locale.ROOT);
-            groups = grouped(allConfigs().stream()
-                    .filter(config -> isListed(config)
-                            && (config.name().contains(search) || description(config).toLowerCase(Locale.ROOT).contains(search)))
-                    .sorted(Comparator.comparing((Setting config) -> !isChanged(config)).thenComparing(config -> !config.name().contains(search))
-                            .thenComparing(Setting::name)).toList(), commonConfigNames());
+            groups = sections(found(allConfigs().stream().filter(this::isListed).toList(), parameters.getSearch()));
         }
         return groups;
+    }
+
+    /**
+     * Returns the configs that have every word of the search in their name, value or description. A name may also be written as an environment
+     * variable. Matches by name come first.
+     */
+    List<Setting> found(List<Setting> configs, String search) {
+        List<String> words = List.of(search.toLowerCase(Locale.ROOT).split("[\\s=]+"));
+        Predicate<Setting> byName = config -> words.stream().allMatch(word -> isInName(config, word));
+        return configs.stream().filter(config -> words.stream().allMatch(word -> isInName(config, word) || isInText(config, word)))
+                .sorted(Comparator.comparing((Setting config) -> !isChanged(config)).thenComparing(config -> !byName.test(config))
+                        .thenComparing(config -> !isResettable(config)).thenComparing(Setting::name)).toList();
+    }
+
+    private static boolean isInName(Setting config, String word) {
+        return config.name().contains(word) || config.name().contains(word.replaceFirst("^kafka_", "").replace('_', '.'));
+    }
+
+    private boolean isInText(Setting config, String word) {
+        String value = config.secret() || config.value() == null ? "" : config.value();
+        return (value + "\n" + description(config)).toLowerCase(Locale.ROOT).contains(word);
+    }
+
+    /** A page without common configs separates the changed ones from the defaults. An empty section is omitted. */
+    List<ConfigSection> sections(List<Setting> found) {
+        if (!commonConfigNames().isEmpty()) {
+            return grouped(found, commonConfigNames());
+        }
+        return Stream.of(section("changed", found.stream().filter(this::isChanged).toList()),
+                        section("defaults", found.stream().filter(config -> !isChanged(config)).toList()))
+                .filter(section -> !section.entries().isEmpty()).toList();
+    }
+
+    private static ConfigSection section(String title, List<Setting> entries) {
+        return new ConfigSection(Texts.of("Settings", title, entries.size()), entries);
     }
 
     /** Splits the configs into a section of the common ones and a section of the others. An empty section is omitted. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.Setting;
@@ -45,7 +46,7 @@ final class BulkActions {
     private Item plan(BulkJob job, String name) {
         try {
             TopicOverview topic = Await.result(topics.summary(caller, name));
-            if (topic.internal()) {
+            if (NameOwner.ofTopic(name).isInternal()) {
                 return skipped(name, Texts.of("Topics", "bulk.internal"));
             }
             return switch (job.action()) {

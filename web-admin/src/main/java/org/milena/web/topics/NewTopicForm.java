@@ -127,7 +127,7 @@ public class NewTopicForm {
         List<String> messages = warnings(configs, replicas, getDefaults());
         String created = create(new NewTopic(topic, partitionCount, replicas, configs));
         messages.add(0, Texts.of("Topics", configs.isEmpty() ? "created" : "created.with", topic, describe(configs)));
-        notices.addAndRedirect(String.join(" ", messages), CurrentUrl.of("topic", "name", created));
+        notices.addAndRedirect(String.join(" ", messages), CurrentUrl.of(jmsKind.equals("queue") ? "queue" : "topic", "name", created));
     }
 
     /** Returns the name of the Kafka topic. */

@@ -5,10 +5,10 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.Reader;
@@ -23,7 +23,8 @@ import org.omnifaces.util.Faces;
 
 /**
  * The topic list, filtered, sorted and paged by the parameters of its URL. Milena's own topics, which the page calls internal, are hidden by default.
- * A search and the filter for unhealthy topics always include them, so that neither can wrongly come up empty.
+ * A search and the filter for unhealthy topics always include them, so that neither can wrongly come up empty. The lag omits Milena's own
+ * groups, unless its topics are shown.
  */
 @Named
 @RequestScoped
@@ -32,7 +33,7 @@ public class TopicList {
     private static final Map<String, Order> ORDERS = Map.of("name", Order.NAME, "partitions", Order.PARTITIONS, "size", Order.BYTES,
             "rate", Order.BYTE_RATE, "kept", Order.RETENTION, "lag", Order.LAG, "messages", Order.MESSAGES,
             "replication", Order.REPLICATION_FACTOR, "under-replicated", Order.UNDER_REPLICATED);
-    private static final TopicQuery OWN_TOPICS = new TopicQuery(new ListQuery("", 0, ListQuery.MAX_SIZE), Order.NAME, /* descending */ false,
+    private static final TopicQuery OWN_TOPICS = new TopicQuery(new ListQuery("", 0, 0), Order.NAME, /* descending */ false,
             /* internal */ true, /* unhealthy */ false, Owner.MILENA);
 
     @EJB
@@ -49,20 +50,20 @@ public class TopicList {
 
     private Page<TopicOverview> page;
     private Map<String, Reader> largestLags = Map.of();
-    /** The names of Milena's own topics that the user may see. */
-    private Set<String> own = Set.of();
+    private int ownCount;
 
     public void load() {
         ListQuery listQuery = new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize());
         Order order = ORDERS.getOrDefault(parameters.getColumn(), Order.NAME);
-        page = overview(new TopicQuery(listQuery, order, parameters.isDescending(), /* internal */ true, isUnhealthy(),
-                isInternal() || isFiltered() ? Owner.ANY : Owner.APPLICATIONS));
-        own = overview(OWN_TOPICS).entries().stream().map(TopicOverview::name).collect(Collectors.toSet());
+        Owner owner = parameters.isHidingInternal() && !isUnhealthy() ? Owner.APPLICATIONS : Owner.ANY;
+        page = overview(new TopicQuery(listQuery, order, parameters.isDescending(), /* internal */ true, isUnhealthy(), owner));
+        ownCount = isUnhealthy() ? 0 : overview(OWN_TOPICS).total();
         largestLags = new GroupLags(group -> groups.progress(me.caller(), group), GroupLags.TIMEOUT).largest(page.entries());
     }
 
     private Page<TopicOverview> overview(TopicQuery query) {
-        return Await.result(topics.overview(me.caller(), query, me.limits()));
+        NameLimits limits = parameters.isInternal() ? me.limits() : me.limits().and(NameOwner.APPLICATION_GROUPS);
+        return Await.result(topics.overview(me.caller(), query, limits));
     }
 
     public Page<TopicOverview> getPage() {
@@ -77,24 +78,10 @@ public class TopicList {
         return largestLags.get(topic);
     }
 
-    /** The number of Milena's own topics, whether or not they are listed. */
+    /** The number of Milena's own topics that the list can show or hide. */
     public int getOwnCount() {
         getPage();
-        return own.size();
-    }
-
-    public boolean isOwn(String topic) {
-        return own.contains(topic);
-    }
-
-    /** Whether a search or the filter for unhealthy topics is in effect. */
-    public boolean isFiltered() {
-        return isUnhealthy() || !parameters.getSearch().isEmpty();
-    }
-
-    /** Whether the user has chosen to list Milena's own topics too. */
-    public boolean isInternal() {
-        return "true".equals(Faces.getRequestParameter("internal"));
+        return ownCount;
     }
 
     /** Whether only topics with an offline or under-replicated partition are listed. */

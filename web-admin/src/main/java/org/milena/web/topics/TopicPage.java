@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.milena.broker.api.operation.GroupOperations;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.TopicOperations;
@@ -71,13 +72,17 @@ public class TopicPage {
 
     private TopicOverview overview;
     private List<Reader> lags = List.of();
+    private int ownGroupCount;
     private List<Row> rows;
     private boolean alterable;
     private String wantedPartitions = "";
 
     public void load() {
         overview = Await.result(topics.summary(me.caller(), getName()));
-        lags = new GroupLags(group -> groups.progress(me.caller(), group), GroupLags.TIMEOUT).all(overview);
+        List<Reader> all = new GroupLags(group -> groups.progress(me.caller(), group), GroupLags.TIMEOUT).all(overview);
+        List<Reader> ofApplications = all.stream().filter(reader -> !NameOwner.ofGroup(reader.group()).isInternal()).toList();
+        lags = parameters.isInternal() ? all : ofApplications;
+        ownGroupCount = all.size() - ofApplications.size();
         alterable = !overview.internal() && Await.result(topics.authorizedOperations(me.caller(), getName())).contains("ALTER");
         List<Partition> partitions = Await.result(topics.describe(me.caller(), getName())).partitions().stream()
                 .skip(parameters.getFrom()).limit(parameters.getSize()).toList();
@@ -117,6 +122,11 @@ public class TopicPage {
 
     public String getName() {
         return TopicParameter.name();
+    }
+
+    /** The number of Milena's own groups that consume the topic, whether or not they are listed. */
+    public int getOwnGroupCount() {
+        return ownGroupCount;
     }
 
     public TopicOverview getOverview() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.Setting;
+import org.milena.web.brokers.BrokerSettings;
 import org.milena.web.settings.SettingsPage.ConfigSection;
 
 /** The grouping and descriptions of the config list. */
@@ -26,6 +27,24 @@ class SettingsPageTest {
         assertThat(SettingsPage.grouped(settings("retention.ms"), COMMON)).extracting(ConfigSection::title).containsExactly("Common configs");
         assertThat(SettingsPage.grouped(settings("flush.ms"), COMMON)).extracting(ConfigSection::title).containsExactly("");
         assertThat(SettingsPage.grouped(List.of(), COMMON)).isEmpty();
+    }
+
+    @Test
+    void brokerConfigsAreSearchedByWordsAndListedWithChangedOnesFirst() {
+        SettingsPage page = new BrokerSettings();
+        List<Setting> all = List.of(setting("log.dirs", "/data", "STATIC_BROKER_CONFIG"), setting("log.retention.bytes", "-1", "DEFAULT_CONFIG"),
+                setting("log.retention.ms", "5000", "DYNAMIC_DEFAULT_BROKER_CONFIG"));
+
+        List<ConfigSection> sections = page.sections(page.found(all, ""));
+        assertThat(sections).extracting(ConfigSection::title).containsExactly("Changed from the default (2)", "At their default (1)");
+        assertThat(names(sections.get(0))).containsExactly("log.retention.ms", "log.dirs");
+        for (String search : List.of("ms retention", "KAFKA_LOG_RETENTION_MS", "log.retention.ms=5000", "5000")) {
+            assertThat(page.found(all, search)).as(search).extracting(Setting::name).containsExactly("log.retention.ms");
+        }
+    }
+
+    private static Setting setting(String name, String value, String source) {
+        return new Setting(name, value, source, false, false, "STRING", null, null);
     }
 
     @Test

@@ -137,6 +137,10 @@ public final class ConnectPages {
     }
 
     private static void rewind(Console console, Page page, String connector, String topic) {
+        String connectorPage = page.url();
+        page.navigate(console.url() + "/group-offsets?name=" + URLEncoder.encode("connect-" + connector, StandardCharsets.UTF_8));
+        assertThat(page.locator("#damage")).containsText("The sink connector " + connector + " consumes with this group");
+        page.navigate(connectorPage);
         page.click("#offsets-tab");
         press(page, "stop");
         try (Admin admin = console.createAdminClient()) {

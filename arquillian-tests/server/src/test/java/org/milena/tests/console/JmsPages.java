@@ -25,7 +25,8 @@ final class JmsPages {
             page.navigate(console.url() + "/new-topic?jms=queue");
             page.fill("[id='topic:name']", queue);
             page.click("[id='topic:create']");
-            assertThat(page.locator("#jms-name")).hasText("JMS queue " + queue);
+            assertThat(page.locator("h1")).hasText(queue);
+            assertThat(page.locator("main .note")).containsText("No JMS client has used this queue yet");
             String topic = first(rest, "/jms/queues?q=" + id).get("topic").getAsString();
             rest.call("POST", "/topics/" + topic + "/records",
                     "{\"records\":[{\"value\":\"a\",\"headers\":[{\"name\":\"JMS_MilenaBody\",\"value\":\"text\"}]}]}", 200);
@@ -33,18 +34,22 @@ final class JmsPages {
                     .hasToString("{\"messages\":1,\"exact\":true,\"delayed\":null,\"inDelivery\":0}"));
             startGroup(rest, topic, topic);
 
-            page.click("#menu a:text-is('JMS')");
-            page.waitForURL(console.url() + "/jms");
-            page.navigate(console.url() + "/jms?q=" + id);
-            assertThat(page.locator("#list tbody th")).hasText(queue);
+            Wait.untilAsserted("the old address lists the queue with its figures", () -> {
+                page.navigate(console.url() + "/jms?q=" + id);
+                Assertions.assertThat(page.locator("#list tbody a.name").allTextContents()).containsExactly(queue);
+                Assertions.assertThat(page.locator("#list tbody td").allInnerTexts()).containsExactly("1", "0", "0", "0", "1", "0");
+            });
+            assertThat(page.locator("#menu [aria-current=page]")).hasText("Queues");
+            page.click("#kinds a:text-is('All')");
+            assertThat(page.locator("#list tbody .row-note")).hasText(new String[] {"JMS subscription · " + id + "/news", "JMS queue"});
             console.assertAccessible(page);
-            page.click("#kinds a:has-text('Topics')");
             page.click("#list a:text-is('" + id + "')");
-            assertThat(page.locator("#subscription")).containsText("a <b AND b> c");
-
+            assertThat(page.locator("#facts")).containsText("a <b AND b> c");
             page.navigate(console.url() + "/messages?topic=" + topic + "&show=0:0");
             assertThat(page.locator(".message .jms-text").first()).hasText("TextMessage");
             page.navigate(console.url() + "/group-cleanup?name=" + topic);
+            assertThat(page.locator("h1")).hasText(queue);
+            assertThat(page.locator("#menu [aria-current=page]")).hasText("Queues");
             assertThat(page.locator("#jms-delete")).containsText("are delivered again");
             for (String path : List.of("/groups/" + group, "/groups/" + topic, "/topics/" + topic, "/topics/" + id + "--u002Fnews")) {
                 rest.call("DELETE", path, null, 204);

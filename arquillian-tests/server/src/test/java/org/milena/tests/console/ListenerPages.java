@@ -49,7 +49,7 @@ final class ListenerPages {
         try (SocketIo sockets = new SocketIo(Endpoint.parse(console.bootstrap()), thread);
              Cluster cluster = new Cluster(sockets, ClientConfig.DEFAULT)) {
             for (String group : List.of(topic + "-consumer", topic + "-share")) {
-                page.navigate(console.url() + "/group?name=" + group);
+                page.navigate(console.url() + "/queue?tab=consumers&name=" + group); // leads a consumer group to its own page
                 assertThat(page.locator("#listeners")).isEmpty();
                 ListenerReporter reporter = new ListenerReporter(cluster, group);
                 Wait.untilAsserted("the page shows the reports, which may expire on a slow machine", () -> {

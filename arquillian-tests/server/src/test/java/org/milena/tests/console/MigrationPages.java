@@ -61,7 +61,7 @@ public final class MigrationPages {
         assertThat(page.locator("h1")).hasText("Migration " + id);
         awaitText(page, "#blockers", "Ready to cut over");
         assertThat(page.locator("#topics tbody th")).hasText(orders.topic());
-        assertThat(page.locator("#groups .badge")).hasText("Yes");
+        assertThat(page.locator("#groups td:last-child .badge")).hasText("Yes");
         assertThat(page.locator("#progress")).containsText("Equal records: " + RECORDS);
         press(page, "preview");
         assertThat(page.locator("#access")).containsText("There is nothing to copy");

@@ -44,6 +44,7 @@ public final class PageTests {
         tests.put("frame: times are in the browser's zone, which can be changed", FramePages::timesAreInTheBrowsersZone);
         tests.put("a topic config is changed after a preview, and reset", TopicPages::aConfigIsChangedAfterAPreview);
         tests.put("internal topics are hidden unless shown or searched for", TopicPages::internalTopicsAreHiddenUnlessShownOrSearchedFor);
+        tests.put("internal groups are hidden, and their reset warns", InternalPages::ownNamesAreHiddenAndAResetWarns);
         tests.put("records and topics are deleted after confirmation", TopicPages::deletionsRequireConfirmation);
         tests.put("selected topics survive a refresh and are emptied where allowed", TopicPages::aSelectionSurvivesARefreshAndIsEmptiedWhereAllowed);
         tests.put("markup from Kafka clients is escaped", HostileNames::markupIsEscaped);
@@ -60,6 +61,7 @@ public final class PageTests {
         tests.put("a single broker needs no reassignment, and cannot be drained", BrokerPages::aSingleBrokerNeedsNoReassignment);
         tests.put("the health page shows the checks and the requests", BrokerPages::healthPageShowsChecksAndRequests);
         tests.put("shared: the theme follows the system until one is chosen", SharedComponents::theThemeFollowsTheSystemUntilOneIsChosen);
+        tests.put("shared: the menu fits a small screen", SharedComponents::theMenuFitsASmallScreen);
         tests.put("shared: a row opens its page, and the breadcrumb leads back", SharedComponents::aRowOpensItsPageAndTheBreadcrumbLeadsBack);
         tests.put("shared: a page warns while it cannot reach the server", SharedComponents::aPageWarnsWhileItCannotReachTheServer);
         tests.put("shared: a chart shows its values to mouse and keyboard", SharedComponents::aChartShowsItsValuesToMouseAndKeyboard);

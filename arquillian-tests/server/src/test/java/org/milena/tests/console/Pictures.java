@@ -15,7 +15,7 @@ public final class Pictures {
 
     private static final Duration TRAFFIC_DURATION = Duration.ofMinutes(Long.getLong("minutes", 30));
     private static final Map<String, String> PAGES = Map.of("overview", "overview", "topics", "topics?sort=-lag", "group", "group?name=analytics",
-            "messages", "messages?topic=orders&columns=status,amount");
+            "queues", "queues", "messages", "messages?topic=orders&columns=status,amount");
 
     private Pictures() {
     }

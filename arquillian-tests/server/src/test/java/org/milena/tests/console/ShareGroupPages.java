@@ -101,12 +101,13 @@ final class ShareGroupPages {
             });
             Wait.untilAsserted("the rejected record is finished", () -> {
                 page.navigate(console.url() + "/groups?type=share&q=" + topic);
-                Assertions.assertThat(page.locator("#list tbody td").allInnerTexts()).startsWith("Stable", "1", "1", "1");
+                Assertions.assertThat(page.locator("#list tbody td").allInnerTexts()).as("ready, in flight, waiting, dead, unfinished, consumers")
+                        .containsExactly("0", "1", "0", "1", "1", "1");
             });
-            assertThat(page.locator("#list thead")).containsText("Redeliveries");
-            console.assertAccessible(page);
-            page.click("#list tbody a");
+            page.click("#list tbody th a");
             assertThat(page.locator("#deliveries")).containsText("Rejected: 1");
+            console.assertAccessible(page);
+            page.click(".tabs a:text-is('Consumers')");
             assertThat(page.locator("#members")).containsText("worker");
             console.assertAccessible(page);
         }
@@ -196,7 +197,7 @@ final class ShareGroupPages {
         Page page = console.admin();
         try {
             page.navigate(console.url() + "/group?name=" + encoded(topic));
-            page.click(".tabs a:has-text('Unfinished records')");
+            page.click(".tabs a:text-is('Messages')");
             assertThat(page.locator("#records .badge")).hasText(new String[] {"Delayed", "Waiting for its key", "Waiting for its key"});
             assertThat(page.locator("#records tbody tr").first()).containsText(KEY);
             page.locator("#records .row-actions a").nth(1).click();
@@ -227,6 +228,7 @@ final class ShareGroupPages {
             Wait.untilAsserted("a fetch has passed over the records", () -> {
                 Assertions.assertThat(member.poll(Duration.ofMillis(500))).isEmpty();
                 page.navigate(console.url() + "/group?name=" + encoded(topic));
+                Assertions.assertThat(page.locator("#queue-figures .figure").allInnerTexts()).containsExactly("0", "0", "2", "1");
                 Assertions.assertThat(page.locator("#waiting .figure").allInnerTexts()).containsExactly("1", "1", "0");
             });
         }

@@ -8,6 +8,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.MouseButton;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
+import org.assertj.core.api.Assertions;
 import org.milena.testing.Wait;
 
 /** What all pages share: the theme, clickable rows, the breadcrumb, the connection warning and chart tooltips. */
@@ -28,6 +29,16 @@ final class SharedComponents {
         page.waitForLoadState();
         page.click(".themes [data-value=system]");
         assertThat(page.locator("h1")).hasCSS("color", LIGHT_TEXT);
+        page.context().close();
+    }
+
+    /** On a screen of 768 px, the browser's bars leave a page about 660. */
+    static void theMenuFitsASmallScreen(Console console) {
+        Page page = console.admin();
+        for (int height : new int[] {660, 768, 900}) {
+            page.setViewportSize(1366, height);
+            Assertions.assertThat(page.locator("#menu").evaluate("menu => menu.scrollHeight - menu.clientHeight")).as("at " + height).isEqualTo(0);
+        }
         page.context().close();
     }
 

@@ -33,6 +33,10 @@ import org.milena.broker.api.operation.JmsOperations.Subscription;
 import org.milena.broker.api.operation.JmsOperations.Topic;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.QueueOverviews;
+import org.milena.broker.api.operation.QueueOverviews.Kind;
+import org.milena.broker.api.operation.QueueOverviews.Messages;
+import org.milena.broker.api.operation.QueueOverviews.Order;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.ShareGroupOperations;
@@ -49,7 +53,7 @@ import org.milena.protocol.jms.SubscriptionDefinition;
 import org.milena.protocol.jms.SubscriptionId;
 import org.milena.testing.Wait;
 
-/** The lists of JMS destinations. The data is written first and then checked, because the figures are cached for two seconds. */
+/** The lists of JMS destinations and of queues. The data is written first and then checked, because the figures are cached for two seconds. */
 class JmsOperationsTest {
 
     private static final Caller LIMITED = new Caller("kim", Caller.Origin.CONSOLE, "192.0.2.2");
@@ -98,6 +102,7 @@ class JmsOperationsTest {
         send(operations, NEWS.topic(), 0);
         startGroup(operations, SUBSCRIPTION, NEWS.topic());
         get(operations.shareGroups().alterSettings(ANNA, SUBSCRIPTION, new SubscriptionDefinition(NEWS.topic(), "eu", false, true).configs(true)));
+        startGroup(operations, "workers", large);
     }
 
     @AfterAll
@@ -181,6 +186,40 @@ class JmsOperationsTest {
         }
     }
 
+    private static List<QueueOverviews.Queue> queues(Caller caller, String search, Kind kind, Order order) throws Exception {
+        return get(operations.queues().list(caller, search(search), kind, order, /* descending */ order != Order.NAME)).entries();
+    }
+
+    @Test
+    void allKindsOfQueuesAreListedByTheirUsersNamesWithoutDeadLetterQueues() throws Exception {
+        Wait.untilAsserted("the queues", () -> assertThat(queues(ANNA, "", null, Order.NAME)).containsExactly(
+                new QueueOverviews.Queue(SUBSCRIPTION, "eu: all", Kind.JMS_SUBSCRIPTION, List.of(NEWS.topic()), true, 0,
+                        new Messages(1, 0, 0, true, true)),
+                new QueueOverviews.Queue("jms--u002Forders", "jms/orders", Kind.JMS_QUEUE, List.of("jms--u002Forders"), true, 0,
+                        new Messages(3, 0, 1, true, true)),
+                new QueueOverviews.Queue("large", "large", Kind.JMS_QUEUE, List.of("large"), false, 0, new Messages(1_001, 0, 0, false, false)),
+                new QueueOverviews.Queue("own-grown", "own-grown", Kind.JMS_QUEUE, List.of("own-grown"), true, 0, new Messages(1, 0, 0, true, false)),
+                new QueueOverviews.Queue("workers", "workers", Kind.SHARE_GROUP, List.of("large"), true, 0, new Messages(1_001, 0, 0, false, true))));
+    }
+
+    @Test
+    void queuesAreSearchedFilteredAndSorted() throws Exception {
+        Wait.untilAsserted("the queues", () -> {
+            assertThat(queues(ANNA, "LARGE", null, Order.NAME)).extracting(QueueOverviews.Queue::name).containsExactly("large", "workers");
+            assertThat(queues(ANNA, "shop 1", null, Order.NAME)).extracting(QueueOverviews.Queue::name).containsExactly("eu: all");
+            assertThat(queues(ANNA, "", Kind.JMS_QUEUE, Order.MESSAGES)).extracting(QueueOverviews.Queue::name)
+                    .containsExactly("large", "jms/orders", "own-grown");
+        });
+    }
+
+    @Test
+    void aLimitedUserGetsNoFiguresOfAHiddenGroup() throws Exception {
+        assertThat(queues(LIMITED, "", null, Order.NAME)).containsExactly(
+                new QueueOverviews.Queue("own-grown", "own-grown", Kind.JMS_QUEUE, List.of("own-grown"), false, -1, Messages.UNKNOWN));
+        assertThat(get(operations.queues().describe(LIMITED, SUBSCRIPTION)))
+                .isEqualTo(new QueueOverviews.Queue(SUBSCRIPTION, SUBSCRIPTION, Kind.SHARE_GROUP, List.of(), false, -1, Messages.UNKNOWN));
+    }
+
     @Test
     void anInvalidDestinationIsRefused() {
         assertThat(JmsOperations.DESTINATION_CONFIG).isEqualTo(DestinationKind.CONFIG);
@@ -191,7 +230,7 @@ class JmsOperationsTest {
     }
 
     @Test
-    void everyBrokerOfAClusterReportsTheSameBacklog(@TempDir Path dir) throws Exception {
+    void everyBrokerReportsTheSameBacklogUntilALeaderIsMissing(@TempDir Path dir) throws Exception {
         InMemoryMetadataStore store = new InMemoryMetadataStore();
         try (EmbeddedBroker one = member(dir, store, 1); EmbeddedBroker two = member(dir, store, 2)) {
             List<EmbeddedBroker> both = List.of(one, two);
@@ -206,7 +245,12 @@ class JmsOperationsTest {
             for (EmbeddedBroker each : both) {
                 Wait.untilAsserted("the figures", () ->
                         assertThat(first(each.broker().operations().jms(), ANNA, "a/b").backlog()).isEqualTo(new Backlog(1, true, 0, 0)));
+                Wait.untilAsserted("the queue", () -> assertThat(get(each.broker().operations().queues().describe(ANNA, topic)).messages())
+                        .isEqualTo(new Messages(1, 0, 0, true, true)));
             }
+            assertThat(one.broker().metadata().image().topic(topic).partitions()).anyMatch(partition -> partition.leader() == 2);
+            two.close();
+            assertThat(get(first.queues().describe(ANNA, topic)).messages()).as("without a leader").isEqualTo(Messages.UNKNOWN);
         }
     }
 

@@ -14,6 +14,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.JmsOperations;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.QueueOverviews;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations;
@@ -39,9 +40,11 @@ import org.milena.broker.operation.group.GroupListeners;
 import org.milena.broker.operation.group.GroupRequests;
 import org.milena.broker.operation.group.RetentionReport;
 import org.milena.broker.operation.group.ShareGroupRequests;
+import org.milena.broker.operation.group.ShareLoads;
 import org.milena.broker.operation.group.ShareStatistics;
 import org.milena.broker.operation.group.WaitingRecordLoader;
 import org.milena.broker.operation.jms.JmsRequests;
+import org.milena.broker.operation.jms.QueueRequests;
 import org.milena.broker.operation.lag.LagHistories;
 import org.milena.broker.operation.lag.LagSampler;
 import org.milena.broker.operation.overview.CoordinatedShareGroups;
@@ -95,7 +98,8 @@ public final class Operations implements AutoCloseable {
     private final ShareStatistics shareStatistics;
     private final ShareGroupOperations shareGroups;
     private final RecordOperations records;
-    private final JmsOperations jms;
+    private final JmsRequests jms;
+    private final QueueOverviews queues;
     private final AclAuthorizer authorizer;
     private final AclRequests acls;
     private final QuotaRequests quotas;
@@ -163,6 +167,7 @@ public final class Operations implements AutoCloseable {
         this.records = new RecordRequests(router, clock);
         this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay,
                 config);
+        this.queues = new QueueRequests(router, jms, overviews, new ShareLoads(router, shareStatistics, peerStatistics));
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
         this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock);
@@ -251,6 +256,10 @@ public final class Operations implements AutoCloseable {
 
     public ShareGroupOperations shareGroups() {
         return shareGroups;
+    }
+
+    public QueueOverviews queues() {
+        return queues;
     }
 
     public JmsOperations jms() {

@@ -10,11 +10,13 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.milena.broker.Broker;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.security.RecentDenials;
 
 /** Exposes the activity of all brokers to components in the same application server. */
@@ -49,6 +51,11 @@ public class ClusterMonitoringBean implements ClusterMonitoring {
     @Override
     public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query) {
         return monitoring.transactions(caller, query);
+    }
+
+    @Override
+    public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query, Predicate<UnfinishedTransaction> filter) {
+        return monitoring.transactions(caller, query, filter);
     }
 
     @Override

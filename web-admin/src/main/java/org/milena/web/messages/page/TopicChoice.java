@@ -8,7 +8,10 @@ import jakarta.inject.Named;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TopicOperations;
-import org.milena.broker.api.operation.TopicOperations.Topic;
+import org.milena.broker.api.operation.TopicOperations.TopicOverview;
+import org.milena.broker.api.operation.TopicQuery;
+import org.milena.broker.api.operation.TopicQuery.Order;
+import org.milena.broker.api.operation.TopicQuery.Owner;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.ListParameters;
@@ -27,14 +30,27 @@ public class TopicChoice {
     @Inject
     private ListParameters parameters;
 
-    private Page<Topic> page;
+    private Page<TopicOverview> page;
+    private int ownCount;
 
     @PostConstruct
     void load() {
-        page = Await.result(topics.list(me.caller(), new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize())));
+        page = list(new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize()),
+                parameters.isHidingInternal() ? Owner.APPLICATIONS : Owner.ANY);
+        ownCount = list(new ListQuery("", 0, 0), Owner.MILENA).total();
     }
 
-    public Page<Topic> getPage() {
+    private Page<TopicOverview> list(ListQuery part, Owner owner) {
+        TopicQuery query = new TopicQuery(part, Order.NAME, /* descending */ false, /* internal */ true, /* unhealthy */ false, owner);
+        return Await.result(topics.overview(me.caller(), query, me.limits()));
+    }
+
+    /** The number of Milena's own topics, whether or not they are listed. */
+    public int getOwnCount() {
+        return ownCount;
+    }
+
+    public Page<TopicOverview> getPage() {
         return page;
     }
 }

@@ -1,6 +1,7 @@
 package org.milena.web.rest.view;
 
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
 import org.milena.web.groups.GroupRow;
 import org.milena.web.groups.LagTrend.Direction;
@@ -19,13 +20,14 @@ import org.milena.web.groups.LagTrend.Direction;
  * @param uncommitted  the records in the assigned partitions without a committed offset
  */
 public record GroupSummary(String name, String type, String state, int members, int topics, long lag, Long lagMs, Direction trend,
-                           Long inFlight, Long redeliveries, boolean lagComplete, long uncommitted) {
+                           Long inFlight, Long redeliveries, boolean lagComplete, long uncommitted, NameOwner owner) {
 
     /** @param deliveries null for a consumer group */
     public static GroupSummary of(GroupRow row, Deliveries deliveries) {
         GroupOverview group = row.group();
         return new GroupSummary(group.name(), group.type(), group.state(), group.members(), group.topics(), row.lag().records(),
                 ViewNumbers.orNull(row.lag().ageMs()), row.lag().trend().direction(), deliveries == null ? null : (Long) deliveries.inFlight(),
-                deliveries == null ? null : (Long) deliveries.redeliveries(), !row.lag().partial(), row.lag().uncommitted());
+                deliveries == null ? null : (Long) deliveries.redeliveries(), !row.lag().partial(), row.lag().uncommitted(),
+                NameOwner.ofGroup(group.name()));
     }
 }

@@ -2,6 +2,7 @@ package org.milena.web.rest.view;
 
 import java.util.List;
 import java.util.Optional;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
@@ -18,7 +19,7 @@ import org.milena.broker.api.operation.TopicOperations.TopicOverview;
  */
 public record TopicSummary(String name, String id, boolean internal, int partitions, int replicationFactor, int offlinePartitions,
                            int underReplicatedPartitions, Long messages, long bytes, double recordsPerSecond, double bytesPerSecond,
-                           Keeping retention, long lag, List<GroupLag> groups, Optional<TieredUsageView> tiered) {
+                           Keeping retention, long lag, List<GroupLag> groups, Optional<TieredUsageView> tiered, NameOwner owner) {
 
     /**
      * @param lag         in records
@@ -52,6 +53,6 @@ public record TopicSummary(String name, String id, boolean internal, int partiti
                 topic.underReplicated(), ViewNumbers.orNull(topic.messages()), topic.bytes(),
                 ViewNumbers.rounded(topic.recordsPerSecond()), ViewNumbers.rounded(topic.bytesPerSecond()), Keeping.of(topic.retention()),
                 topic.lag(),
-                topic.readers().stream().map(GroupLag::of).toList(), TieredUsageView.ofTopic(topic.tiered()));
+                topic.readers().stream().map(GroupLag::of).toList(), TieredUsageView.ofTopic(topic.tiered()), NameOwner.ofTopic(topic.name()));
     }
 }

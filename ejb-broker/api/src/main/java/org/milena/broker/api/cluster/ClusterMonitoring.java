@@ -1,7 +1,9 @@
 package org.milena.broker.api.cluster;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Certificate;
 import org.milena.broker.api.Monitoring.Clients;
@@ -33,6 +35,15 @@ public interface ClusterMonitoring {
 
     /** Returns the transactions of {@link TransactionOperations#unfinished}, with the same limits on what the caller may see. */
     CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query);
+
+    /**
+     * Like {@link #transactions(Caller, ListQuery)}, for those that {@code filter} accepts.
+     *
+     * @param filter sees each transaction without the partitions that it blocks; must not block
+     */
+    default CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query, Predicate<UnfinishedTransaction> filter) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not filter transactions"));
+    }
 
     /** Returns the denials of {@link AclOperations#denials}, and requires the same permission. */
     CompletionStage<RecentDenials> denials(Caller caller);

@@ -3,6 +3,7 @@ package org.milena.broker.operation.activity;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
@@ -13,6 +14,7 @@ import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.security.RecentDenials;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
@@ -78,7 +80,12 @@ public final class ClusterActivity implements ClusterMonitoring {
 
     @Override
     public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query) {
-        return Failures.wrap("Transactions can't be listed", () -> transactions.list(caller, authorization(caller), query));
+        return transactions(caller, query, any -> true);
+    }
+
+    @Override
+    public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query, Predicate<UnfinishedTransaction> filter) {
+        return Failures.wrap("Transactions can't be listed", () -> transactions.list(caller, authorization(caller), query, filter));
     }
 
     private Authorization authorization(Caller caller) {

@@ -48,8 +48,6 @@ import org.milena.protocol.jms.JmsNames;
 /** Implements {@link JmsOperations}. The index of the destinations is built on first use after each change of the metadata. Thread-safe. */
 public final class JmsRequests implements JmsOperations {
 
-    private static final long COUNT_TIMEOUT_MS = 3_000;
-
     /** What one page is computed from. */
     private record Figures(DestinationIndex index, NameLimits limits, Map<String, GroupLag> shareGroups, BacklogCounter counter) {
     }
@@ -58,7 +56,7 @@ public final class JmsRequests implements JmsOperations {
     private final Overviews overviews;
     private final ShareStatistics statistics;
     private final TopicOperations topics;
-    private final BacklogCounter.Sources sources;
+    private final CountingReads.Sources sources;
     private final AclAuthorizer authorizer;
     private final LongFunction<CompletableFuture<Void>> delay;
     private final Supplier<BrokerConfig> config;
@@ -73,13 +71,13 @@ public final class JmsRequests implements JmsOperations {
         this.overviews = overviews;
         this.statistics = statistics;
         this.topics = topics;
-        this.sources = new BacklogCounter.Sources(groups, shares, records);
+        this.sources = new CountingReads.Sources(groups, shares, records);
         this.authorizer = authorizer;
         this.delay = delay;
     }
 
     /** Not synchronized: concurrent callers may each build an index, and either is valid. */
-    private DestinationIndex index() {
+    DestinationIndex index() {
         MetadataImage image = router.image();
         DestinationIndex index = latest;
         if (index == null || index.image() != image) {
@@ -122,7 +120,7 @@ public final class JmsRequests implements JmsOperations {
     }
 
     /** @param names may contain null */
-    private static boolean matches(ListQuery query, String... names) {
+    static boolean matches(ListQuery query, String... names) {
         String search = query.search().toLowerCase(Locale.ROOT);
         return search.isEmpty() || Stream.of(names).filter(Objects::nonNull).anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(search));
     }
@@ -136,7 +134,12 @@ public final class JmsRequests implements JmsOperations {
         return overviews.offsets().thenCombine(statistics.loads(wanted), (offsets, loads) -> new Figures(index, limits,
                 offsets.groups().stream().filter(group -> group.type() == Group.Type.SHARE)
                         .collect(Collectors.toMap(GroupLag::groupId, group -> group, (first, second) -> first)),
-                new BacklogCounter(sources, offsets.inLog(), loads, delay.apply(COUNT_TIMEOUT_MS))));
+                new BacklogCounter(newReads(), offsets.inLog(), loads)));
+    }
+
+    /** Starts the budget of one page. */
+    CountingReads newReads() {
+        return new CountingReads(sources, delay.apply(CountingReads.TIMEOUT_MS));
     }
 
     private static CompletableFuture<Queue> queue(Figures figures, Destination queue) {
@@ -166,11 +169,11 @@ public final class JmsRequests implements JmsOperations {
     }
 
     /** Whether the queue has a group, although its coordinator may not have reported it. */
-    private static boolean isSetUp(MetadataImage image, TopicImage topic) {
+    static boolean isSetUp(MetadataImage image, TopicImage topic) {
         return topic.id().toString().equals(groupConfig(image, topic.name(), JmsKeys.QUEUE_TOPIC_ID));
     }
 
-    private static String groupConfig(MetadataImage image, String group, String name) {
+    static String groupConfig(MetadataImage image, String group, String name) {
         return image.groupConfigs().getOrDefault(group, Map.of()).getOrDefault(name, "").trim();
     }
 

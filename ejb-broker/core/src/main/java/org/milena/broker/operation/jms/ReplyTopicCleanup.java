@@ -25,8 +25,8 @@ public record ReplyTopicCleanup(Supplier<MetadataImage> metadata, TopicOperation
         if (metadata.get().topic(topic) == null) {
             return CompletableFuture.completedFuture(null);
         }
-        return topics.delete(BacklogCounter.SERVER, topic)
-                .exceptionallyCompose(refused -> records.deleteBefore(BacklogCounter.SERVER, topic, 0, -1).thenApply(start -> null))
+        return topics.delete(CountingReads.SERVER, topic)
+                .exceptionallyCompose(refused -> records.deleteBefore(CountingReads.SERVER, topic, 0, -1).thenApply(start -> null))
                 .exceptionally(error -> {
                     LOG.log(Level.WARNING, "The JMS reply topic " + topic + " of a deleted user was neither deleted nor emptied ("
                             + Errors.maybeUnwrapException(error).getMessage() + "). A new user of the same name could read its replies until "

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,11 +83,12 @@ public final class TransactionActivity {
         remote.invalidate();
     }
 
-    public CompletableFuture<ClusterTransactions> list(Caller caller, Authorization authorization, ListQuery query) {
+    public CompletableFuture<ClusterTransactions> list(Caller caller, Authorization authorization, ListQuery query,
+                                                       Predicate<UnfinishedTransaction> filter) {
         authorization.require(Operation.MONITOR, Resource.CLUSTER);
         return remote.get().thenCombineAsync(coordinator.get().observeUnfinished(), (others, local) ->
                         others.and(ByBroker.of(nodeId, CoordinatorShare.of(local))).and(unavailableCoordinators(local, others)), executor)
-                .thenCompose(shares -> addEarlierReleases(caller, shares)).thenCompose(shares -> page(caller, authorization, query, shares));
+                .thenCompose(shares -> addEarlierReleases(caller, shares)).thenCompose(shares -> page(caller, authorization, query, filter, shares));
     }
 
     /** Names this broker if it is loading, and the replicas of the partitions of {@code __transaction_state} that have no leader. */
@@ -124,7 +126,7 @@ public final class TransactionActivity {
     }
 
     private CompletableFuture<ClusterTransactions> page(Caller caller, Authorization authorization, ListQuery query,
-                                                        ByBroker<CoordinatorShare> shares) {
+                                                        Predicate<UnfinishedTransaction> filter, ByBroker<CoordinatorShare> shares) {
         // While a coordinator moves, a cached share and a current one may both have a transaction. It is listed once.
         Map<List<Object>, Coordinated> all = new HashMap<>();
         shares.values().forEach((broker, share) -> {
@@ -134,6 +136,7 @@ public final class TransactionActivity {
         });
         String search = query.search().toLowerCase(Locale.ROOT);
         List<Coordinated> matching = all.values().stream().filter(each -> UnfinishedTransactions.matches(each.entry().transaction(), search))
+                .filter(each -> filter.test(each.entry().transaction()))
                 .sorted(Comparator.comparing(Coordinated::entry, UnfinishedTransactions.OLDEST_FIRST)).toList();
         int inDoubt = (int) matching.stream().filter(each -> each.entry().transaction().state() == UnfinishedTransaction.State.IN_DOUBT).count();
         List<Coordinated> onPage = matching.stream().skip(query.from()).limit(query.size()).toList();

@@ -73,6 +73,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
                 logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers(),
                 access.control().authorizer(), partitions.topics()::cordonedBrokers,
                 () -> BrokerShare.of(remoteLogs, partitions.replicas(), context.clock().millis())));
+        operations.registerFinishRecords(apis, shares.browsers());
         topology.registerInterBrokerApis(apis, operations, transactions);
         ReplyTopicCleanup replyTopics = new ReplyTopicCleanup(context.metadata()::image, operations.topics(), operations.records());
         access.control().onUserDeleted(user -> replyTopics.afterDeletionOf(user).join());

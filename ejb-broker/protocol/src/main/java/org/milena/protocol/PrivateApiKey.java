@@ -22,6 +22,7 @@ import org.milena.protocol.schema.CoordinatorSchemas;
 import org.milena.protocol.schema.DenialSchemas;
 import org.milena.protocol.schema.DisplacedRecordSchemas;
 import org.milena.protocol.schema.EnvelopeSchemas;
+import org.milena.protocol.schema.FinishRecordSchemas;
 import org.milena.protocol.schema.JmsCatalogSchemas;
 import org.milena.protocol.schema.LagHistorySchemas;
 import org.milena.protocol.schema.ListenerSchemas;
@@ -99,6 +100,8 @@ public enum PrivateApiKey {
     /** Ends the wait of an unfinished record of a share group, or moves it to the dead-letter topic. */
     ALTER_SHARE_RECORD(30_026, "AlterShareRecord", GROUP_OPERATIONS,
             new Version(ShareRecordSchemas.ALTER_REQUEST, ShareRecordSchemas.ALTER_RESPONSE)),
+    /** Deletes or moves records of a share group, or discards or replays dead letters. */
+    FINISH_RECORDS(30_035, "FinishRecords", GROUP_OPERATIONS, new Version(FinishRecordSchemas.REQUEST, FinishRecordSchemas.RESPONSE)),
     /** Finds or creates the topics and share groups of JMS destinations and subscriptions, and guards client ids. */
     JMS_CATALOG(30_027, "JmsCatalog", CONNECTOR, new Version(JmsCatalogSchemas.REQUEST, JmsCatalogSchemas.RESPONSE),
             new Version(JmsCatalogSchemas.REQUEST_WITH_DEFAULTS, JmsCatalogSchemas.RESPONSE)),
@@ -162,9 +165,9 @@ public enum PrivateApiKey {
             RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
-            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS);
+            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS, FINISH_RECORDS);
     private static final Set<PrivateApiKey> FORWARDED = EnumSet.of(LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, LIST_DISPLACED_RECORDS,
-            EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS);
+            EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, FINISH_RECORDS, JMS_CATALOG);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

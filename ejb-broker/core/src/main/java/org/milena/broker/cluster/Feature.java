@@ -43,6 +43,8 @@ public enum Feature {
     AMBIGUOUS_SCHEMAS(6),
     /** The checkpoints of a persistent query have the partition and timestamp of each key of an upsert table. */
     KEY_ORIGINS(6),
+    /** FinishRecords at other brokers, and marks of dead letters that are deflated or committed in a transaction. */
+    FINISH_RECORDS(6),
     /** Version 2 of UpdateShareState. */
     DEAD_LETTER_ATTEMPTS(6);
 

@@ -25,6 +25,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.queue.QueueBrowsers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.operation.acl.AclRequests;
 import org.milena.broker.operation.acl.DenialMessages;
@@ -33,6 +34,9 @@ import org.milena.broker.operation.broker.BrokerRequests;
 import org.milena.broker.operation.broker.MembershipRequests;
 import org.milena.broker.operation.broker.ReplicationReport;
 import org.milena.broker.operation.config.QuotaRequests;
+import org.milena.broker.operation.finish.FinishEnvironment;
+import org.milena.broker.operation.finish.FinishRecordsApi;
+import org.milena.broker.operation.finish.FinishRequests;
 import org.milena.broker.operation.group.GroupListeners;
 import org.milena.broker.operation.group.GroupRequests;
 import org.milena.broker.operation.group.RetentionReport;
@@ -92,6 +96,7 @@ public final class Operations implements AutoCloseable {
     private final ShareStatistics shareStatistics;
     private final ShareGroupOperations shareGroups;
     private final RecordOperations records;
+    private final Function<QueueBrowsers, FinishEnvironment> finishing;
     private final JmsOperations jms;
     private final AclAuthorizer authorizer;
     private final AclRequests acls;
@@ -153,14 +158,21 @@ public final class Operations implements AutoCloseable {
         GroupRequests groupRequests = new GroupRequests(router, coordinators, overviews, lagHistories, listeners, retention);
         this.groups = groupRequests;
         this.shareStatistics = new ShareStatistics(sources.sharePartitions(), coordinatedShares, peerStatistics);
-        this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics);
-        this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
         this.records = new RecordRequests(router, clock);
+        this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics, new FinishRequests(router, records));
+        this.finishing = browsers -> new FinishEnvironment(router, CoordinatorClient.forIdempotentRequests(router, localBroker::delay), records,
+                groups, browsers, config, clock, responseExecutor);
+        this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
         this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay,
                 config);
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
         this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock);
+    }
+
+    /** Registers FinishRecords, which is served by sending other requests. */
+    public void registerFinishRecords(ApiRegistry registry, QueueBrowsers browsers) {
+        registry.register(new FinishRecordsApi(finishing.apply(browsers)).api());
     }
 
     /** Registers the inter-broker APIs with which other brokers collect this broker's statistics. A standalone broker does not need them. */

@@ -68,6 +68,7 @@ final class InFlightRecords {
         List<StateRange> failed = StateRestorer.restore(state, records, config.deliveryCountLimit());
         for (PendingRange range : state.pending()) {
             PendingAcknowledgement pending = PendingAcknowledgement.loaded(range.producerId());
+            OperatorLocks.resume(this, range.firstOffset(), range.lastOffset(), pending);
             for (Run run : claimUnread(range.firstOffset(), range.lastOffset())) {
                 run.deliveryCount = range.deliveryCount();
                 run.pending = pending;
@@ -101,7 +102,7 @@ final class InFlightRecords {
     }
 
     /** Claims records whose keys and priorities may not be known yet. */
-    private List<Run> claimUnread(long first, long last) {
+    List<Run> claimUnread(long first, long last) {
         List<Run> claimed = records.claim(first, last);
         if (records.mode.ordered() || records.mode.prioritized()) {
             claimed.forEach(run -> LongStream.rangeClosed(run.first, run.last).forEach(records.unlinked::add));
@@ -370,10 +371,10 @@ final class InFlightRecords {
         (unread ? claimUnread(offset, offset) : records.claim(offset, offset)).forEach(run -> archive(run, Failure.OPERATOR));
     }
 
-    private void requireUnused(long offset) {
+    void requireUnused(long offset) {
         Run run = runs.at(offset);
         String state = records.next(offset) != offset ? "is finished" : run == null ? null : switch (run.state) {
-            case ACQUIRED -> "is being processed by member " + run.member;
+            case ACQUIRED -> OperatorLocks.holds(run) ? "is being moved by an operator" : "is being processed by member " + run.member;
             case PENDING -> "is accepted in a transaction that has not ended";
             case ARCHIVING -> "awaits its dead letter";
             case AVAILABLE, FINISHED -> null;
@@ -463,6 +464,10 @@ final class InFlightRecords {
 
     /** A durable delivery count never decreases, so the run stays pending until the member's release, for at most one lock duration. */
     private void aborted(Run run, long nowMs) {
+        if (OperatorLocks.holds(run)) {
+            OperatorLocks.release(records, run);
+            return;
+        }
         PendingAcknowledgement pending = run.pending;
         pending.releaseDeadlineMs = Math.min(pending.releaseDeadlineMs, nowMs + config.recordLockDurationMs());
         if (run.releaseOnAbort == null && nowMs < pending.releaseDeadlineMs) {

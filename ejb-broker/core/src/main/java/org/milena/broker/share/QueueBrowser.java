@@ -4,13 +4,21 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.log.DownloadWait;
 import org.milena.broker.log.LogRead;
@@ -21,8 +29,8 @@ import org.milena.broker.share.WaitingRecords.Stage;
 import org.milena.protocol.schema.ShareRecordSchemas.KeyWait;
 
 /**
- * Lists the unfinished records of a share-partition, and lets an operator end the wait of one. No method blocks, and the futures complete on any
- * thread. They fail with one of Kafka's exceptions, possibly inside a CompletionException.
+ * Lists the unfinished records of a share-partition, and lets an operator deliver, delete or move them. No method blocks, and the futures
+ * complete on any thread. They fail with one of Kafka's exceptions, possibly inside a CompletionException.
  *
  * <p>Listing changes no record. It finishes the offsets that compaction has removed: no fetch reads one that waits for its time, so it would block
  * its key, and the operator could neither see nor move it.
@@ -34,6 +42,8 @@ public final class QueueBrowser {
     private static final int READ_BYTES = 64 * 1024;
     /** Short, because the later responses on the client's connection wait too. The client retries. */
     private static final long DOWNLOAD_WAIT_MS = 2_000;
+    /** Every write of the stored state has all finished ranges, so an operator must not create any number of them. */
+    private static final int MAX_RUNS = 10_000;
 
     /**
      * Consecutive unfinished records, in the order of their offsets.
@@ -41,6 +51,14 @@ public final class QueueBrowser {
      * @param nextOffset from which the next page begins; -1 if there is none. A page may be short or empty although there is a next one
      */
     public record Page(List<QueuedRecord> records, long nextOffset) {
+    }
+
+    /**
+     * The records that an operator has deleted or locked. The other offsets of the request are in use, or no unfinished records.
+     *
+     * @param refusal why the first record is in use; null if none is
+     */
+    public record Claim(List<Long> offsets, int inUse, String refusal) {
     }
 
     private final SharePartition share;
@@ -108,13 +126,108 @@ public final class QueueBrowser {
                 throw new InvalidRecordStateException("Offset " + offset + " of " + share + " is not an unfinished record");
             }
             return share.changeDurably(records -> {
-                if (records.isOutdated()) { // The change would follow the old options, and might be lost when the state is loaded again.
-                    throw new InvalidRecordStateException("The queue options of the group have just changed. Try again when its members have "
-                            + "acknowledged the records that they hold.");
-                }
+                requireCurrentOptions(records);
                 change.accept(records);
             });
         });
+    }
+
+    /** A change would follow the old options, and might be lost when the state is loaded again. */
+    private static void requireCurrentOptions(InFlightRecords records) {
+        if (records.isOutdated()) {
+            throw new InvalidRecordStateException("The queue options of the group have just changed. Try again when its members have "
+                    + "acknowledged the records that they hold.");
+        }
+    }
+
+    /**
+     * Finishes records without a delivery. The future completes when that is durable, and fails with TimeoutException if the outcome is unknown.
+     *
+     * @param offsets ascending, and at least one
+     */
+    public CompletableFuture<Claim> delete(List<Long> offsets) {
+        Claiming claiming = new Claiming((records, found) -> records.skip(found.getKey(), found.getKey()));
+        return claiming.run(offsets).exceptionallyCompose(failure -> CompletableFuture.failedFuture(claiming.claimed.isEmpty() ? failure
+                : new TimeoutException("It is unknown whether the change was stored: " + Errors.maybeUnwrapException(failure).getMessage())));
+    }
+
+    /**
+     * Keeps records from the members until they are {@linkplain #accept accepted} or {@linkplain #unlock unlocked}. Only one caller at a time may
+     * have such locks in a partition.
+     *
+     * @param offsets ascending, and at least one
+     */
+    public CompletableFuture<Claim> lock(List<Long> offsets) {
+        return new Claiming((records, found) -> OperatorLocks.lock(records, found.getKey(), found.getValue())).run(offsets)
+                .whenComplete((claim, failure) -> {
+                    if (failure != null) {
+                        unlock(offsets);
+                    }
+                });
+    }
+
+    /** Accepts locked records within a transaction. If that aborts, they wait as they did before. */
+    public CompletableFuture<Void> accept(List<Long> offsets, String transactionalId, long producerId, short producerEpoch) {
+        List<Acknowledgement> ranges = offsets.stream().map(offset -> new Acknowledgement(offset, offset, Acknowledgement.Type.ACCEPT)).toList();
+        return share.acknowledgeInTransaction(OperatorLocks.MEMBER, ranges, transactionalId, producerId, producerEpoch, new AbortPolicy(0, false));
+    }
+
+    /** Releases those of the locked records that are not accepted. */
+    public void unlock(List<Long> offsets) {
+        share.changeDurably(records -> offsets.stream().map(records.unfinished().runs::at)
+                .filter(run -> run != null && run.isHeldBy(OperatorLocks.MEMBER)).forEach(run -> OperatorLocks.release(records.unfinished(), run)));
+    }
+
+    /** Whether this leader has yet to learn the outcome of the transaction that has accepted these records. */
+    public boolean isPending(List<Long> offsets) {
+        return !share.isClosed() && share.inspect(records -> offsets.stream().map(records.unfinished().runs::at)
+                .anyMatch(run -> run != null && run.state == RecordState.PENDING && OperatorLocks.holds(run)));
+    }
+
+    /** Applies one change to each of an operator's records that is unfinished and not in use. */
+    private final class Claiming {
+
+        /** Receives the record's offset, and the time in its header. */
+        private final BiConsumer<InFlightRecords, Map.Entry<Long, Long>> change;
+        private final List<Long> claimed = new ArrayList<>();
+        private final List<String> refusals = new ArrayList<>();
+
+        Claiming(BiConsumer<InFlightRecords, Map.Entry<Long, Long>> change) {
+            this.change = change;
+        }
+
+        CompletableFuture<Claim> run(List<Long> offsets) {
+            return list(0, 1).thenCompose(oldest -> {
+                boolean skipsOldest = !oldest.records().isEmpty() && oldest.records().get(0).offset() < offsets.get(0);
+                if (skipsOldest && share.inspect(records -> records.unfinished().runs.all().size()) > MAX_RUNS) {
+                    throw new OffsetMetadataTooLarge("Finished and unfinished records of " + share + " alternate too often to be stored. "
+                            + "Begin with the oldest unfinished record");
+                }
+                return read(() -> new Selection(offsets).read());
+            }).thenCompose(found -> share.changeDurably(records -> claim(records, found)))
+                    .thenApply(durable -> new Claim(List.copyOf(claimed), refusals.size(), refusals.isEmpty() ? null : refusals.get(0)));
+        }
+
+        private void claim(InFlightRecords records, Map<Long, Long> found) {
+            requireCurrentOptions(records);
+            for (Map.Entry<Long, Long> record : found.entrySet()) {
+                long offset = record.getKey();
+                if (records.unfinished().next(offset) == offset && isUnused(records, offset)) {
+                    change.accept(records, record);
+                    claimed.add(offset);
+                }
+            }
+        }
+
+        private boolean isUnused(InFlightRecords records, long offset) {
+            try {
+                records.requireUnused(offset);
+                return true;
+            } catch (InvalidRecordStateException inUse) {
+                refusals.add(inUse.getMessage());
+                return false;
+            }
+        }
     }
 
     /** One call's walk through the unfinished records in the log. Blocks on the disk. */
@@ -138,8 +251,14 @@ public final class QueueBrowser {
         /** Like {@link #visit}, for a record of an undecided transaction that no fetch has passed yet. It holds up its key. */
         abstract boolean visitUndecided(UnfinishedRecords records, BatchRecords record);
 
+        /** Called for a transaction marker that is not finished. */
+        void visitMarker(long markerOffset) {
+            // The next fetch finishes it.
+        }
+
         /** Returns the offset from which to continue, or -1 if it has reached the end. A download ends a walk that has made progress. */
         final long walk(long fromOffset) {
+            stopped = false;
             moveTo(fromOffset);
             long firstOffset = offset;
             for (long bytes = 0; offset < end && !stopped && bytes < MAX_READ_BYTES;) {
@@ -178,6 +297,9 @@ public final class QueueBrowser {
                     if (batch.lastOffset() >= offset) {
                         bytes += batch.size();
                         finishRemoved(offset, batch.firstOffset() - 1);
+                        if (batch.isControl()) {
+                            visitMarker(batch.lastOffset());
+                        }
                         moveTo(hasRecords ? readRecords(batch) : batch.lastOffset() + 1);
                     }
                 }
@@ -216,6 +338,55 @@ public final class QueueBrowser {
         private void finishRemoved(long first, long last) {
             if (first <= last) {
                 share.step(records -> records.skip(first, last));
+            }
+        }
+    }
+
+    /**
+     * Finds out which of some offsets are unfinished records. It finishes the marker that follows such a record: in a queue without consumers, that
+     * marker would stay between the finished ranges and hold back the start offset.
+     */
+    private final class Selection extends Walk {
+
+        /** Beginning a new walk costs about as much as passing this many records. */
+        private static final int MAX_PASSED = 1_000;
+
+        private final NavigableSet<Long> wanted;
+        private final Map<Long, Long> found = new TreeMap<>();
+
+        Selection(List<Long> offsets) {
+            super(Long.MAX_VALUE);
+            this.wanted = new TreeSet<>(offsets);
+        }
+
+        /** Returns the times in the records' headers, by offset. */
+        Map<Long, Long> read() {
+            Long from = wanted.first();
+            while (from != null) {
+                long next = walk(from);
+                from = next < 0 ? null : wanted.ceiling(next);
+            }
+            return found;
+        }
+
+        @Override
+        boolean visit(UnfinishedRecords records, BatchRecords record) {
+            if (wanted.contains(record.offset())) {
+                found.put(record.offset(), record.dueMs());
+            }
+            return visitUndecided(records, record);
+        }
+
+        @Override
+        boolean visitUndecided(UnfinishedRecords records, BatchRecords record) {
+            Long next = wanted.ceiling(record.offset());
+            return next != null && next - record.offset() <= MAX_PASSED;
+        }
+
+        @Override
+        void visitMarker(long markerOffset) {
+            if (found.containsKey(markerOffset - 1)) {
+                share.step(records -> records.skip(markerOffset, markerOffset));
             }
         }
     }
@@ -302,7 +473,7 @@ public final class QueueBrowser {
                 case ARCHIVING -> State.AWAITING_DEAD_LETTER;
                 case AVAILABLE, FINISHED -> State.AVAILABLE;
             };
-            boolean held = run.state == RecordState.ACQUIRED || run.state == RecordState.PENDING;
+            boolean held = (run.state == RecordState.ACQUIRED || run.state == RecordState.PENDING) && !OperatorLocks.holds(run);
             return new QueuedRecord(record.offset(), record.timestamp(), record.keyPrefix(), state, run.deliveryCount, -1, held ? run.member : null);
         }
     }

@@ -25,6 +25,8 @@ final class Run {
     boolean awaitsDeadLetter;
     /** Whether the records were acquired as {@linkplain FollowedKeys followers}. */
     boolean follows;
+    /** While an {@linkplain OperatorLocks operator} holds the record: the time for which it waits. */
+    long dueMs;
 
     Run(long first, long last, RecordState state, int deliveryCount) {
         this.first = first;

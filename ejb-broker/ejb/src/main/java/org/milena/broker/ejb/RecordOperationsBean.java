@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.DeadLetterBatch;
 import org.milena.broker.api.operation.RecordOperations;
 
 /** Exposes the operations on records to components in the same application server. */
@@ -80,6 +81,11 @@ public class RecordOperationsBean implements RecordOperations {
     @Override
     public CompletionStage<SentRecord> send(Caller caller, String topic, NewRecord content) {
         return operations.send(caller, topic, content);
+    }
+
+    @Override
+    public CompletionStage<DeadLetterBatch.Outcome> closeDeadLetters(Caller caller, DeadLetterBatch batch) {
+        return operations.closeDeadLetters(caller, batch);
     }
 
     @Override

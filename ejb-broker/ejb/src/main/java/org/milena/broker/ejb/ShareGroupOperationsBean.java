@@ -72,6 +72,16 @@ public class ShareGroupOperationsBean implements ShareGroupOperations {
     }
 
     @Override
+    public CompletionStage<Void> deleteRecord(Caller caller, String group, PartitionName partition, long offset) {
+        return operations.deleteRecord(caller, group, partition, offset);
+    }
+
+    @Override
+    public CompletionStage<Void> moveRecord(Caller caller, String group, PartitionName partition, long offset, String target) {
+        return operations.moveRecord(caller, group, partition, offset, target);
+    }
+
+    @Override
     public CompletionStage<List<PendingAcknowledgement>> pendingAcknowledgements(Caller caller, long producerId) {
         return operations.pendingAcknowledgements(caller, producerId);
     }

@@ -75,6 +75,19 @@ public interface RecordOperations {
     }
 
     /**
+     * Replays or discards those dead letters of a batch that are still open. The copies and the end of the dead letters are one transaction, so
+     * repeating the call, also on another broker, replays nothing twice. A dead letter in a JMS queue is removed from that queue. Any other is
+     * marked in the committed offsets of the group {@code TOPIC.replayed}. The caller needs the rights of an offset reset in that group, and the
+     * right to write to the target.
+     *
+     * <p>Fails with {@code OFFSET_METADATA_TOO_LARGE} if closed and open dead letters would alternate too often to be stored. After
+     * {@code REQUEST_TIMED_OUT} or {@code BROKER_NOT_AVAILABLE}, the batch may have been closed. After any other error it has not.
+     */
+    default CompletionStage<DeadLetterBatch.Outcome> closeDeadLetters(Caller caller, DeadLetterBatch batch) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not close dead letters"));
+    }
+
+    /**
      * Deletes all records of a partition before an offset.
      *
      * @param before the first offset to retain; -1 to delete all records

@@ -62,6 +62,24 @@ public interface ShareGroupOperations {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not alter unfinished records"));
     }
 
+    /**
+     * Finishes a record without delivering it to the group. It stays in the log, for other groups. Fails as {@link #deliverNow} does, and with
+     * {@code INVALID_REQUEST} during a rolling upgrade from release 0.4.
+     */
+    default CompletionStage<Void> deleteRecord(Caller caller, String group, PartitionName partition, long offset) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not alter unfinished records"));
+    }
+
+    /**
+     * Copies a record to another queue and finishes it in the group, in one transaction. Fails as {@link #deleteRecord} does. After
+     * {@code REQUEST_TIMED_OUT} or {@code BROKER_NOT_AVAILABLE}, the record may have been moved; repeating the call does not copy it twice.
+     *
+     * @param target a topic or the name of a JMS queue, to which the caller must be allowed to write. A JMS message needs a JMS queue
+     */
+    default CompletionStage<Void> moveRecord(Caller caller, String group, PartitionName partition, long offset, String target) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not alter unfinished records"));
+    }
+
     /** Returns the acknowledgements that are part of a producer's current transaction, in the groups and topics that the caller may see. */
     CompletionStage<List<PendingAcknowledgement>> pendingAcknowledgements(Caller caller, long producerId);
 

@@ -21,6 +21,7 @@ import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponsePartition;
 import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.coordinator.Result;
 import org.milena.broker.group.Group;
 import org.milena.broker.group.OffsetReset;
 import org.milena.broker.group.RequestInfo;
@@ -28,9 +29,9 @@ import org.milena.broker.group.ShardContext;
 import org.milena.broker.group.record.GroupKey;
 import org.milena.broker.group.record.GroupRecord;
 import org.milena.broker.group.record.GroupValue.OffsetCommit;
-import org.milena.broker.coordinator.Result;
 import org.milena.broker.log.RetentionGroups;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.common.DeadLetterMarks;
 
 /** What changes committed offsets: commit, delete, expiry, and the end of a topic. */
 public final class OffsetCommits {
@@ -201,13 +202,18 @@ public final class OffsetCommits {
         for (Map.Entry<TopicPartition, OffsetCommit> entry : offsets.entrySet()) {
             TopicPartition tp = entry.getKey();
             if (!group.isSubscribedToTopic(tp.topic()) && isExpired(entry.getValue(), store.committedMs(group.groupId(), tp), expiration.get())
-                    && !store.isPending(group.groupId(), tp) && !retentionWaitsFor(group, tp.topic())) {
+                    && !store.isPending(group.groupId(), tp) && !neverExpires(group, tp.topic())) {
                 records.add(tombstone(group.groupId(), tp));
             } else {
                 all = false;
             }
         }
         return all && !open;
+    }
+
+    /** The marks of dead letters are committed in transactions, which cannot ask for a retention of their own. */
+    private boolean neverExpires(Group group, String topic) {
+        return group.groupId().equals(DeadLetterMarks.group(topic)) || retentionWaitsFor(group, topic);
     }
 
     private boolean retentionWaitsFor(Group group, String topic) {

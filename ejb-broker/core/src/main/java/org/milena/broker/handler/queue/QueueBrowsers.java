@@ -36,8 +36,13 @@ public record QueueBrowsers(ReplicaManager replicas, SharePartitions partitions,
     private static final int ATTEMPTS = 3;
 
     /** The future fails with one of Kafka's exceptions, possibly inside a CompletionException. */
-    <T> CompletableFuture<T> with(String group, TopicPartition partition, Function<QueueBrowser, CompletableFuture<T>> use) {
+    public <T> CompletableFuture<T> with(String group, TopicPartition partition, Function<QueueBrowser, CompletableFuture<T>> use) {
         return attempt(group, partition, use, 1);
+    }
+
+    /** Gives an existing group a start offset in a partition that has none, as its first fetch would. */
+    public CompletableFuture<Void> start(String group, TopicPartition partition) {
+        return partitions.open(group, led(group, partition)).confirm();
     }
 
     private <T> CompletableFuture<T> attempt(String group, TopicPartition partition, Function<QueueBrowser, CompletableFuture<T>> use, int attempt) {

@@ -89,7 +89,7 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
         return switch (api) {
             case CACHE_PACKET, FETCH_CACHED_CHUNK -> Lane.CACHE;
             case UPDATE_SHARE_STATE -> Lane.SHARE_STATE;
-            case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS -> Lane.HISTORY;
+            case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, FINISH_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS -> Lane.HISTORY;
             default -> api.isDirect() ? Lane.DIRECT : Lane.ANY;
         };
     }

@@ -25,6 +25,7 @@ import org.milena.broker.api.operation.UnfinishedRecord.Listing;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.handler.queue.ShareRecordMessages;
 import org.milena.broker.operation.config.ConfigRequests;
+import org.milena.broker.operation.finish.FinishRequests;
 import org.milena.broker.operation.routing.CoordinatorClient;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.FutureUtils;
@@ -41,13 +42,16 @@ public final class ShareGroupRequests implements ShareGroupOperations {
     private final GroupRequests groups;
     private final GroupOffsets offsets;
     private final ShareStatistics statistics;
+    private final FinishRequests finishes;
 
-    public ShareGroupRequests(RequestRouter addresses, CoordinatorClient coordinators, GroupRequests groups, ShareStatistics statistics) {
+    public ShareGroupRequests(RequestRouter addresses, CoordinatorClient coordinators, GroupRequests groups, ShareStatistics statistics,
+                              FinishRequests finishes) {
         this.addresses = addresses;
         this.coordinators = coordinators;
         this.groups = groups;
         this.offsets = new GroupOffsets(addresses, coordinators);
         this.statistics = statistics;
+        this.finishes = finishes;
     }
 
     /** AlterShareGroupOffsets would reset an existing group, so the group is looked up first. */
@@ -91,6 +95,16 @@ public final class ShareGroupRequests implements ShareGroupOperations {
     public CompletionStage<Void> moveToDeadLetters(Caller caller, String group, PartitionName partition, long offset) {
         return Failures.wrap("The record can't be moved to the dead-letter topic", () -> sendToLeader(caller,
                 ShareRecordMessages.alterRequest(group, topicPartition(partition), offset, Action.MOVE_TO_DEAD_LETTERS)).thenApply(moved -> null));
+    }
+
+    @Override
+    public CompletionStage<Void> deleteRecord(Caller caller, String group, PartitionName partition, long offset) {
+        return Failures.wrap("The record can't be deleted", () -> finishes.delete(caller, group, topicPartition(partition), offset));
+    }
+
+    @Override
+    public CompletionStage<Void> moveRecord(Caller caller, String group, PartitionName partition, long offset, String target) {
+        return Failures.wrap("The record can't be moved", () -> finishes.move(caller, group, topicPartition(partition), offset, target));
     }
 
     private static TopicPartition topicPartition(PartitionName partition) {

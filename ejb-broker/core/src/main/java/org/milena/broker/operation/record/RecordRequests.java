@@ -34,7 +34,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.DeadLetterBatch;
 import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.operation.finish.FinishRequests;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.topic.TopicRequests;
@@ -180,6 +182,12 @@ public final class RecordRequests implements RecordOperations {
         int partitions = router.topic(topic).partitions().size();
         return newRecord.key() == null ? ThreadLocalRandom.current().nextInt(partitions)
                 : Utils.toPositive(Utils.murmur2(newRecord.key())) % partitions;
+    }
+
+    @Override
+    public CompletionStage<DeadLetterBatch.Outcome> closeDeadLetters(Caller caller, DeadLetterBatch batch) {
+        return Failures.wrap("Dead letters of " + batch.topic() + " can't be " + (batch.target() == null ? "discarded" : "replayed"),
+                () -> new FinishRequests(router, this).close(caller, batch));
     }
 
     @Override

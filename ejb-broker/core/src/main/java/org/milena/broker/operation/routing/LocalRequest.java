@@ -208,7 +208,7 @@ final class LocalRequest implements RequestContext {
 
     @Override
     public boolean byOperator() {
-        return true;
+        return caller != RequestRouter.STEP; // by identity, because an application can construct an equal caller
     }
 
     @Override

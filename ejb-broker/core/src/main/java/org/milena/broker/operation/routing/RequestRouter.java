@@ -38,6 +38,9 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
  */
 public final class RequestRouter implements RequestTarget {
 
+    /** Sends the steps of a request that has been authorized and audited as a whole. They get no audit entries of their own. */
+    public static final Caller STEP = new Caller("(server)", Caller.Origin.APPLICATION, null);
+
     private final ApiRegistry apis;
     private final Supplier<MetadataImage> metadata;
     private final Function<Caller, NameLimits> limits;
@@ -178,6 +181,16 @@ public final class RequestRouter implements RequestTarget {
     /** Returns this router or, while a leader may not know the requests for unfinished records, this broker, which refuses them with the cause. */
     public RequestTarget forQueueOptions() {
         return supportsQueueOptions() ? this : localBroker;
+    }
+
+    /** Whether every broker serves FinishRecords. */
+    public boolean supportsFinishRecords() {
+        return features.isSupported(Feature.FINISH_RECORDS);
+    }
+
+    /** Returns the target for this broker. */
+    public RequestTarget local() {
+        return localBroker;
     }
 
     /** Returns the topic's metadata, or throws UNKNOWN_TOPIC_OR_PARTITION. */

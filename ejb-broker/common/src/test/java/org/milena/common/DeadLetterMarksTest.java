@@ -1,4 +1,4 @@
-package org.milena.web.transactions;
+package org.milena.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,11 +6,12 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-class OffsetRangesTest {
+/** The set of closed offsets, and its two stored forms. */
+class DeadLetterMarksTest {
 
     @Test
     void adjacentRangesAreMerged() {
-        OffsetRanges ranges = new OffsetRanges(0);
+        DeadLetterMarks ranges = new DeadLetterMarks(0);
         ranges.add(5, 7);
         ranges.add(12, 14);
         assertThat(ranges.toText()).isEqualTo("5+2,5+2");
@@ -26,7 +27,7 @@ class OffsetRangesTest {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             long watermark = random.nextInt(20);
-            OffsetRanges ranges = new OffsetRanges(watermark);
+            DeadLetterMarks ranges = new DeadLetterMarks(watermark);
             TreeSet<Long> expected = new TreeSet<>();
             for (long offset = 0; offset < watermark; offset++) {
                 expected.add(offset);
@@ -39,7 +40,8 @@ class OffsetRangesTest {
                     expected.add(offset);
                 }
             }
-            OffsetRanges parsed = OffsetRanges.of(ranges.watermark(), ranges.toText());
+            DeadLetterMarks parsed = DeadLetterMarks.of(ranges.watermark(), ranges.toText());
+            assertThat(DeadLetterMarks.of(ranges.watermark(), ranges.toDeflatedText()).toText()).isEqualTo(ranges.toText());
             for (long offset = 0; offset < 210; offset++) {
                 assertThat(parsed.contains(offset)).as("seed %s, offset %s of %s", seed, offset, ranges.toText())
                         .isEqualTo(expected.contains(offset));
@@ -49,13 +51,25 @@ class OffsetRangesTest {
     }
 
     @Test
+    void marksContainOthersOnlyIfNoOffsetIsOpenAgain() {
+        DeadLetterMarks earlier = DeadLetterMarks.of(3, "2+2");
+        assertThat(earlier.nextOpen(0)).isEqualTo(3);
+        assertThat(earlier.nextOpen(5)).isEqualTo(7);
+        assertThat(DeadLetterMarks.of(3, "1+4").containsAll(earlier)).isTrue();
+        assertThat(DeadLetterMarks.of(7, "").containsAll(earlier)).isTrue();
+        assertThat(DeadLetterMarks.of(6, "").containsAll(earlier)).isFalse();
+        assertThat(DeadLetterMarks.of(2, "1+9").containsAll(earlier)).isFalse();
+    }
+
+    @Test
     void offsetMetadataOfOtherClientsIsIgnored() {
-        OffsetRanges ranges = OffsetRanges.of(3, "consumer of host 7");
+        DeadLetterMarks ranges = DeadLetterMarks.of(3, "consumer of host 7");
         assertThat(ranges.contains(2)).isTrue();
         assertThat(ranges.contains(3)).isFalse();
-        assertThat(OffsetRanges.of(3, null).toText()).isEmpty();
-        for (String metadata : new String[] {"2026-12-24T18:00:00+09:00", "0+9,host 7", "1+2,", "v1+2"}) {
-            assertThat(OffsetRanges.of(3, metadata)).as(metadata).returns(3L, OffsetRanges::watermark).returns("", OffsetRanges::toText);
+        assertThat(DeadLetterMarks.of(3, null).toText()).isEmpty();
+        for (String metadata : new String[] {"2026-12-24T18:00:00+09:00", "0+9,host 7", "1+2,", "v1+2", "deflated:?", "deflated:AAAA"}) {
+            assertThat(DeadLetterMarks.of(3, metadata)).as(metadata).returns(3L, DeadLetterMarks::watermark)
+                    .returns("", DeadLetterMarks::toText);
         }
     }
 }

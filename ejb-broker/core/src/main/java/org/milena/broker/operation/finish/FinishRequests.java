@@ -1,0 +1,101 @@
+package org.milena.broker.operation.finish;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
+import org.apache.kafka.common.errors.InvalidRecordStateException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.DeadLetterBatch;
+import org.milena.broker.api.operation.DeadLetterBatch.Letter;
+import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.RecordOperations.RecordPage;
+import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.operation.finish.FinishMessages.Request;
+import org.milena.broker.operation.routing.FutureUtils;
+import org.milena.broker.operation.routing.RequestRouter;
+import org.milena.broker.operation.routing.RequestTarget;
+import org.milena.broker.share.QueueBrowser.Claim;
+import org.milena.common.DeadLetterMarks;
+import org.milena.protocol.StructMessage;
+import org.milena.protocol.jms.DestinationKind;
+import org.milena.protocol.jms.JmsNames;
+import org.milena.protocol.schema.FinishRecordSchemas.Action;
+
+/**
+ * The operations that send FinishRecords. A share group's request goes to the partition's leader. All requests for the marks of one dead-letter
+ * topic go to one broker too, so that operators take turns there instead of aborting each other's transactions.
+ */
+public record FinishRequests(RequestRouter router, RecordOperations records) {
+
+    public CompletableFuture<Void> delete(Caller caller, String group, TopicPartition source, long offset) {
+        return sendToLeader(caller, new Request(Action.DELETE, group, source, null, -1), List.of(new Letter(offset, offset, offset + 1, null)))
+                .thenApply(finished -> null);
+    }
+
+    public CompletableFuture<Void> move(Caller caller, String group, TopicPartition source, long offset, String target) {
+        String topic = router.image().topic(target) != null ? target : JmsNames.topic(true, target);
+        return read(caller, source, offset).thenCompose(record -> sendToLeader(caller, new Request(Action.MOVE, group, source, topic, -1),
+                List.of(new Letter(offset, offset, offset + 1, MovedRecords.copy(router.topic(source.topic()), source.partition(), record)))))
+                .thenApply(finished -> null);
+    }
+
+    private CompletableFuture<StoredRecord> read(Caller caller, TopicPartition source, long offset) {
+        CompletableFuture<RecordPage> read = FinishEnvironment.unwrap(records.readLarge(caller, source.topic(), source.partition(), offset));
+        return FutureUtils.recover(read, OffsetOutOfRangeException.class, () -> failedFuture(noRecord(source, offset))).thenApply(page -> {
+            if (offset >= page.end()) {
+                throw new InvalidRecordStateException("Offset " + offset + " of " + source + " is not below the last stable offset " + page.end()
+                        + ". If a transaction is open there, try again when it has ended");
+            }
+            return page.records().stream().filter(record -> record.offset() == offset).findAny().orElseThrow(() -> noRecord(source, offset));
+        });
+    }
+
+    private static InvalidRecordStateException noRecord(TopicPartition source, long offset) {
+        return new InvalidRecordStateException("Offset " + offset + " of " + source + " is not a committed record");
+    }
+
+    /** A dead-letter queue is treated like any topic while a broker of release 0.4 may lead it, or if a consumer group has its name. */
+    public CompletableFuture<DeadLetterBatch.Outcome> close(Caller caller, DeadLetterBatch batch) {
+        TopicImage topic = router.topic(batch.topic());
+        boolean isQueue = DestinationKind.of(topic.configs()) == DestinationKind.QUEUE && router.supportsFinishRecords();
+        CompletableFuture<Claim> closed = !isQueue ? mark(caller, topic, batch)
+                : FutureUtils.recover(sendToLeader(caller, request(batch, topic.name()), batch.letters()), InconsistentGroupProtocolException.class,
+                        () -> mark(caller, topic, batch));
+        return closed.thenApply(claim -> new DeadLetterBatch.Outcome(claim.offsets().size(), claim.inUse(), claim.refusal()));
+    }
+
+    private CompletableFuture<Claim> mark(Caller caller, TopicImage topic, DeadLetterBatch batch) {
+        RequestTarget broker = !router.supportsFinishRecords() ? router.local() : topic.partitions().stream().map(PartitionImage::leader)
+                .filter(leader -> leader >= 0).findFirst().map(router::broker).orElse(router.local());
+        return send(broker, caller, request(batch, DeadLetterMarks.group(topic.name())), batch.letters());
+    }
+
+    private static Request request(DeadLetterBatch batch, String group) {
+        TopicPartition source = new TopicPartition(batch.topic(), batch.partition());
+        if (batch.target() == null) {
+            return new Request(Action.DISCARD, group, source, null, -1);
+        }
+        if (batch.letters().stream().anyMatch(letter -> letter.copy() == null)) {
+            throw new InvalidRequestException("Each dead letter needs the record to replay");
+        }
+        return new Request(Action.REPLAY, group, source, batch.target(), batch.letters().isEmpty() ? -1 : batch.letters().get(0).copy().partition());
+    }
+
+    /** While a leader may not know the request, this broker refuses it with the cause. */
+    private CompletableFuture<Claim> sendToLeader(Caller caller, Request request, List<Letter> letters) {
+        RequestTarget broker = router.supportsFinishRecords() ? router.leader(request.source().topic(), request.source().partition())
+                : router.local();
+        return send(broker, caller, request, letters);
+    }
+
+    private static CompletableFuture<Claim> send(RequestTarget broker, Caller caller, Request request, List<Letter> letters) {
+        return broker.send(caller, FinishMessages.request(request, letters), StructMessage.class).thenApply(FinishMessages::finished);
+    }
+}

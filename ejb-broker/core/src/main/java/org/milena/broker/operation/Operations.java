@@ -1,5 +1,6 @@
 package org.milena.broker.operation;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -22,6 +23,7 @@ import org.milena.broker.api.security.QuotaOperations;
 import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.group.GroupActivity;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.Routing;
@@ -42,6 +44,7 @@ import org.milena.broker.operation.group.GroupRequests;
 import org.milena.broker.operation.group.RetentionReport;
 import org.milena.broker.operation.group.ShareGroupRequests;
 import org.milena.broker.operation.group.ShareStatistics;
+import org.milena.broker.operation.group.WaitingRecordLoader;
 import org.milena.broker.operation.jms.JmsRequests;
 import org.milena.broker.operation.lag.LagHistories;
 import org.milena.broker.operation.lag.LagSampler;
@@ -107,6 +110,7 @@ public final class Operations implements AutoCloseable {
     private final RetentionOffsets retentionOffsets;
     private final RetentionReport retention;
     private final LagSampler lagSampler;
+    private final WaitingRecordLoader waitingLoader;
     private final LagHistories lagHistories;
     private final GroupListeners listeners;
     private final ClusterActivity activity;
@@ -151,7 +155,7 @@ public final class Operations implements AutoCloseable {
         this.retentionOffsets = new RetentionOffsets(nodeId, metadata, sources.replicas(), sources.groups(), peers);
         SkipCounter skips = new SkipCounter(retentionOffsets::deletions, clock);
         this.retention = new RetentionReport(sources.replicas(), skips, peerStatistics, clock);
-        this.lagSampler = new LagSampler(() -> FutureUtils.concat(sources.groups().activity(), coordinatedShares.activity()),
+        this.lagSampler = new LagSampler(() -> FutureUtils.concat(sources.groups().activity(), sampleShareGroups(coordinatedShares)),
                 new BacklogLookup(router)::describeAvailable, skips, responseExecutor, clock);
         this.lagHistories = new LagHistories(lagSampler, peerStatistics);
         this.listeners = new GroupListeners(router, coordinators, nodeId, sources.listeners(), peers, authorizer, responseExecutor);
@@ -162,6 +166,7 @@ public final class Operations implements AutoCloseable {
         this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics, new FinishRequests(router, records));
         this.finishing = browsers -> new FinishEnvironment(router, CoordinatorClient.forIdempotentRequests(router, localBroker::delay), records,
                 groups, browsers, config, clock, responseExecutor);
+        this.waitingLoader = new WaitingRecordLoader(metadata, shareGroups);
         this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
         this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay,
                 config);
@@ -175,11 +180,19 @@ public final class Operations implements AutoCloseable {
         registry.register(new FinishRecordsApi(finishing.apply(browsers)).api());
     }
 
+    private CompletableFuture<List<GroupActivity>> sampleShareGroups(CoordinatedShareGroups coordinated) {
+        return coordinated.all().thenApply(all -> {
+            waitingLoader.load(all);
+            return coordinated.activity(all);
+        });
+    }
+
     /** Registers the inter-broker APIs with which other brokers collect this broker's statistics. A standalone broker does not need them. */
     public void register(ApiRegistry registry) {
         registry.register(api(PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
                 StatisticsMessages.topicsResponse(TopicStatistics.collectLocal(sources.replicas(), sources.rates())), responseExecutor)));
-        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> lagCache.localGroups().thenApply(StatisticsMessages::groupsResponse)));
+        registry.register(api(PrivateApiKey.GROUP_STATISTICS, request ->
+                lagCache.localGroups().thenApply(local -> StatisticsMessages.groupsResponse(request, local))));
         registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
                 CompletableFuture.completedFuture(CacheMessages.response(nodeId, sources.cache().get()))));
         registry.register(api(PrivateApiKey.LIST_DENIALS, () ->

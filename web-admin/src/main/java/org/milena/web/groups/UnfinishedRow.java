@@ -4,23 +4,29 @@ import org.milena.broker.api.operation.UnfinishedRecord;
 import org.milena.records.content.Content;
 import org.milena.records.content.ContentReader;
 import org.milena.records.content.Format;
+import org.milena.web.messages.RecordLine;
 
 /**
  * An unfinished record on the page of a share group.
  *
- * @param key on one line, and in hexadecimal if it is not text; null if the record has none
+ * @param key  on one line, and in hexadecimal if it is not text; null if the record has none
+ * @param line the decoded key and value; null if the record could not be read
  */
-public record UnfinishedRow(UnfinishedRecord record, String key) {
+public record UnfinishedRow(UnfinishedRecord record, String key, RecordLine line) {
 
     private static final int KEY_CHARACTERS = 100;
 
     static UnfinishedRow of(UnfinishedRecord record) {
         if (record.key() == null) {
-            return new UnfinishedRow(record, null);
+            return new UnfinishedRow(record, null, null);
         }
         Content key = new Content(record.key(), record.key().length + (record.keyMayBeTruncated() ? 1 : 0));
         String line = ContentReader.preview(key, new ContentReader(null).decode(key, Format.AUTO), KEY_CHARACTERS);
-        return new UnfinishedRow(record, key.isTruncated() && !line.endsWith("…") ? line + "…" : line);
+        return new UnfinishedRow(record, key.isTruncated() && !line.endsWith("…") ? line + "…" : line, null);
+    }
+
+    UnfinishedRow with(RecordLine decoded) {
+        return new UnfinishedRow(record, decoded.key(), decoded);
     }
 
     /** The style of the state's badge. */
@@ -33,7 +39,7 @@ public record UnfinishedRow(UnfinishedRecord record, String key) {
         };
     }
 
-    /** Whether an operator can deliver or move the record. */
+    /** Whether an operator can deliver, move or delete the record. */
     public boolean isChangeable() {
         return !record.state().isInUse();
     }

@@ -92,6 +92,11 @@ public class ShareGroupOperationsBean implements ShareGroupOperations {
     }
 
     @Override
+    public CompletionStage<Map<String, String>> deadLetterTopicsByGroup(Caller caller) {
+        return operations.deadLetterTopicsByGroup(caller);
+    }
+
+    @Override
     public CompletionStage<List<Setting>> settings(Caller caller, String group) {
         return operations.settings(caller, group);
     }

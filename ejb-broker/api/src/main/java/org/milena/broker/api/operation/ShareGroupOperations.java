@@ -86,6 +86,11 @@ public interface ShareGroupOperations {
     /** Returns the topics that are configured as the dead-letter topic of a group, where the caller may see both. */
     CompletionStage<Set<String>> deadLetterTopics(Caller caller);
 
+    /** Like {@link #deadLetterTopics}, by group. */
+    default CompletionStage<Map<String, String>> deadLetterTopicsByGroup(Caller caller) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not list dead-letter topics by group"));
+    }
+
     /** Describes the group configs that apply to share groups, sorted by name. The group need not exist. */
     CompletionStage<List<Setting>> settings(Caller caller, String group);
 

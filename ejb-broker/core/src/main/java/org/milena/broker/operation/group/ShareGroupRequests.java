@@ -3,6 +3,7 @@ package org.milena.broker.operation.group;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -127,12 +128,17 @@ public final class ShareGroupRequests implements ShareGroupOperations {
 
     @Override
     public CompletionStage<Set<String>> deadLetterTopics(Caller caller) {
+        return deadLetterTopicsByGroup(caller).thenApply(topics -> new TreeSet<>(topics.values()));
+    }
+
+    @Override
+    public CompletionStage<Map<String, String>> deadLetterTopicsByGroup(Caller caller) {
         NameLimits limits = addresses.limits(caller);
-        Set<String> topics = new TreeSet<>();
+        Map<String, String> topics = new TreeMap<>();
         addresses.image().groupConfigs().forEach((group, configs) -> {
-            String topic = configs.getOrDefault(DEAD_LETTER_TOPIC, "");
+            String topic = configs.getOrDefault(DEAD_LETTER_TOPIC, "").trim();
             if (!topic.isEmpty() && limits.groups().test(group) && limits.topics().test(topic)) {
-                topics.add(topic);
+                topics.put(group, topic);
             }
         });
         return CompletableFuture.completedStage(topics);

@@ -1,4 +1,4 @@
-package org.milena.web.transactions;
+package org.milena.web.deadletters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,8 +33,8 @@ import org.milena.broker.api.operation.TopicOperations.TopicDescription;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.web.page.Await;
-import org.milena.web.transactions.DeadLetterReader.LetterPage;
-import org.milena.web.transactions.Replay.Location;
+import org.milena.web.deadletters.DeadLetterReader.LetterPage;
+import org.milena.web.deadletters.Replay.Location;
 
 /**
  * Tests the replay of dead letters against an embedded broker. Like the connector, the tests write each dead letter in its own transaction, so a

@@ -1,13 +1,15 @@
-package org.milena.web.transactions;
+package org.milena.web.deadletters;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.Content;
+import org.milena.records.content.PlainText;
 
 /**
  * A record of a dead-letter topic. Information that is missing from the record's headers is null or -1. To "replay" a dead letter is to produce it to
@@ -21,9 +23,10 @@ import org.milena.records.content.Content;
  * @param attempts  the number of deliveries; 0 if the record could not be deserialized
  * @param cause     the class of the last exception
  * @param message   the message of that exception
+ * @param closed    whether it was replayed or discarded, or consumed from a JMS dead-letter queue
  */
 public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat format, String topic, int origin, long originOffset, String consumer,
-                         long attempts, String cause, String message, boolean replayed) {
+                         long attempts, String cause, String message, boolean closed) {
 
     // These header names are copied from the resource adapter's own class DeadLetter, because the adapter is a separate library for applications.
     static final String PREFIX = "milena.dead-letter.";
@@ -38,21 +41,30 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
     static final String CAUSE = PREFIX + "cause";
     static final String CAUSE_MESSAGE = PREFIX + "cause.message";
 
+    /** The {@link #causeName} of a dead letter whose headers say nothing about the failure. */
+    public static final String UNKNOWN_CAUSE = "unknown";
+    private static final int MAX_CAUSE_LENGTH = 200;
+    /** Where a message begins to quote the record. */
+    private static final Pattern DETAILS = Pattern.compile("[:\"'`(\\n]|\\.$");
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
     /** Why the console cannot replay a dead letter. */
     public enum Obstacle {
         /** No header names the original topic. */
         NO_ORIGIN,
+        /** The dead letter lacks the record, or the record's headers. */
+        NO_COPY,
         /** The dead letter represents a record batch that cannot be read. */
         UNREADABLE,
         /** The record is too large for the console to read completely. */
         TOO_LARGE
     }
 
-    static DeadLetter of(int partition, StoredRecord record, boolean replayed) {
+    static DeadLetter of(int partition, StoredRecord record, boolean closed) {
         List<Header> headers = record.headers();
         DeadLetterFormat format = DeadLetterFormat.of(headers);
         return new DeadLetter(partition, record, format, format.topic(headers), format.partition(headers), format.offset(headers),
-                format.consumer(headers), format.attempts(headers), format.exception(headers), format.message(headers), replayed);
+                format.consumer(headers), format.attempts(headers), format.exception(headers), format.message(headers), closed);
     }
 
     /** Returns the original {@code topic-partition} for display, or the dead letter's own topic and partition if the original topic is unknown. */
@@ -65,8 +77,23 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         return cause == null ? "" : cause.substring(cause.lastIndexOf('.') + 1);
     }
 
+    /** What dead letters are grouped by: the exception's class, or else the start of the message, without its numbers. */
+    public String causeName() {
+        String name = cause;
+        if (name == null || name.isBlank()) {
+            name = message == null ? "" : NUMBER.matcher(DETAILS.split(message, 2)[0]).replaceAll("N");
+        }
+        return name.isBlank() ? UNKNOWN_CAUSE : PlainText.escapeInvisible(PlainText.abbreviate(name.strip(), MAX_CAUSE_LENGTH, false));
+    }
+
+    /** The size of the record, as far as it is known. */
+    long bytes() {
+        long headerBytes = record.headers().stream().mapToLong(header -> header.name().length() + Math.max(0, Content.of(header).size())).sum();
+        return headerBytes + Math.max(0, record.keyBytes()) + Math.max(0, record.valueBytes());
+    }
+
     /** Returns the consumer group that failed. For a Kafka Connect sink connector, this is the group id that it uses by default. */
-    String group() {
+    public String group() {
         return format == DeadLetterFormat.CONNECT && consumer != null ? "connect-" + consumer : consumer;
     }
 
@@ -77,6 +104,9 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
     public Obstacle obstacle() {
         if (topic == null || topic.isEmpty()) {
             return Obstacle.NO_ORIGIN;
+        }
+        if (format == DeadLetterFormat.SHARE_GROUP) {
+            return Obstacle.NO_COPY;
         }
         if (adapterHeader(LAST_OFFSET) != null) {
             return Obstacle.UNREADABLE;

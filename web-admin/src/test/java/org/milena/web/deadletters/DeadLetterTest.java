@@ -1,4 +1,4 @@
-package org.milena.web.transactions;
+package org.milena.web.deadletters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
-import org.milena.web.transactions.DeadLetter.Obstacle;
+import org.milena.web.deadletters.DeadLetter.Obstacle;
 
 class DeadLetterTest {
 

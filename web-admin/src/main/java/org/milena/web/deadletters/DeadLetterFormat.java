@@ -1,4 +1,4 @@
-package org.milena.web.transactions;
+package org.milena.web.deadletters;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,11 @@ public enum DeadLetterFormat {
             List.of("kafka_exception-message", "kafka_key-exception-message"), "kafka_dlt-original-consumer-group"),
     /** Kafka Connect with {@code errors.deadletterqueue.context.headers.enable}; numbers are decimal text. */
     CONNECT("__connect.errors.", List.of("__connect.errors.exception.class.name"), List.of("__connect.errors.exception.message"),
-            "__connect.errors.connector.name");
+            "__connect.errors.connector.name"),
+    /** A persistent SQL query, which names neither itself nor an exception. A row that has no source record has only the problem. */
+    SQL("milena.sql.", List.of(), List.of("milena.sql.error"), null),
+    /** A share group with only Kafka's headers (KIP-1191), which are written without the record or without its own headers. */
+    SHARE_GROUP(DeadLetterFormat.SHARE_GROUP_PREFIX, List.of(), List.of("__dlq.errors.message"), "__dlq.errors.group");
 
     /** With its {@code retry_topic-} headers, a replayed record would have no attempts left. */
     private static final List<String> SPRING_PREFIXES = List.of("kafka_dlt-", "kafka_original-", "kafka_exception-", "kafka_key-exception-",
@@ -42,11 +46,12 @@ public enum DeadLetterFormat {
         this.consumerName = consumerName;
     }
 
-    /** The format of the last header that names an original topic; the connector's if there is none. */
+    /** The format of the last header that names an original topic or a query's problem; the connector's if there is none. */
     static DeadLetterFormat of(List<Header> headers) {
         for (int i = headers.size() - 1; i >= 0; i--) {
             for (DeadLetterFormat format : values()) {
-                if (headers.get(i).name().equals(format.originPrefix + "topic")) {
+                String name = headers.get(i).name();
+                if (name.equals(format.originPrefix + "topic") || (format == SQL && format.messageNames.contains(name))) {
                     return format;
                 }
             }
@@ -69,7 +74,7 @@ public enum DeadLetterFormat {
 
     /** The consumer group; for Kafka Connect, the connector. */
     String consumer(List<Header> headers) {
-        return text(headers, List.of(consumerName));
+        return consumerName == null ? null : text(headers, List.of(consumerName));
     }
 
     long attempts(List<Header> headers) {

@@ -1,0 +1,38 @@
+package org.milena.web.deadletters;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.web.login.CurrentUser;
+
+/** The page that lists the dead-letter topics with their counts. The user can open any other topic by entering its name. */
+@Named
+@RequestScoped
+public class DeadLetterTopics {
+
+    private static final int SHOWN_GROUPS = 3;
+
+    @Inject
+    private DeadLetterCounts counts;
+
+    @Inject
+    private CurrentUser me;
+
+    private List<DeadLetterTotals.Topic> found;
+
+    public void load() {
+        found = counts.totals(me.caller(), me.limits()).topics();
+    }
+
+    public List<DeadLetterTotals.Topic> getFound() {
+        return found;
+    }
+
+    /** The groups with the most open dead letters in a topic, as far as the user may see them. */
+    public List<LetterSummary.Share> groups(DeadLetterTotals.Topic topic) {
+        NameLimits limits = me.limits();
+        return topic.summary().groups(LetterFilter.NONE).stream().filter(group -> limits.groups().test(group.name())).limit(SHOWN_GROUPS).toList();
+    }
+}

@@ -28,6 +28,7 @@ import org.milena.broker.group.GroupActivity;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.queue.QueueBrowsers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.operation.acl.AclRequests;
 import org.milena.broker.operation.acl.DenialMessages;
@@ -36,6 +37,9 @@ import org.milena.broker.operation.broker.BrokerRequests;
 import org.milena.broker.operation.broker.MembershipRequests;
 import org.milena.broker.operation.broker.ReplicationReport;
 import org.milena.broker.operation.config.QuotaRequests;
+import org.milena.broker.operation.finish.FinishEnvironment;
+import org.milena.broker.operation.finish.FinishRecordsApi;
+import org.milena.broker.operation.finish.FinishRequests;
 import org.milena.broker.operation.group.GroupListeners;
 import org.milena.broker.operation.group.GroupRequests;
 import org.milena.broker.operation.group.RetentionReport;
@@ -100,6 +104,7 @@ public final class Operations implements AutoCloseable {
     private final RecordOperations records;
     private final JmsRequests jms;
     private final QueueOverviews queues;
+    private final Function<QueueBrowsers, FinishEnvironment> finishing;
     private final AclAuthorizer authorizer;
     private final AclRequests acls;
     private final QuotaRequests quotas;
@@ -161,16 +166,23 @@ public final class Operations implements AutoCloseable {
         GroupRequests groupRequests = new GroupRequests(router, coordinators, overviews, lagHistories, listeners, retention);
         this.groups = groupRequests;
         this.shareStatistics = new ShareStatistics(sources.sharePartitions(), coordinatedShares, peerStatistics);
-        this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics);
+        this.records = new RecordRequests(router, clock);
+        this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics, new FinishRequests(router, records));
+        this.finishing = browsers -> new FinishEnvironment(router, CoordinatorClient.forIdempotentRequests(router, localBroker::delay), records,
+                groups, browsers, config, clock, responseExecutor);
         this.waitingLoader = new WaitingRecordLoader(metadata, shareGroups);
         this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
-        this.records = new RecordRequests(router, clock);
         this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay,
                 config);
         this.queues = new QueueRequests(router, jms, overviews, new ShareLoads(router, shareStatistics, peerStatistics));
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
         this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock);
+    }
+
+    /** Registers FinishRecords, which is served by sending other requests. */
+    public void registerFinishRecords(ApiRegistry registry, QueueBrowsers browsers) {
+        registry.register(new FinishRecordsApi(finishing.apply(browsers)).api());
     }
 
     private CompletableFuture<List<GroupActivity>> sampleShareGroups(CoordinatedShareGroups coordinated) {

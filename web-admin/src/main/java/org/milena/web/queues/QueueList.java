@@ -11,6 +11,7 @@ import org.milena.broker.api.operation.QueueOverviews;
 import org.milena.broker.api.operation.QueueOverviews.Kind;
 import org.milena.broker.api.operation.QueueOverviews.Order;
 import org.milena.broker.api.operation.QueueOverviews.Queue;
+import org.milena.web.deadletters.DeadLetterCounts;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
@@ -29,6 +30,9 @@ public class QueueList {
     private QueueOverviews queues;
 
     @Inject
+    private DeadLetterCounts letters;
+
+    @Inject
     private CurrentUser me;
 
     @Inject
@@ -40,7 +44,7 @@ public class QueueList {
         ListQuery part = new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize());
         Order order = ORDERS.getOrDefault(parameters.getColumn(), Order.NAME);
         Page<Queue> found = Await.result(queues.list(me.caller(), part, KINDS.get(getType()), order, parameters.isDescending()));
-        page = new Page<>(found.entries().stream().map(QueueRow::new).toList(), found.total());
+        page = new Page<>(QueueRow.of(found.entries(), letters, me), found.total());
     }
 
     /** Serves the address of the JMS page of release 0.4, which listed queues, or with {@code type=topic} subscriptions. */

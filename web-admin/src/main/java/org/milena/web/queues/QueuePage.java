@@ -4,31 +4,36 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
 import org.milena.broker.api.operation.QueueOverviews;
 import org.milena.broker.api.operation.QueueOverviews.Kind;
 import org.milena.broker.api.operation.QueueOverviews.Queue;
+import org.milena.web.deadletters.DeadLetterCounts;
 import org.milena.web.groups.GroupKind;
 import org.milena.web.groups.GroupPage;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.InputException;
+import org.milena.web.page.PageQuery;
 import org.milena.web.page.Texts;
-import org.omnifaces.util.Faces;
 
 /**
- * The queue whose id is the request parameter {@code name}. All its tabs show its figures. The overview and the consumers, which the parameter
- * {@code tab} selects, are those of its share group.
+ * The queue whose id is the request parameter {@code name}. All its tabs show its figures. The parameter {@code tab} selects the
+ * consumers or the dead letters instead of the overview.
  */
 @Named
 @RequestScoped
 public class QueuePage {
 
-    private static final Set<String> TABS = Set.of("consumers");
+    private static final String DEAD_LETTERS = "dead-letters";
+    private static final Set<String> TABS = Set.of("consumers", DEAD_LETTERS);
 
     @EJB
     private QueueOverviews queues;
+
+    @Inject
+    private DeadLetterCounts letters;
 
     @Inject
     private CurrentUser me;
@@ -44,24 +49,25 @@ public class QueuePage {
             throw new InputException(Texts.of("Groups", "name.missing"));
         }
         Queue queue = getRow().queue();
-        if (queue.hasGroup() || queue.kind() != Kind.JMS_QUEUE) {
+        boolean needsGroup = queue.hasGroup() ? !getTab().equals(DEAD_LETTERS) : queue.kind() != Kind.JMS_QUEUE;
+        if (needsGroup) {
             group.setName(getId());
             group.loadAs(GroupKind.SHARE);
         }
     }
 
     public String getId() {
-        return Objects.requireNonNullElse(Faces.getRequestParameter("name"), "");
+        return PageQuery.get("name");
     }
 
     public String getTab() {
-        String tab = Faces.getRequestParameter("tab");
-        return tab != null && TABS.contains(tab) ? tab : "overview";
+        String tab = PageQuery.get("tab");
+        return TABS.contains(tab) ? tab : "overview";
     }
 
     public QueueRow getRow() {
         if (row == null) {
-            row = new QueueRow(Await.result(queues.describe(me.caller(), getId())));
+            row = QueueRow.of(List.of(Await.result(queues.describe(me.caller(), getId()))), letters, me).get(0);
         }
         return row;
     }

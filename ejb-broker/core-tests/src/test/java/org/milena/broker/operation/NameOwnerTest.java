@@ -7,6 +7,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.authorizer.Service;
+import org.milena.common.DeadLetterMarks;
 import org.milena.protocol.jms.ReplyTopics;
 import org.milena.protocol.jms.SubscriptionId;
 
@@ -20,8 +21,8 @@ class NameOwnerTest {
         assertThat(List.of("_schemas", Service.CONNECT.prefix() + "-offsets", Service.SQL.prefix() + "-queries", ReplyTopics.PREFIX + "shop-1",
                 "mm2-offset-syncs.old_1-0a1b2c3d.internal", "old_1-0a1b2c3d.checkpoints.internal")).map(NameOwner::ofTopic).containsExactly(
                 NameOwner.SCHEMA_REGISTRY, NameOwner.CONNECT, NameOwner.SQL, NameOwner.JMS_REPLIES, NameOwner.MIGRATION, NameOwner.MIGRATION);
-        assertThat(List.of(Service.CONNECT.prefix(), Service.SQL.prefix() + "-job-1-in", "orders.DLT.replayed")).map(NameOwner::ofGroup)
-                .containsExactly(NameOwner.CONNECT, NameOwner.SQL, NameOwner.DEAD_LETTERS);
+        assertThat(List.of(Service.CONNECT.prefix(), Service.SQL.prefix() + "-job-1-in", DeadLetterMarks.group("orders.DLT")))
+                .map(NameOwner::ofGroup).containsExactly(NameOwner.CONNECT, NameOwner.SQL, NameOwner.DEAD_LETTERS);
         assertThat(List.of("connect-cluster-_milena-connect", "_milena-connect-files-0", "_milena-sql-job-1-out-0-1")).map(NameOwner::ofTransaction)
                 .containsExactly(NameOwner.CONNECT, NameOwner.CONNECT, NameOwner.SQL);
     }

@@ -11,6 +11,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.milena.broker.Broker;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
@@ -18,6 +19,7 @@ import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.security.RecentDenials;
 
 /** Exposes the activity of all brokers to components in the same application server. */
@@ -52,6 +54,11 @@ public class ClusterMonitoringBean implements ClusterMonitoring {
     @Override
     public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query) {
         return monitoring.transactions(caller, query);
+    }
+
+    @Override
+    public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query, Predicate<UnfinishedTransaction> filter) {
+        return monitoring.transactions(caller, query, filter);
     }
 
     @Override

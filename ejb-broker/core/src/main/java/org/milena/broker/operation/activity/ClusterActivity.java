@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
@@ -19,6 +20,7 @@ import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.security.RecentDenials;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
@@ -110,7 +112,12 @@ public final class ClusterActivity implements ClusterMonitoring {
 
     @Override
     public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query) {
-        return Failures.wrap("Transactions can't be listed", () -> transactions.list(caller, authorization(caller), query));
+        return transactions(caller, query, any -> true);
+    }
+
+    @Override
+    public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query, Predicate<UnfinishedTransaction> filter) {
+        return Failures.wrap("Transactions can't be listed", () -> transactions.list(caller, authorization(caller), query, filter));
     }
 
     private Authorization authorization(Caller caller) {

@@ -1,6 +1,9 @@
 package org.milena.web;
 
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.inject.Inject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.milena.broker.Broker;
 import org.milena.broker.api.Configuration;
 import org.milena.broker.api.Monitoring;
@@ -54,6 +58,11 @@ public final class PageBeans {
         beans.put(AuditTrail.class, broker.access().trail());
         beans.put(Configuration.class, Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Configuration.class},
                 (proxy, nodeId, arguments) -> broker.config().get().nodeId()));
+        beans.put(ManagedExecutorService.class, Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ManagedExecutorService.class},
+                (proxy, execute, arguments) -> {
+                    ((Runnable) arguments[0]).run();
+                    return null;
+                }));
         beans.put(ServiceReports.class, new ServiceReports() {
             @Override
             public Optional<ServiceReport> of(Service service) {
@@ -90,6 +99,8 @@ public final class PageBeans {
                 throw new IllegalStateException("Cannot create " + type, e);
             }
             inject(type, beans.get(type));
+            Stream.of(type.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(PostConstruct.class))
+                    .forEach(method -> call(method, beans.get(type)));
         }
         return type.cast(beans.get(type));
     }
@@ -97,7 +108,7 @@ public final class PageBeans {
     private void inject(Class<?> type, Object bean) {
         for (Field field : type.getDeclaredFields()) {
             boolean isClock = field.getType() == Clock.class;
-            if (isClock || field.isAnnotationPresent(EJB.class) || field.isAnnotationPresent(Inject.class)) {
+            if (isClock || Stream.of(EJB.class, Inject.class, Resource.class).anyMatch(field::isAnnotationPresent)) {
                 field.setAccessible(true);
                 try {
                     field.set(bean, isClock ? clock : get(field.getType()));
@@ -108,11 +119,12 @@ public final class PageBeans {
         }
     }
 
-    private static Object call(Method accessor, Operations operations) {
+    private static Object call(Method method, Object target) {
         try {
-            return accessor.invoke(operations);
+            method.setAccessible(true);
+            return method.invoke(target);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot call " + accessor, e);
+            throw new IllegalStateException("Cannot call " + method, e);
         }
     }
 }

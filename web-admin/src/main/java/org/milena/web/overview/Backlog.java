@@ -9,12 +9,13 @@ import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.Page;
 import org.milena.web.groups.GroupRow;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 
-/** The section of the overview page that lists the five consumer groups with the largest lag. */
+/** The section of the overview page that lists the five consumer groups or share groups of applications with the largest lag. */
 @Named
 @RequestScoped
 public class Backlog {
@@ -31,6 +32,7 @@ public class Backlog {
 
     private Page<GroupOverview> page;
     private List<GroupRow> entries;
+    private int groupCount = -1;
 
     public List<GroupRow> getEntries() {
         if (entries == null) {
@@ -40,16 +42,23 @@ public class Backlog {
         return entries;
     }
 
-    /** The number of groups that the user may see. */
+    /** The number of consumer groups that their list shows this user by default. */
     public int getGroupCount() {
-        return page().total();
+        if (groupCount < 0) {
+            groupCount = overview(new ListQuery("", 0, 0), GroupQuery.Kind.CONSUMER).total();
+        }
+        return groupCount;
     }
 
     private Page<GroupOverview> page() {
         if (page == null) {
-            page = Await.result(groups.overview(me.caller(),
-                    new GroupQuery(TOP_FIVE, /* any state */ "", GroupQuery.Order.LAG, /* descending */ true), me.limits()));
+            page = overview(TOP_FIVE, GroupQuery.Kind.ALL);
         }
         return page;
+    }
+
+    private Page<GroupOverview> overview(ListQuery part, GroupQuery.Kind kind) {
+        return Await.result(groups.overview(me.caller(), new GroupQuery(part, /* any state */ "", GroupQuery.Order.LAG, /* descending */ true, kind),
+                me.limits().and(NameOwner.APPLICATION_GROUPS)));
     }
 }

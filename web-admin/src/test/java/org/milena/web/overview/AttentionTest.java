@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -63,6 +64,13 @@ class AttentionTest {
              var producer = new KafkaProducer<>(brokers.properties(), new StringSerializer(), new StringSerializer())) {
             admin.createTopics(List.of(single("shop.jobs", 2), single("payroll", 3), single("shop.mail", 3), single("_milena-sql-own", 3)))
                     .all().get();
+            admin.createTopics(List.of(new NewTopic("shop.dlq", 2, (short) 3), new NewTopic("payroll.dlq", 1, (short) 3))).all().get();
+            for (String topic : List.of("shop.dlq", "shop.dlq", "shop.dlq", "payroll.dlq")) {
+                producer.send(new ProducerRecord<>(topic, "failed")).get();
+            }
+            for (String group : List.of("shop.billing", "audit", "_milena-sql-query")) {
+                admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition("shop.mail", 0), new OffsetAndMetadata(0))).all().get();
+            }
             for (String name : QUEUES) {
                 admin.alterShareGroupOffsets(name, Map.of(new TopicPartition(name, 0), 0L)).all().get();
                 join(console().operations().shareGroups().alterSettings(ANNA, name, Map.of("milena.share.delayed.delivery.enable", "true")));
@@ -121,13 +129,17 @@ class AttentionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"anna, 4, 3, 2", "shop, 2, 2, 1"})
+    @CsvSource({"anna, 4, 5, 2", "shop, 2, 3, 1"})
     void aCountEqualsTheListThatItLinksTo(String name, int unreplicated, int topics, int groups) {
         User user = name.equals(SHOP.name()) ? SHOP : PageBeans.ADMINISTRATOR;
         Wait.untilAsserted("the counts", () -> {
             Point single = points(user).stream().filter(point -> point.text().contains("with replication factor 1")).findAny().orElseThrow();
             assertThat(single.text()).startsWith("Topics (" + unreplicated + ")");
             assertThat(page(single.page(), user).get(ProblemPage.class).getEntries()).hasSize(unreplicated).doesNotHaveDuplicates();
+
+            Point dead = points(user).stream().filter(point -> point.text().startsWith("Open dead letters in shop.dlq: 3.")).findAny()
+                    .orElseThrow(AssertionError::new);
+            assertThat(dead.page()).isEqualTo("/milena/dead-letter-topic?name=shop.dlq");
 
             assertThat(page("/milena/overview", user).get(Overview.class).getTopicCount()).isEqualTo(topics)
                     .isEqualTo(page("/milena/topics", user).get(TopicList.class).getPage().total());
@@ -142,7 +154,7 @@ class AttentionTest {
     @ParameterizedTest
     @CsvSource({"ClusterMonitoring, problems", "ClusterMonitoring, summaries", "ClusterMonitoring, transactions", "ClusterMonitoring, configWarnings",
         "GroupOperations, troubles", "GroupOperations, overview", "GroupOperations, retention", "TopicOperations, tieredStorage",
-        "BrokerOperations, replication"})
+        "TopicOperations, overview", "BrokerOperations, replication"})
     void aSourceThatFailsIsUnknownAndHidesNoOther(String source, String operation) {
         Class<?> type = Map.of("ClusterMonitoring", ClusterMonitoring.class, "GroupOperations", GroupOperations.class,
                 "TopicOperations", TopicOperations.class, "BrokerOperations", BrokerOperations.class).get(source);

@@ -63,7 +63,8 @@ final class TransactionPages {
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
 
             page.navigate(console.url() + "/overview");
-            assertThat(page.locator("#attention p:has-text('in doubt') a")).hasAttribute("href", Pattern.compile(".*/transaction.*"));
+            assertThat(page.locator("#attention p:has-text('in doubt') a")).hasAttribute("href",
+                    Pattern.compile(".*(/transaction\\?.*|list=transactions-in-doubt)"));
             page.navigate(console.url() + "/transactions?q=" + name);
             assertThat(rows).hasCount(1);
             page.navigate(console.url() + "/group?name=" + name);

@@ -1,5 +1,7 @@
 package org.milena.web;
 
+import jakarta.faces.application.Application;
+import jakarta.faces.application.ApplicationWrapper;
 import jakarta.faces.component.UIViewRoot;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.ExternalContextWrapper;
@@ -8,7 +10,9 @@ import jakarta.faces.context.FacesContextWrapper;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -19,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class FacesRequest extends FacesContextWrapper {
 
     private final Map<String, String> parameters = new HashMap<>();
-    private final UIViewRoot view;
+    private final Locale locale;
 
     /** Runs each test in a request for the overview, and ends the test's last request. */
     public static final class Extension implements BeforeEachCallback, AfterEachCallback {
@@ -42,12 +46,7 @@ public final class FacesRequest extends FacesContextWrapper {
             String[] parts = parameter.split("=", 2);
             parameters.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
         }
-        view = new UIViewRoot() {
-            @Override
-            public Locale getLocale() {
-                return locale;
-            }
-        };
+        this.locale = locale;
     }
 
     /** Makes this the current thread's request. */
@@ -55,9 +54,25 @@ public final class FacesRequest extends FacesContextWrapper {
         setCurrentInstance(new FacesRequest(url, locale));
     }
 
+    /** A view would need an implementation of Faces. Without one, the locale is the application's default. */
     @Override
     public UIViewRoot getViewRoot() {
-        return view;
+        return null;
+    }
+
+    @Override
+    public Application getApplication() {
+        return new ApplicationWrapper(null) {
+            @Override
+            public Iterator<Locale> getSupportedLocales() {
+                return Collections.emptyIterator();
+            }
+
+            @Override
+            public Locale getDefaultLocale() {
+                return locale;
+            }
+        };
     }
 
     @Override
@@ -76,6 +91,17 @@ public final class FacesRequest extends FacesContextWrapper {
             @Override
             public String getRequestContextPath() {
                 return "/milena";
+            }
+
+            @Override
+            public Locale getRequestLocale() {
+                return locale;
+            }
+
+            /** The wrapper's method has a raw type, of which the compiler would warn. */
+            @Override
+            public Map<String, String> getInitParameterMap() {
+                return Map.of();
             }
 
             @Override

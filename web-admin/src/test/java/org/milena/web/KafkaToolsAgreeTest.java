@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.api.Monitoring.Disk;
+import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.cluster.Brokers;
 import org.milena.broker.testing.UnsyncedDisk;
@@ -38,6 +39,7 @@ import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.process.Tools;
 import org.milena.web.brokers.BrokerPage;
+import org.milena.web.groups.GroupKind;
 import org.milena.web.groups.GroupPage;
 import org.milena.web.groups.GroupRow;
 import org.milena.web.overview.Backlog;
@@ -66,6 +68,7 @@ class KafkaToolsAgreeTest {
                 "transaction.state.log.num.partitions", "1"), new UnsyncedDisk()));
         tools = open(new Tools("--bootstrap-server", brokers.broker(1).bootstrap()));
         brokers.createTopic(TOPIC);
+        brokers.awaitLeader(TOPIC, 0);
         KafkaProducer<String, String> transactional = new KafkaProducer<>(
                 brokers.properties("transactional.id", "till", "transaction.timeout.ms", "900000"), new StringSerializer(), new StringSerializer());
         open(() -> transactional.close(Duration.ZERO));
@@ -112,6 +115,17 @@ class KafkaToolsAgreeTest {
         return new PageBeans(brokers.broker(1).broker(), "/milena/" + url).get(bean);
     }
 
+    /** The console caches figures for seconds, and a page fails while a leader or coordinator moves. */
+    private static void agree(String what, Wait.Assertion comparison) {
+        Wait.untilAsserted(what, () -> {
+            try {
+                comparison.check();
+            } catch (OperationException unavailable) {
+                throw new AssertionError(unavailable);
+            }
+        });
+    }
+
     /** Returns the rows of a tool's table by the names of its columns. */
     private static List<Map<String, String>> table(Tools.Result result) {
         List<List<String>> lines = result.ok().table().stream().dropWhile(line -> line.contains("members.")).toList();
@@ -133,10 +147,10 @@ class KafkaToolsAgreeTest {
         return Stream.of(cells).map(cell -> cell instanceof Long number && number < 0 ? "-" : String.valueOf(cell)).collect(Collectors.joining(" "));
     }
 
-    private static GroupPage group(String name) {
+    private static GroupPage group(String name, GroupKind kind) {
         GroupPage page = page("group?name=" + name, GroupPage.class);
         page.setName(name);
-        page.load();
+        page.loadAs(kind);
         return page;
     }
 
@@ -152,7 +166,7 @@ class KafkaToolsAgreeTest {
 
     @Test
     void theOffsetsOfAConsumerGroup() {
-        Wait.untilAsserted("the page and kafka-consumer-groups agree", () -> assertThat(group("billing").getPartitions().entries())
+        agree("the page and kafka-consumer-groups agree", () -> assertThat(group("billing", GroupKind.CONSUMER).getPartitions().entries())
                 .map(row -> line(row.topic(), row.partition(), row.offset(), row.end(), row.lag(), row.member())).hasSize(3)
                 .containsExactlyInAnyOrderElementsOf(columns(table(tools.run("consumer.group.ConsumerGroupCommand", "--describe", "--group", "billing")),
                         "TOPIC", "PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CLIENT-ID")));
@@ -160,7 +174,7 @@ class KafkaToolsAgreeTest {
 
     @Test
     void theOffsetsOfAShareGroup() {
-        Wait.untilAsserted("the page and kafka-share-groups agree", () -> assertThat(group("workers").getPartitions().entries())
+        agree("the page and kafka-share-groups agree", () -> assertThat(group("workers", GroupKind.SHARE).getPartitions().entries())
                 .map(row -> line(row.topic(), row.partition(), row.offset(), row.lag())).hasSize(3)
                 .containsExactlyInAnyOrderElementsOf(columns(table(tools.run("consumer.group.ShareGroupCommand", "--describe", "--group", "workers")),
                         "TOPIC", "PARTITION", "START-OFFSET", "LAG")));
@@ -170,11 +184,11 @@ class KafkaToolsAgreeTest {
     @ParameterizedTest
     @CsvSource({"billing, ConsumerGroupCommand", "workers, ShareGroupCommand"})
     void theLagAndStateOfAGroupOnTheOverview(String name, String tool) {
-        Wait.untilAsserted("the overview and the tool agree", () -> {
+        agree("the overview and the tool agree", () -> {
             List<String> lags = columns(table(tools.run("consumer.group." + tool, "--describe", "--group", name)), "LAG");
             long sum = lags.stream().filter(lag -> !lag.equals("-")).mapToLong(Long::parseLong).sum();
             List<String> state = tools.run("consumer.group." + tool, "--describe", "--state", "--group", name).ok().table().stream()
-                    .filter(cells -> cells.get(0).equals(name)).findAny().orElseThrow();
+                    .filter(cells -> cells.get(0).equals(name)).findAny().orElseThrow(AssertionError::new);
             GroupRow row = page("overview", Backlog.class).getEntries().stream().filter(each -> each.group().name().equals(name)).findAny()
                     .orElseThrow(AssertionError::new);
 
@@ -186,7 +200,7 @@ class KafkaToolsAgreeTest {
 
     @Test
     void theReplicasOfATopicAndTheUnderReplicatedPartitions() {
-        Wait.untilAsserted("the pages and kafka-topics agree", () -> {
+        agree("the pages and kafka-topics agree", () -> {
             assertThat(topic().getRows()).map(TopicPage.Row::partition)
                     .map(partition -> line(TOPIC, partition.index(), partition.leader(), ids(partition.replicas()), ids(partition.inSync())))
                     .hasSize(3).containsExactlyElementsOf(described("--topic", TOPIC));
@@ -211,7 +225,7 @@ class KafkaToolsAgreeTest {
 
     @Test
     void theOffsetsAndMessagesOfATopic() {
-        Wait.untilAsserted("the pages and kafka-get-offsets agree", () -> {
+        agree("the pages and kafka-get-offsets agree", () -> {
             List<Long> starts = offsets("earliest");
             List<Long> ends = offsets("latest");
 
@@ -228,7 +242,7 @@ class KafkaToolsAgreeTest {
 
     @Test
     void theSizesOfPartitionsAndOfALogDirectory() {
-        Wait.untilAsserted("the pages and kafka-log-dirs agree", () -> {
+        agree("the pages and kafka-log-dirs agree", () -> {
             Map<String, Long> first = sizes(1);
             Map<String, Long> second = sizes(2);
             List<TopicPage.Row> rows = topic().getRows();
@@ -251,7 +265,7 @@ class KafkaToolsAgreeTest {
 
     @Test
     void theOpenTransaction() {
-        Wait.untilAsserted("the page and kafka-transactions agree", () -> {
+        agree("the page and kafka-transactions agree", () -> {
             TransactionList list = page("transactions", TransactionList.class);
             list.load();
 

@@ -28,11 +28,11 @@ class AlertStatesTest {
     }
 
     /** Scenes that are played one after the other on the same brokers. */
-    private record Play<S extends Stage & AutoCloseable>(Start<S> start, List<Scene<S>> scenes) {
+    private record Play<S extends Stage & AutoCloseable>(Start<S> start, List<AlertScene<S>> scenes) {
 
         void run(Path directory) throws Exception {
             try (S stage = start.in(directory)) {
-                for (Scene<S> scene : scenes) {
+                for (AlertScene<S> scene : scenes) {
                     scene.play(stage);
                 }
             }
@@ -54,7 +54,7 @@ class AlertStatesTest {
     }
 
     @Test
-    void everyRuleHasAState() {
+    void everyRuleHasAState() throws Exception {
         assertThat(Stream.concat(quick(), slow()).flatMap(play -> play.scenes().stream()).flatMap(scene -> scene.states().stream())
                 .map(State::rule)).containsExactlyInAnyOrderElementsOf(Promtool.rules());
     }

@@ -39,10 +39,10 @@ final class ClientScenes {
                 "ssl.keystore.location", directory.resolve("broker.pem").toString()));
     }
 
-    static List<Scene<Standalone>> all() {
-        return List.of(new Scene<>("certificates, transactions and requests", Duration.ofMinutes(11), OVER_A_DAY, transactions()),
-                new Scene<>("consumer groups", Duration.ofMinutes(8), OVER_A_DAY, consumerGroups()),
-                new Scene<>("share groups", Duration.ofMinutes(3), OVER_A_DAY, shareGroups()));
+    static List<AlertScene<Standalone>> all() {
+        return List.of(new AlertScene<>("certificates, transactions and requests", Duration.ofMinutes(11), OVER_A_DAY, transactions()),
+                new AlertScene<>("consumer groups", Duration.ofMinutes(8), OVER_A_DAY, consumerGroups()),
+                new AlertScene<>("share groups", Duration.ofMinutes(3), OVER_A_DAY, shareGroups()));
     }
 
     private static State<Standalone> state(String rule, String labels, String overview) {

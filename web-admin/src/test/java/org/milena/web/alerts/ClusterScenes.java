@@ -13,16 +13,16 @@ final class ClusterScenes {
     private ClusterScenes() {
     }
 
-    static List<Scene<Cluster>> quick() {
-        return List.of(new Scene<>("a stopped broker and full disks", Duration.ZERO, Duration.ZERO, brokerAndDisks()),
-                new Scene<>("no database and no controller", Duration.ZERO, Duration.ZERO, database()));
+    static List<AlertScene<Cluster>> quick() {
+        return List.of(new AlertScene<>("a stopped broker and full disks", Duration.ZERO, Duration.ZERO, brokerAndDisks()),
+                new AlertScene<>("no database and no controller", Duration.ZERO, Duration.ZERO, database()));
     }
 
     /** These restart several brokers, or wait for ten seconds. */
-    static List<Scene<Cluster>> slow() {
-        return List.of(new Scene<>("a failed disk", Duration.ZERO, Duration.ZERO, List.of(failedDisk())),
-                new Scene<>("a throttled follower", Duration.ZERO, Duration.ZERO, List.of(stalledFollower())),
-                new Scene<>("an unclean election", Duration.ZERO, Duration.ofHours(25), List.of(uncleanElection())));
+    static List<AlertScene<Cluster>> slow() {
+        return List.of(new AlertScene<>("a failed disk", Duration.ZERO, Duration.ZERO, List.of(failedDisk())),
+                new AlertScene<>("a throttled follower", Duration.ZERO, Duration.ZERO, List.of(stalledFollower())),
+                new AlertScene<>("an unclean election", Duration.ZERO, Duration.ofHours(25), List.of(uncleanElection())));
     }
 
     private static State<Cluster> state(String rule, String labels, String overview) {

@@ -56,16 +56,16 @@ final class Machine implements Stage, AutoCloseable {
         EmbeddedBroker.startAllStages(broker);
     }
 
-    static Scene<Machine> disksAndDescriptors() {
-        return new Scene<>("a filling disk and leaked files", Duration.ofMinutes(31), Duration.ofMinutes(61), List.of(
+    static AlertScene<Machine> disksAndDescriptors() {
+        return new AlertScene<>("a filling disk and leaked files", Duration.ofMinutes(31), Duration.ofMinutes(61), List.of(
                 State.of(Machine.class, "MilenaDiskFillingUp", "", "At the rate of the last hour, log directory .* is full in")
                         .prepare(machine -> machine.fill(0)).keepUp(machine -> machine.fill(0.005)).growing("milena_log_directory_usable_bytes"),
                 State.of(Machine.class, "MilenaFileDescriptorsLow", "", "file descriptors").enter(Machine::leak).leave(Machine::closeLeaked)));
     }
 
     /** Takes more than a minute of real time, because the time of the collections is real. */
-    static Scene<Machine> garbageCollection() {
-        return new Scene<>("a process that collects garbage", Duration.ZERO, Duration.ofMinutes(6), List.of(
+    static AlertScene<Machine> garbageCollection() {
+        return new AlertScene<>("a process that collects garbage", Duration.ZERO, Duration.ofMinutes(6), List.of(
                 State.of(Machine.class, "MilenaGarbageCollectionHigh", "", "spends \\d+% of its time in garbage collection").keepUp(machine -> {
                     for (int i = 0; i < 20; i++) {
                         System.gc();

@@ -6,7 +6,6 @@ import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,16 +36,19 @@ final class Promtool {
     }
 
     /** The names of the rules. */
-    static List<String> rules() {
-        return find("- alert: (\\w+)").toList();
+    static List<String> rules() throws IOException {
+        return find("- alert: (\\w+)", Files.readString(RULES)).toList();
     }
 
-    private static Stream<String> find(String regex) {
-        try {
-            return Pattern.compile(regex).matcher(Files.readString(RULES)).results().map(match -> match.group(1));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static Stream<String> find(String regex, String text) {
+        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1));
+    }
+
+    /** Copies the rules of these states out of the file. Evaluating all rules would take seconds. */
+    private static String rulesOf(List<? extends State<?>> states) throws IOException {
+        String all = Files.readString(RULES);
+        return states.stream().flatMap(state -> find("(?m)^( {6}- alert: " + state.rule() + "\n(?: {8}.*\n)+)", all))
+                .collect(Collectors.joining("", "groups:\n  - name: selected\n    rules:\n", ""));
     }
 
     static void run(String... arguments) throws IOException, InterruptedException {
@@ -68,16 +70,18 @@ final class Promtool {
                     .add("eval_time", phases.size() * PHASE_MINUTES - 1 + "m")
                     .add("exp_samples", Json.createArrayBuilder().add(Json.createObjectBuilder().add("labels", "{}").add("value", fires ? 1 : 0))));
         }
-        JsonObjectBuilder test = Json.createObjectBuilder().add("interval", "1m").add("input_series", series(states, phases))
+        String rules = rulesOf(states);
+        Path ruleFile = Files.writeString(directory.resolve("rules.yaml"), rules);
+        JsonObjectBuilder test = Json.createObjectBuilder().add("interval", "1m").add("input_series", series(rules, states, phases))
                 .add("promql_expr_test", checks);
         Path file = Files.writeString(directory.resolve("promtool.yaml"), Json.createObjectBuilder() // JSON is YAML
-                .add("rule_files", Json.createArrayBuilder().add(RULES.toString())).add("tests", Json.createArrayBuilder().add(test))
+                .add("rule_files", Json.createArrayBuilder().add(ruleFile.toString())).add("tests", Json.createArrayBuilder().add(test))
                 .build().toString());
         run("test", "rules", file.toString());
     }
 
-    private static JsonArrayBuilder series(List<? extends State<?>> states, List<Scrape> phases) {
-        Set<String> used = find("(\\w+)\\{job").collect(Collectors.toSet());
+    private static JsonArrayBuilder series(String rules, List<? extends State<?>> states, List<Scrape> phases) {
+        Set<String> used = find("(\\w+)\\{job", rules).collect(Collectors.toSet());
         Set<String> all = new TreeSet<>();
         phases.forEach(scrape -> all.addAll(scrape.values().keySet()));
         JsonArrayBuilder input = Json.createArrayBuilder();

@@ -15,6 +15,9 @@ final class Standalone implements Stage, AutoCloseable {
 
     static final Caller ANNA = new Caller("anna", Caller.Origin.APPLICATION, null);
 
+    /** Members must outlast the skips of the clock. */
+    private static final String WEEK_MS = "604800000";
+
     final InMemoryMetadataStore store = new InMemoryMetadataStore();
     final Clients clients;
 
@@ -28,6 +31,8 @@ final class Standalone implements Stage, AutoCloseable {
         this.directory = directory;
         configs = Clients.pairs("milena.segment.cache.bytes", "0", "offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1",
                 "transaction.max.timeout.ms", "60000", "connections.max.idle.ms", "-1",
+                "group.consumer.max.session.timeout.ms", WEEK_MS, "group.consumer.session.timeout.ms", WEEK_MS,
+                "group.share.max.session.timeout.ms", WEEK_MS, "group.share.session.timeout.ms", WEEK_MS,
                 "group.consumer.min.heartbeat.interval.ms", "200", "group.consumer.heartbeat.interval.ms", "200",
                 "group.share.min.heartbeat.interval.ms", "200", "group.share.heartbeat.interval.ms", "200");
         configs.putAll(more);

@@ -26,10 +26,10 @@ final class TieredScenes {
         return new Standalone(directory, Tiering.brokerConfigs(directory.resolve("bucket")));
     }
 
-    static List<Scene<Standalone>> all() {
-        return List.of(new Scene<>("damaged and displaced records", Duration.ZERO, Duration.ZERO, List.of(damaged(), displaced())),
-                new Scene<>("an unavailable bucket", Duration.ofMinutes(31), Duration.ofMinutes(5), outage()),
-                new Scene<>("a backup from before a topic was tiered", Duration.ZERO, Duration.ZERO, List.of(untiered())));
+    static List<AlertScene<Standalone>> all() {
+        return List.of(new AlertScene<>("damaged and displaced records", Duration.ZERO, Duration.ZERO, List.of(damaged(), displaced())),
+                new AlertScene<>("an unavailable bucket", Duration.ofMinutes(31), Duration.ofMinutes(5), outage()),
+                new AlertScene<>("a backup from before a topic was tiered", Duration.ZERO, Duration.ZERO, List.of(untiered())));
     }
 
     private static State<Standalone> state(String rule, String labels, String overview) {

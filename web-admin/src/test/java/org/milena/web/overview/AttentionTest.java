@@ -50,6 +50,7 @@ class AttentionTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, null);
     private static final User SHOP = new User("shop", Role.OPERATOR, List.of("shop."), List.of("shop."), false);
+    private static final String OWN_TOPIC = "mm2-offset-syncs.old-0123abcd.internal";
     private static final List<String> QUEUES = List.of("shop.jobs", "payroll");
 
     private static Brokers brokers;
@@ -62,13 +63,13 @@ class AttentionTest {
         console().access().users().save(ANNA, SHOP);
         try (Admin admin = Admin.create(brokers.properties());
              var producer = new KafkaProducer<>(brokers.properties(), new StringSerializer(), new StringSerializer())) {
-            admin.createTopics(List.of(single("shop.jobs", 2), single("payroll", 3), single("shop.mail", 3), single("_milena-sql-own", 3)))
-                    .all().get();
+            admin.createTopics(List.of(single("shop.jobs", 2), single("payroll", 3), single("shop.mail", 3), single(OWN_TOPIC, 3))).all().get();
             admin.createTopics(List.of(new NewTopic("shop.dlq", 2, (short) 3), new NewTopic("payroll.dlq", 1, (short) 3))).all().get();
+            List.of("shop.jobs", "payroll", "shop.mail").forEach(topic -> brokers.awaitLeader(topic, 0));
             for (String topic : List.of("shop.dlq", "shop.dlq", "shop.dlq", "payroll.dlq")) {
                 producer.send(new ProducerRecord<>(topic, "failed")).get();
             }
-            for (String group : List.of("shop.billing", "audit", "_milena-sql-query")) {
+            for (String group : List.of("shop.billing", "audit", "audit.replayed")) {
                 admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition("shop.mail", 0), new OffsetAndMetadata(0))).all().get();
             }
             for (String name : QUEUES) {
@@ -125,7 +126,7 @@ class AttentionTest {
     void aLimitedOperatorSeesOnlyTheirOwnNamesAndNoConfigs() {
         Wait.untilAsserted("the problems", () -> assertThat(points(SHOP)).extracting(Point::text)
                 .anyMatch(text -> text.startsWith("Share group shop.jobs")).anyMatch(text -> text.startsWith("Topics (2) with replication factor 1")));
-        assertThat(points(SHOP)).noneMatch(point -> point.toString().matches(".*(payroll|_milena-sql|Config of).*"));
+        assertThat(points(SHOP)).noneMatch(point -> point.toString().matches(".*(payroll|mm2|Config of).*"));
     }
 
     @ParameterizedTest
@@ -133,7 +134,8 @@ class AttentionTest {
     void aCountEqualsTheListThatItLinksTo(String name, int unreplicated, int topics, int groups) {
         User user = name.equals(SHOP.name()) ? SHOP : PageBeans.ADMINISTRATOR;
         Wait.untilAsserted("the counts", () -> {
-            Point single = points(user).stream().filter(point -> point.text().contains("with replication factor 1")).findAny().orElseThrow();
+            Point single = points(user).stream().filter(point -> point.text().contains("with replication factor 1")).findAny()
+                    .orElseThrow(AssertionError::new);
             assertThat(single.text()).startsWith("Topics (" + unreplicated + ")");
             assertThat(page(single.page(), user).get(ProblemPage.class).getEntries()).hasSize(unreplicated).doesNotHaveDuplicates();
 

@@ -71,6 +71,7 @@ public final class PageTests {
         tests.put("REST: the reference page has commands to copy", RestApi::theReferenceHasCommandsToCopy);
         tests.put("the warning about records that were deleted unread links to the topic's retention",
                 OverviewPages::missedRecordsLinkToRetention);
+        tests.put("a count on the overview links to a list of that length", OverviewPages::aCountLinksToItsList);
         tests.put("a stuck group skips a record", GroupPages::aStuckGroupSkipsARecord);
         tests.put("a group is created, reset and deleted", GroupPages::aGroupIsCreatedResetAndDeleted);
         tests.put("Streams groups: tasks are shown with their owners and lag", StreamsGroupPages::tasksAreShownWithTheirOwnersAndLag);

@@ -22,7 +22,7 @@ import org.milena.web.overview.Attention.Point;
  * @param lasts  how far the brokers' clock moves while the states hold
  * @param fades  how far it moves after they have ended
  */
-record Scene<S extends Stage>(String name, Duration lasts, Duration fades, List<State<S>> states) {
+record AlertScene<S extends Stage>(String name, Duration lasts, Duration fades, List<State<S>> states) {
 
     private static final Duration STEP = Duration.ofMinutes(1);
 

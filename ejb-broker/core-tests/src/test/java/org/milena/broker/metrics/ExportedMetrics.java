@@ -94,16 +94,16 @@ final class ExportedMetrics {
                 "group.share.min.heartbeat.interval.ms", "50", "group.share.heartbeat.interval.ms", "50");
         Map<String, String> tiered = Tiering.brokerConfigs(dir.resolve("bucket"));
         tiered.putAll(config);
-        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), tiered)) {
+        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), tiered);
+             var withoutCommit = new KafkaConsumer<>(first.properties("group.id", "readers", "group.protocol", "consumer",
+                     "enable.auto.commit", "false"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            join(first, withoutCommit);
             use(first);
             useRetention(first);
             useShareGroup(first);
             try (EmbeddedBroker second = EmbeddedBroker.startMember(dir.resolve("2"), store.forAnother(),
                     Tiering.brokerConfigs(dir.resolve("bucket"), "node.id", "2", "milena.segment.cache.bytes", "0"));
-                 Admin admin = Admin.create(first.properties());
-                 var withoutCommit = new KafkaConsumer<>(first.properties("group.id", "billing-test", "group.protocol", "consumer",
-                         "enable.auto.commit", "false"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-                withoutCommit.subscribe(List.of("orders"));
+                 Admin admin = Admin.create(first.properties())) {
                 Wait.until("the second broker has joined", () -> hasBrokers(first, 2) && hasBrokers(second, 2));
                 admin.createTopics(List.of(new NewTopic("replicated", Map.of(0, List.of(2, 1))),
                         new NewTopic("tiered", Map.of(0, List.of(1))).configs(Tiering.topicConfigs()))).all().get();
@@ -113,7 +113,6 @@ final class ExportedMetrics {
                 Wait.untilAsserted("every metric is exported", () -> {
                     ListenerReports.send(first.broker().apis(), "billing", ListenerReports.RUNNING);
                     first.broker().operations().lagSampler().sample().join();
-                    withoutCommit.poll(Duration.ZERO);
                     latest.set(of(first));
                     assertThat(declared).allMatch(latest.get()::hasNameStartingWith);
                 });
@@ -122,8 +121,13 @@ final class ExportedMetrics {
         }
     }
 
-    private static void use(EmbeddedBroker broker) throws Exception {
+    private static void join(EmbeddedBroker broker, KafkaConsumer<byte[], byte[]> consumer) {
         Wait.until("the broker has joined", () -> hasBrokers(broker, 1));
+        consumer.subscribe(List.of("news"));
+        Wait.until("the assignment", () -> consumer.poll(Duration.ofMillis(50)).isEmpty() && !consumer.assignment().isEmpty());
+    }
+
+    private static void use(EmbeddedBroker broker) throws Exception {
         limit(broker, "client-id", "limited", Map.of(QuotaType.PRODUCER_BYTE_RATE, 1.0, QuotaType.REQUEST_PERCENTAGE, 1e4,
                 QuotaType.CONTROLLER_MUTATION_RATE, 1e4));
         limit(broker, "ip", "127.0.0.1", Map.of(QuotaType.CONNECTION_CREATION_RATE, 1e4));

@@ -168,7 +168,8 @@ class KafkaToolsAgreeTest {
     void theOffsetsOfAConsumerGroup() {
         agree("the page and kafka-consumer-groups agree", () -> assertThat(group("billing", GroupKind.CONSUMER).getPartitions().entries())
                 .map(row -> line(row.topic(), row.partition(), row.offset(), row.end(), row.lag(), row.member())).hasSize(3)
-                .containsExactlyInAnyOrderElementsOf(columns(table(tools.run("consumer.group.ConsumerGroupCommand", "--describe", "--group", "billing")),
+                .containsExactlyInAnyOrderElementsOf(columns(
+                        table(tools.run("consumer.group.ConsumerGroupCommand", "--describe", "--group", "billing")),
                         "TOPIC", "PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CLIENT-ID")));
     }
 

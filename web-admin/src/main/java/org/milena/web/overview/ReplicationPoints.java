@@ -33,8 +33,8 @@ final class ReplicationPoints {
 
     private static ProblemList offlineBrokers(List<Integer> brokers) {
         String ids = brokers.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return ProblemList.of("offline-brokers", brokers.isEmpty() ? Stream.of()
-                : Stream.of(new Point(Texts.of("Overview", brokers.size() == 1 ? "broker.offline" : "brokers.offline", ids), Pages.brokers(), false)));
+        String text = Texts.of("Overview", brokers.size() == 1 ? "broker.offline" : "brokers.offline", ids);
+        return ProblemList.of("offline-brokers", brokers.isEmpty() ? Stream.of() : Stream.of(new Point(text, Pages.brokers(), false)));
     }
 
     private static Point stalled(StalledFollower follower) {

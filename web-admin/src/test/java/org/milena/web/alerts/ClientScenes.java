@@ -69,7 +69,8 @@ final class ClientScenes {
 
     private static List<State<Standalone>> consumerGroups() {
         return List.of(
-                consumer("MilenaConsumerLagHigh", "behind", "Group behind has a lag of 10,001").enter(stage -> stage.clients.send("behind", 10_001, 1)),
+                consumer("MilenaConsumerLagHigh", "behind", "Group behind has a lag of 10,001")
+                        .enter(stage -> stage.clients.send("behind", 10_001, 1)),
                 consumer("MilenaConsumerStalled", "stuck", "Group stuck has not advanced").enter(stage -> {
                     stage.clients.send("stuck", 1, 1);
                     stage.clients.hangConsumer("stuck");

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.config.ConfigResource.Type;
-import org.milena.testing.Wait;
+import org.milena.broker.testing.Tiering;
 
 /** The states of brokers, replicas, log directories and the metadata database in a cluster. */
 final class ClusterScenes {
@@ -35,7 +35,8 @@ final class ClusterScenes {
                         .leave(cluster -> cluster.brokers.start(3)),
                 state("MilenaBrokerFenced", "", "Broker 3 is offline"),
                 state("MilenaOfflinePartitions", "", "Offline partitions \\(1\\).*single-0").prepare(cluster -> cluster.create("single", List.of(3))),
-                state("MilenaUnderMinIsrPartitions", "", "below min.insync.replicas.*pair-0").prepare(cluster -> cluster.create("pair", List.of(1, 3))),
+                state("MilenaUnderMinIsrPartitions", "", "below min.insync.replicas.*pair-0")
+                        .prepare(cluster -> cluster.create("pair", List.of(1, 3))),
                 state("MilenaUnderReplicatedPartitions", "", "Under-replicated partitions \\(1\\): pair-0"),
                 disk("MilenaDiskSpaceLow", "a", 0.14, "^Log directory .*logs-2a on broker 2 has only"),
                 disk("MilenaLogDirectoryNotWritable", "b", 0, "Producers cannot write: log directory .*logs-2b on broker 2"));
@@ -61,8 +62,7 @@ final class ClusterScenes {
     private static State<Cluster> failedDisk() {
         return state("MilenaLogDirectoryOffline", "instance=\"2\"", "Log directory .* on broker 2 is offline.*Input/output error")
                 .prepare(cluster -> cluster.create("written", List.of(1, 2, 3))).enter(cluster -> {
-                    cluster.disks.failWrites(Wait.forValue("the log", () -> cluster.brokers.broker(2).broker().logs().log(Clients.partition("written")),
-                            log -> log.isPresent()).orElseThrow().directory().path());
+                    cluster.disks.failWrites(Tiering.log(cluster.brokers.broker(2), Clients.partition("written")).directory().path());
                     cluster.clients.send("written", 1, 1);
                 }).leave(cluster -> {
                     cluster.brokers.stop(2);

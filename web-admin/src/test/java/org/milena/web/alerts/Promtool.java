@@ -64,8 +64,9 @@ final class Promtool {
         boolean fires = phases.size() - 1 == DURING;
         JsonArrayBuilder checks = Json.createArrayBuilder();
         for (State<?> state : states) {
-            String alert = "ALERTS{alertname=\"" + state.rule() + "\"," + state.labels();
-            String found = fires ? "max_over_time(" + alert.replace("{", "{alertstate=\"firing\",") + "}[" + (PHASE_MINUTES - 1) + "m])" : alert + "}";
+            String labels = "alertname=\"" + state.rule() + "\"," + state.labels();
+            String found = fires ? "max_over_time(ALERTS{alertstate=\"firing\"," + labels + "}[" + (PHASE_MINUTES - 1) + "m])"
+                    : "ALERTS{" + labels + "}";
             checks.add(Json.createObjectBuilder().add("expr", "clamp_max(count(" + found + "), 1) or vector(0)")
                     .add("eval_time", phases.size() * PHASE_MINUTES - 1 + "m")
                     .add("exp_samples", Json.createArrayBuilder().add(Json.createObjectBuilder().add("labels", "{}").add("value", fires ? 1 : 0))));

@@ -41,7 +41,8 @@ record Wire(EmbeddedBroker broker) {
         try (WireClient wire = connect()) {
             int[] epoch = {0};
             long offset = Wait.forValue("a record of " + topic, () -> {
-                var response = (ShareFetchResponseData) wire.call(ApiKeys.SHARE_FETCH, SHARE_FETCH_VERSION, fetch(topic, member, epoch[0]++, selector));
+                var response = (ShareFetchResponseData) wire.call(ApiKeys.SHARE_FETCH, SHARE_FETCH_VERSION,
+                        fetch(topic, member, epoch[0]++, selector));
                 assertThat(response.errorCode()).isZero();
                 return response.responses().stream().flatMap(each -> each.partitions().stream()).flatMap(each -> each.acquiredRecords().stream())
                         .mapToLong(ShareFetchResponseData.AcquiredRecords::firstOffset).findFirst().orElse(-1);

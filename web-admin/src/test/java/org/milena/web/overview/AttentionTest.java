@@ -81,7 +81,8 @@ class AttentionTest {
                 undated.headers().add("milena.deliver-at", new byte[] {'?'});
                 producer.send(undated).get();
                 producer.send(new ProducerRecord<>(name, "due")).get();
-                try (var member = new KafkaShareConsumer<>(brokers.properties("group.id", name), new StringDeserializer(), new StringDeserializer())) {
+                try (var member = new KafkaShareConsumer<>(brokers.properties("group.id", name), new StringDeserializer(),
+                        new StringDeserializer())) {
                     member.subscribe(List.of(name));
                     Wait.until("the due record", () -> !member.poll(Duration.ofMillis(20)).isEmpty());
                 }
@@ -125,7 +126,8 @@ class AttentionTest {
     @Test
     void aLimitedOperatorSeesOnlyTheirOwnNamesAndNoConfigs() {
         Wait.untilAsserted("the problems", () -> assertThat(points(SHOP)).extracting(Point::text)
-                .anyMatch(text -> text.startsWith("Share group shop.jobs")).anyMatch(text -> text.startsWith("Topics (2) with replication factor 1")));
+                .anyMatch(text -> text.startsWith("Share group shop.jobs"))
+                .anyMatch(text -> text.startsWith("Topics (2) with replication factor 1")));
         assertThat(points(SHOP)).noneMatch(point -> point.toString().matches(".*(payroll|mm2|Config of).*"));
     }
 

@@ -55,8 +55,8 @@ public final class HealthProblems implements ProblemFinder {
         if (offline.isEmpty()) {
             return Stream.of(BrokerProblem.of(Kind.CHECK_FAILED).withSubject(name).withDetail(String.join(", ", check.data().values())));
         }
-        return offline.stream()
-                .map(directory -> BrokerProblem.of(Kind.LOG_DIRECTORY_OFFLINE).withSubject(directory.path().toString()).withDetail(directory.failure()));
+        return offline.stream().map(directory -> BrokerProblem.of(Kind.LOG_DIRECTORY_OFFLINE).withSubject(directory.path().toString())
+                .withDetail(directory.failure()));
     }
 
     private static Stream<BrokerProblem> of(HealthWarning warning) {

@@ -2,8 +2,10 @@ package org.milena.web.rest;
 
 import jakarta.ws.rs.QueryParam;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
+import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.web.rest.RecordSelection.Records;
 import org.milena.web.rest.view.ContentFormat;
 import org.milena.web.rest.view.NewRecordInput;
@@ -39,6 +41,13 @@ public class FormatParameters {
         return found -> new RecordPageView(found.items().stream()
                 .map(record -> RecordView.of(record.partition(), record.stored(), keys, values, decoder)).toList(),
                 found.end(), found.next(), found.previous(), found.truncated() ? Optional.of(true) : Optional.empty());
+    }
+
+    /** Like {@link #toPageView}, for a single record and its partition. */
+    BiFunction<Integer, StoredRecord, RecordView> toRecordView(SchemaDecoder decoder) {
+        ContentFormat keys = parseKeyFormat();
+        ContentFormat values = parseValueFormat();
+        return (partition, record) -> RecordView.of(partition, record, keys, values, decoder);
     }
 
     /** @param field the record's path in the request body, for error messages */

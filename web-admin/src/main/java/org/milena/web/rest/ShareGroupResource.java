@@ -4,6 +4,7 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
@@ -26,6 +27,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.NewShareGroupInput;
 import org.milena.web.rest.view.OffsetsView;
+import org.milena.web.rest.view.RecordMoveInput;
 import org.milena.web.rest.view.SettingView;
 import org.milena.web.rest.view.SettingsInput;
 import org.milena.web.rest.view.ShareGroupView;
@@ -110,6 +112,21 @@ public class ShareGroupResource {
     public CompletionStage<Void> moveToDeadLetters(@PathParam("group") String group, @PathParam("topic") String topic,
                                                    @PathParam("partition") String partition, @PathParam("offset") String offset) {
         return replies.respond(shares.moveToDeadLetters(me.caller(), group, partition(topic, partition), offset(offset)), Function.identity());
+    }
+
+    @POST
+    @Path(RECORDS + "/{offset}/move")
+    public CompletionStage<Void> moveRecord(@PathParam("group") String group, @PathParam("topic") String topic,
+                                            @PathParam("partition") String partition, @PathParam("offset") String offset, RecordMoveInput move) {
+        return replies.respond(shares.moveRecord(me.caller(), group, partition(topic, partition), offset(offset), move.target()),
+                Function.identity());
+    }
+
+    @DELETE
+    @Path(RECORDS + "/{offset}")
+    public CompletionStage<Void> deleteRecord(@PathParam("group") String group, @PathParam("topic") String topic,
+                                              @PathParam("partition") String partition, @PathParam("offset") String offset) {
+        return replies.respond(shares.deleteRecord(me.caller(), group, partition(topic, partition), offset(offset)), Function.identity());
     }
 
     private static PartitionName partition(String topic, String partition) {

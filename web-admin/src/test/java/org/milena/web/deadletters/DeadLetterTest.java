@@ -85,9 +85,30 @@ class DeadLetterTest {
     }
 
     @Test
+    void aQuerysDeadLetterIsGroupedByTheStartOfItsProblem() {
+        Header problem = header("milena.sql.error", "The record has 12 columns: {\"id\": 7}");
+        DeadLetter letter = letter(1, header("trace", "x"), problem, header("milena.sql.topic", "orders"), header("milena.sql.partition", "2"));
+
+        assertThat(letter).extracting("topic", "origin", "consumer").containsExactly("orders", 2, null);
+        assertThat(letter.causeName()).isEqualTo("The record has N columns");
+        assertThat(letter.toReplayRecord(3).headers()).extracting(Header::name).containsExactly("trace");
+        assertThat(letter(1, problem)).returns(letter.causeName(), DeadLetter::causeName).returns(Obstacle.NO_ORIGIN, DeadLetter::obstacle);
+        assertThat(letter(1).causeName()).isEqualTo(DeadLetter.UNKNOWN_CAUSE);
+    }
+
+    @Test
+    void aDeadLetterWithOnlyKafkasHeadersNamesItsGroupButCannotBeReplayed() {
+        DeadLetter letter = letter(1, header("__dlq.errors.topic", "orders"), header("__dlq.errors.group", "shop"),
+                header("__dlq.errors.message", "Offset rejected by client."));
+
+        assertThat(letter).returns("shop", DeadLetter::group).returns("Offset rejected by client", DeadLetter::causeName)
+                .returns(Obstacle.NO_COPY, DeadLetter::obstacle);
+    }
+
+    @Test
     void deadLetterTopicsAreFoundByTheirNames() {
-        assertThat(List.of("orders.DLT", "orders-dlt", "dlq-s3-sink", "shop.dead-letters", "a_DLQ_b")).allMatch(DeadLetterTopics::isDeadLetterTopic);
-        assertThat(List.of("orders", "adlt", "dltx.events", "deadline")).noneMatch(DeadLetterTopics::isDeadLetterTopic);
+        assertThat(List.of("orders.DLT", "orders-dlt", "dlq-s3-sink", "shop.dead-letters", "a_DLQ_b")).allMatch(DeadLetterCounts::isDeadLetterTopic);
+        assertThat(List.of("orders", "adlt", "dltx.events", "deadline")).noneMatch(DeadLetterCounts::isDeadLetterTopic);
     }
 
     @Test

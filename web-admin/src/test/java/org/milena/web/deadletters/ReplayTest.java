@@ -1,263 +1,301 @@
 package org.milena.web.deadletters;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.milena.web.deadletters.LetterFilter.NONE;
+import static org.milena.web.deadletters.LetterJob.Action.DISCARD;
+import static org.milena.web.deadletters.LetterJob.Action.REPLAY;
+import static org.milena.web.deadletters.LetterTopic.ANNA;
+import static org.milena.web.deadletters.LetterTopic.CONTENT;
+import static org.milena.web.deadletters.LetterTopic.values;
 
 import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.api.access.AuditTrail.Query;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
-import org.milena.broker.api.operation.RecordOperations.RecordQuery;
-import org.milena.broker.api.operation.TopicOperations;
-import org.milena.broker.api.operation.TopicOperations.Partition;
-import org.milena.broker.api.operation.TopicOperations.TopicDescription;
-import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
+import org.milena.web.deadletters.LetterJob.Report;
+import org.milena.web.deadletters.LetterJob.State;
+import org.milena.web.deadletters.LetterSelection.Place;
 import org.milena.web.page.Await;
-import org.milena.web.deadletters.DeadLetterReader.LetterPage;
-import org.milena.web.deadletters.Replay.Location;
 
-/**
- * Tests the replay of dead letters against an embedded broker. Like the connector, the tests write each dead letter in its own transaction, so a
- * transaction marker follows it in the log.
- */
+/** Replaying and discarding dead letters, against an embedded broker. */
 class ReplayTest {
 
-    private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, null);
-    private static final String DLQ_TOPIC = "orders.DLT";
+    private static EmbeddedBroker broker;
+    private static Producer<String, String> producer;
 
-    @TempDir
-    Path directory;
-    private EmbeddedBroker broker;
-    private Admin admin;
-    private KafkaProducer<String, String> connector;
+    private final LetterTopic topic = new LetterTopic(broker, producer, Map.of());
 
-    @BeforeEach
-    void start() throws Exception {
-        broker = EmbeddedBroker.start(directory);
-        admin = Admin.create(broker.properties());
-        admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1), new NewTopic(DLQ_TOPIC, 2, (short) 1))).all().get(30, TimeUnit.SECONDS);
-        connector = new KafkaProducer<>(broker.properties("transactional.id", "connector"), new StringSerializer(), new StringSerializer());
-        connector.initTransactions();
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        broker = LetterTopic.startBroker(directory);
+        producer = LetterTopic.startProducer(broker);
     }
 
-    @AfterEach
-    void stop() {
-        connector.close();
-        admin.close();
+    @AfterAll
+    static void stop() {
+        producer.close();
         broker.close();
     }
 
-    private Operations operations() {
-        return broker.broker().operations();
+    private static LetterFilter cause(String cause) {
+        return new LetterFilter("", cause, "");
     }
 
-    /** @param originalTopic the topic that the record came from, or null to omit the origin headers */
-    private void sendDeadLetter(int partition, String value, String originalTopic) {
-        ProducerRecord<String, String> letter = new ProducerRecord<>(DLQ_TOPIC, partition, value, value);
-        if (originalTopic != null) {
-            letter.headers().add(DeadLetter.TOPIC, originalTopic.getBytes(StandardCharsets.UTF_8)).add(DeadLetter.PARTITION, new byte[] {'1'});
-        }
-        connector.beginTransaction();
-        connector.send(letter);
-        connector.flush();
-        connector.commitTransaction();
-        broker.awaitMarkers();
+    private static LetterSelection at(long... offsets) {
+        return LetterSelection.of(LongStream.of(offsets).mapToObj(offset -> new Place(0, offset)).toList());
     }
 
-    private Replay replay(List<Location> selected) {
-        Replay replay = new Replay(operations().topics(), operations().records(), operations().groups(), ANNA, DLQ_TOPIC, selected);
-        replay.run();
-        return replay;
-    }
-
-    private LetterPage read(boolean includeReplayed, String cursor, int pageSize) {
-        return new DeadLetterReader(operations().topics(), operations().records(), operations().groups())
-                .read(ANNA, DLQ_TOPIC, includeReplayed, cursor, pageSize);
-    }
-
-    private static List<String> values(LetterPage letters) {
-        return letters.letters().stream().map(letter -> new String(letter.record().value(), StandardCharsets.UTF_8)).toList();
-    }
-
-    private List<String> readOrders() {
-        return Await.result(operations().records().read(ANNA, new RecordQuery("orders", 1, 0, 100, true))).records().stream()
-                .map(record -> new String(record.value(), StandardCharsets.UTF_8)).toList();
-    }
-
-    /** Returns the committed offset of the group that tracks which dead letters have been replayed. */
-    private long replayedOffset(int partition) throws Exception {
-        return admin.listConsumerGroupOffsets(DLQ_TOPIC + ".replayed").partitionsToOffsetAndMetadata().get(30, TimeUnit.SECONDS)
-                .get(new TopicPartition(DLQ_TOPIC, partition)).offset();
+    /** Returns a job whose calls of closeDeadLetters go through a function. */
+    private LetterJob intercepted(UnaryOperator<CompletionStage<?>> outcome) {
+        LetterSources real = topic.sources;
+        RecordOperations records = (RecordOperations) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {RecordOperations.class},
+                (proxy, method, arguments) -> method.getName().equals("closeDeadLetters")
+                        ? outcome.apply((CompletionStage<?>) method.invoke(real.records(), arguments)) : method.invoke(real.records(), arguments));
+        return new LetterJob(new LetterSources(real.topics(), records, real.groups(), real.shares(), real.jms()), ANNA, topic.name, REPLAY,
+                LetterSelection.matching(NONE, null), CONTENT);
     }
 
     @Test
-    void replayingASelectionAndThenAllSendsEachOnce() throws Exception {
-        for (String value : List.of("a", "b", "c", "d")) {
-            sendDeadLetter(0, value, "orders");
-        }
-        assertThat(values(read(false, "", 10))).containsExactly("a", "b", "c", "d");
-        assertThat(replay(List.of(new Location(0, 4), new Location(0, 4), new Location(0, 5), new Location(0, 7))).getSent())
-                .as("the others are markers")
-                .isOne();
-        assertThat(readOrders()).containsExactly("c");
-        assertThat(values(read(false, "", 10))).containsExactly("a", "b", "d");
-        assertThat(read(true, "", 10).letters()).extracting(DeadLetter::replayed).containsExactly(false, false, true, false);
-        assertThat(replayedOffset(0)).as("the first pending dead letter").isZero();
-        assertThat(replay(null).getSent()).isEqualTo(3);
-        assertThat(readOrders()).containsExactly("c", "a", "b", "d");
-        assertThat(read(false, "", 10)).isEqualTo(new LetterPage(List.of(), null, 0));
-        assertThat(replayedOffset(0)).as("after the last marker, so the group has no lag").isEqualTo(8);
-        assertThat(replay(null).getSent()).isZero();
-        sendDeadLetter(0, "e", "orders");
-        assertThat(values(read(false, "", 10))).containsExactly("e");
+    void replayingASelectionAndThenAllSendsEachOnce() {
+        Stream.of("a", "b", "c", "d").forEach(value -> topic.write(0, value));
+
+        assertThat(topic.run(REPLAY, at(4, 4, 5, 7))).as("the others are markers").returns(1L, Report::closed).returns(2L, Report::notOpen);
+        assertThat(topic.open()).containsExactly("a", "b", "d");
+        assertThat(topic.reader().read(NONE, true, LetterCursor.START, 10).letters()).extracting(DeadLetter::closed)
+                .containsExactly(false, false, true, false);
+        assertThat(List.of(topic.watermark(0), topic.watermark(1))).containsOnly(0L);
+
+        assertThat(topic.run(REPLAY, NONE).closed()).isEqualTo(3);
+        assertThat(topic.replayed()).containsExactly("c", "a", "b", "d");
+        assertThat(topic.watermark(0)).as("after the last marker, so the group has no lag").isEqualTo(8);
+        assertThat(topic.run(REPLAY, NONE).closed()).isZero();
+        topic.write(0, "e");
+        assertThat(topic.open()).containsExactly("e");
+        Wait.untilAsserted("the audit log", () -> assertThat(broker.broker().access().trail()
+                .search(ANNA, new Query(topic.name + "-0", null, null, Long.MAX_VALUE, 10))).extracting(each -> each.operation() + " " + each.after())
+                .contains("ReplayDeadLetters 3 records at offsets 0, 2, 6 to " + topic.original));
     }
 
     @Test
-    void unsentLettersStayPendingAndAFailureKeepsProgress() {
-        sendDeadLetter(0, "whose", null);
-        sendDeadLetter(0, "a", "orders");
-        Replay completed = replay(null);
-        assertThat(completed.getState()).isEqualTo(Replay.State.DONE);
-        assertThat(completed.getLeft()).isOne();
-        assertThat(values(read(false, "", 10))).containsExactly("whose");
-        sendDeadLetter(0, "b", "orders");
-        sendDeadLetter(0, "lost", "deleted");
-        sendDeadLetter(0, "c", "orders");
-        Replay failed = replay(null);
-        assertThat(failed.getState()).isEqualTo(Replay.State.FAILED);
-        assertThat(failed.getProblem()).isEqualTo("Topic deleted can't be described: There is no topic deleted");
-        assertThat(values(read(false, "", 10))).containsExactly("whose", "lost", "c");
+    void aFilterClosesOnlyWhatMatchedWhenTheUserLooked() {
+        topic.write(List.of(topic.letter(0, "Köln", "cause", "A"), topic.letter(1, "Bonn", "cause", "A"), topic.letter(0, "köln", "cause", "B")));
+        LetterCursor seen = topic.reader().log().ends();
+        topic.write(0, "Köln later", "cause", "A");
+
+        assertThat(topic.run(DISCARD, LetterSelection.matching(new LetterFilter("", "A", "KÖLN"), seen)).closed()).isOne();
+
+        assertThat(topic.open()).containsExactlyInAnyOrder("Bonn", "köln", "Köln later");
+        assertThat(topic.replayed()).isEmpty();
+    }
+
+    @Test
+    void twoOperatorsReplayEachLetterOnceAndCountWhatTheyDid() {
+        List<String> values = IntStream.range(0, 1_200).mapToObj(String::valueOf).toList();
+        topic.write(values.stream().map(value -> topic.letter(0, value)).toList());
+
+        CompletableFuture<Report> other = CompletableFuture.supplyAsync(() -> topic.run(REPLAY, NONE), task -> new Thread(task).start());
+        List<Report> reports = List.of(topic.run(REPLAY, NONE), other.join());
+
+        assertThat(reports).extracting(Report::state).containsOnly(State.DONE);
+        assertThat(reports.stream().mapToLong(Report::closed).sum()).isEqualTo(values.size());
+        assertThat(topic.replayed()).isEqualTo(values);
+    }
+
+    @Test
+    void aLostResponseIsReportedAsUndecidedAndRepeatingSendsNothingTwice() {
+        topic.write(List.of(topic.letter(0, "a"), topic.letter(0, "b")));
+        LetterJob job = intercepted(outcome -> outcome.thenRun(() -> {
+            throw new OperationException(7, "REQUEST_TIMED_OUT", true, "The request timed out");
+        }));
+
+        job.run();
+
+        assertThat(job.report()).returns(State.FAILED, Report::state).returns(0L, Report::closed).returns(2L, Report::undecided);
+        assertThat(topic.run(REPLAY, NONE).closed()).isZero();
+        assertThat(topic.replayed()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aJobWhoseTimeIsUpIsContinuedByTheNext() {
+        topic.write(List.of(topic.letter(0, "a"), topic.letter(0, "whose", "topic", ""), topic.letter(1, "b")));
+        LetterJob first = topic.job(ANNA, REPLAY, LetterSelection.matching(NONE, null));
+
+        first.runUntil(() -> true);
+        topic.write(1, "later");
+
+        assertThat(first.report()).returns(State.STOPPED, Report::state).returns(1L, Report::closed).returns(1L, Report::unreplayable);
+        assertThat(topic.run(REPLAY, first.next())).returns(State.DONE, Report::state).returns(0L, Report::unreplayable);
+        assertThat(topic.replayed()).containsExactly("a", "b");
+    }
+
+    @Test
+    void unsentLettersStayOpenAndAFailureKeepsProgress() {
+        topic.write(0, "whose", "topic", "");
+        topic.write(0, "a");
+        assertThat(topic.run(REPLAY, NONE)).returns(State.DONE, Report::state).returns(1L, Report::unreplayable);
+
+        topic.write(List.of(topic.letter(0, "b"), topic.letter(0, "lost", "topic", "deleted"), topic.letter(1, "c")));
+        Report failed = topic.run(REPLAY, NONE);
+
+        assertThat(failed).returns(State.FAILED, Report::state).returns(1L, Report::closed);
+        assertThat(failed.problem()).endsWith("There is no topic deleted (at offset 5 of partition 0)");
+        assertThat(topic.open()).containsExactlyInAnyOrder("whose", "lost", "c");
+        assertThat(topic.run(DISCARD, NONE).closed()).isEqualTo(3);
+    }
+
+    @Test
+    void aRefusedRecordStopsTheReplayAndLeavesNoAbortedCopies() {
+        Await.result(topic.sources.topics().alterSettings(ANNA, topic.original, Map.of("max.message.bytes", "500")));
+        String large = new Random(1).ints(1_000, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
+        topic.write(Stream.of("a", "b", large, "c").map(value -> topic.letter(0, value)).toList());
+
+        Report report = topic.run(REPLAY, NONE);
+
+        assertThat(report).returns(State.FAILED, Report::state).returns(2L, Report::closed).returns(0L, Report::undecided);
+        assertThat(report.problem()).endsWith("(at offset 2 of partition 0)");
+        assertThat(topic.replayed()).containsExactly("a", "b");
     }
 
     @Test
     void aRecordThatFailsAgainIntoALaterPartitionIsNotReplayedTwice() {
-        sendDeadLetter(0, "a", "orders");
-        RecordOperations failingConsumer = (RecordOperations) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {RecordOperations.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("send")) {
-                        sendDeadLetter(1, "a", "orders");
-                    }
-                    return method.invoke(operations().records(), arguments);
-                });
-        new Replay(operations().topics(), failingConsumer, operations().groups(), ANNA, DLQ_TOPIC, null).run();
-        assertThat(readOrders()).containsExactly("a");
-        assertThat(read(false, "", 10).letters()).extracting(DeadLetter::partition).containsExactly(1);
+        topic.write(0, "a");
+
+        intercepted(outcome -> {
+            topic.write(1, "a");
+            return outcome;
+        }).run();
+
+        assertThat(topic.replayed()).containsExactly("a");
+        assertThat(topic.open()).containsExactly("a");
     }
 
     @Test
     void aRecordThatFitsOnlyCompressedAndOneOfTheMaximumSizeAreReplayedWhole() {
         byte[] largest = new byte[1_048_588 - 72];
         new Random(1).nextBytes(largest);
-        List<byte[]> values = List.of("order ".repeat(400_000).getBytes(StandardCharsets.UTF_8), largest);
-        List<Header> headers = List.of(new Header(DeadLetter.TOPIC, "orders".getBytes(StandardCharsets.UTF_8)),
+        List<byte[]> values = List.of("order ".repeat(400_000).getBytes(UTF_8), largest);
+        List<Header> headers = List.of(new Header(DeadLetter.TOPIC, topic.original.getBytes(UTF_8)),
                 new Header(DeadLetter.PARTITION, new byte[] {'1'}), new Header(DeadLetter.TIMESTAMP, new byte[] {'7'}));
-        values.forEach(value -> Await.result(operations().records().sendCompressed(ANNA, DLQ_TOPIC, new NewRecord(0, null, null, value, headers))));
-        assertThat(replay(null).getSent()).isEqualTo(2);
-        for (int offset = 0; offset < 2; offset++) {
-            assertThat(Await.result(operations().records().readLarge(ANNA, "orders", 1, offset)).records().get(0).value())
-                    .isEqualTo(values.get(offset));
-        }
-    }
+        RecordOperations records = topic.sources.records();
+        values.forEach(value -> Await.result(records.sendCompressed(ANNA, topic.name, new NewRecord(0, null, null, value, headers))));
 
-    @Test
-    void pagesSpanAllPartitions() {
-        for (int i = 0; i < 7; i++) {
-            sendDeadLetter(i % 2, "v" + i, "orders");
-        }
-        LetterPage first = read(false, "", 3);
-        LetterPage second = read(false, first.next(), 3);
-        LetterPage third = read(false, second.next(), 3);
-        assertThat(values(first)).containsExactly("v0", "v1", "v2");
-        assertThat(values(second)).containsExactly("v3", "v4", "v5");
-        assertThat(values(third)).containsExactly("v6");
-        assertThat(third.next()).isNull();
-    }
-
-    @Test
-    void aPartitionWithoutALeaderIsReportedAndKeepsItsPlaceInTheCursor() {
-        for (int i = 0; i < 7; i++) {
-            sendDeadLetter(i % 2, "v" + i, "orders");
-        }
-        TopicDescription description = new TopicDescription(DLQ_TOPIC, "id", false,
-                List.of(new Partition(0, 1, 0, List.of(1), List.of(1)), new Partition(1, -1, 0, List.of(1), List.of())));
-        TopicOperations oneOffline = (TopicOperations) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {TopicOperations.class},
-                (proxy, method, arguments) -> CompletableFuture.completedStage(description));
-        LetterPage first = read(false, "", 2);
-        LetterPage second = new DeadLetterReader(oneOffline, operations().records(), operations().groups())
-                .read(ANNA, DLQ_TOPIC, false, first.next(), 2);
-        assertThat(values(first)).containsExactly("v0", "v1");
-        assertThat(values(second)).containsExactly("v2", "v4");
-        assertThat(second.unavailable()).isOne();
-        assertThat(values(read(false, second.next(), 10))).containsExactly("v3", "v5", "v6");
-    }
-
-    @Test
-    void pagesKeepTheOrderOfAPartitionWhoseTimestampsDescend() {
-        connector.beginTransaction();
-        for (int i = 0; i < 3; i++) {
-            connector.send(new ProducerRecord<>(DLQ_TOPIC, 0, System.currentTimeMillis() - i * 60_000, null, "v" + i));
-        }
-        connector.flush();
-        connector.commitTransaction();
+        assertThat(topic.run(REPLAY, NONE).closed()).isEqualTo(2);
         broker.awaitMarkers();
-        LetterPage first = read(false, "", 2);
-        assertThat(values(first)).containsExactly("v0", "v1");
-        assertThat(values(read(false, first.next(), 2))).containsExactly("v2");
+        for (int i = 0; i < 2; i++) {
+            assertThat(Await.result(records.readLarge(ANNA, topic.original, 1, 2 * i)).records().get(0).value()).isEqualTo(values.get(i));
+        }
+    }
+
+    @Test
+    void thousandsOfInterleavedLettersAreClosedByCauseUntilTheMarksAreFull() {
+        Random random = new Random(1);
+        topic.write(IntStream.range(0, 20_000).mapToObj(i -> topic.letter(0, "v", "cause", random.nextBoolean() ? "A" : "B")).toList());
+        long before = topic.count(cause("A")).open();
+
+        Report report = topic.run(DISCARD, cause("A"));
+
+        assertThat(report.state()).isEqualTo(State.SCATTERED);
+        assertThat(report.closed()).isGreaterThan(5_000).isEqualTo(before - topic.count(cause("A")).open());
+        assertThat(topic.run(DISCARD, NONE)).returns(State.DONE, Report::state).returns(20_000 - report.closed(), Report::closed);
     }
 
     @Test
     void aHeaderCannotDirectAReplayToAnInternalTopic() {
-        sendDeadLetter(0, "forged", "__consumer_offsets");
-        Replay replay = replay(null);
-        assertThat(replay.getState()).isEqualTo(Replay.State.FAILED);
-        assertThat(replay.getSent()).isZero();
-        assertThat(replay.getProblem()).endsWith("Cannot append to internal topic __consumer_offsets");
+        topic.write(0, "forged", "topic", "__consumer_offsets");
+
+        Report report = topic.run(REPLAY, NONE);
+
+        assertThat(report).returns(State.FAILED, Report::state).returns(0L, Report::closed);
+        assertThat(report.problem()).contains("Cannot append to internal topic __consumer_offsets");
+        assertThat(topic.open()).containsExactly("forged");
     }
 
     @Test
     void aReplayRequiresTheOperatorRoleAndAccessToTheOriginalTopic() {
-        broker.broker().access().users().save(ANNA, new User("only-letters", Role.OPERATOR, List.of(DLQ_TOPIC), List.of(DLQ_TOPIC), false));
+        broker.broker().access().users().save(ANNA, new User("only-letters", Role.OPERATOR, List.of(topic.name), List.of(topic.name), false));
         broker.broker().access().users().save(ANNA, new User("reader", Role.READER, List.of(), List.of(), false));
-        sendDeadLetter(0, "a", "orders");
-        Map<String, String> reasons = Map.of("only-letters", "may only use topics that begin with orders.DLT, not orders",
+        topic.write(0, "a");
+        Map<String, String> reasons = Map.of("only-letters", "may only use topics that begin with " + topic.name + ", not " + topic.original,
                 "reader", "requires the role operator, but reader has the role reader");
+
         reasons.forEach((user, reason) -> {
-            Replay replay = new Replay(operations().topics(), operations().records(), operations().groups(),
-                    new Caller(user, Caller.Origin.CONSOLE, null), DLQ_TOPIC, null);
-            replay.run();
-            assertThat(replay.getState()).as(user).isEqualTo(Replay.State.FAILED);
-            assertThat(replay.getProblem()).as(user).endsWith(reason);
+            LetterJob job = topic.job(new Caller(user, Caller.Origin.CONSOLE, null), REPLAY, LetterSelection.matching(NONE, null));
+            job.run();
+            assertThat(job.report().state()).as(user).isEqualTo(State.FAILED);
+            assertThat(job.report().problem()).as(user).contains(reason);
         });
-        assertThat(readOrders()).isEmpty();
-        assertThat(values(read(false, "", 2))).containsExactly("a");
+        LetterJob withoutMatch = topic.job(new Caller("reader", Caller.Origin.CONSOLE, null), DISCARD, at(9));
+        withoutMatch.run();
+
+        assertThat(withoutMatch.report().problem()).contains(reasons.get("reader"));
+        assertThat(topic.replayed()).isEmpty();
+        assertThat(topic.open()).containsExactly("a");
     }
 
     @Test
-    void theReplayedOffsetSkipsDeletedLetters() throws Exception {
-        sendDeadLetter(0, "old", "orders");
-        sendDeadLetter(0, "a", "orders");
-        Await.result(operations().records().deleteBefore(ANNA, DLQ_TOPIC, 0, 2));
-        assertThat(replay(List.of(new Location(0, 2))).getSent()).isOne();
-        assertThat(replayedOffset(0)).isEqualTo(4);
+    void theWatermarkSkipsDeletedLetters() {
+        topic.write(0, "old");
+        topic.write(0, "a");
+        Await.result(topic.sources.records().deleteBefore(ANNA, topic.name, 0, 2));
+
+        assertThat(topic.run(REPLAY, at(0, 2)).closed()).isOne();
+        assertThat(topic.watermark(0)).isEqualTo(4);
+    }
+
+    @Test
+    void aJmsDeadLetterLeavesItsQueueAndAHeldOneIsRefused() {
+        LetterTopic queue = new LetterTopic(broker, producer, Map.of("milena.jms.destination", "queue"));
+        queue.write(Stream.of("held", "consumed", "replayed", "discarded", "left").map(value -> queue.letter(0, value)).toList());
+
+        assertThat(queue.run(REPLAY, at(2)).closed()).as("although the queue has no group yet").isOne();
+        assertThat(queue.run(DISCARD, at(3)).closed()).isOne();
+        assertThat(queue.open()).containsExactly("held", "consumed", "left");
+        try (KafkaShareConsumer<String, String> member = new KafkaShareConsumer<>(broker.properties("group.id", queue.name,
+                "share.acknowledgement.mode", "explicit"), new StringDeserializer(), new StringDeserializer())) {
+            member.subscribe(List.of(queue.name));
+            List<ConsumerRecord<String, String>> received = Wait.forValue("the dead letters", () -> member.poll(Duration.ofMillis(100))
+                    .records(new TopicPartition(queue.name, 0)), records -> !records.isEmpty());
+            assertThat(received).extracting(ConsumerRecord::value).containsExactly("held", "consumed", "left");
+            member.acknowledge(received.get(1), AcknowledgeType.ACCEPT);
+            member.acknowledge(received.get(2), AcknowledgeType.RELEASE);
+            member.commitSync();
+            assertThat(queue.open()).containsExactly("held", "left");
+
+            Report report = queue.run(REPLAY, at(0, 1));
+
+            assertThat(report).returns(0L, Report::closed).returns(1L, Report::inUse).returns(1L, Report::notOpen);
+            assertThat(report.problem()).startsWith("The record at offset 0 is being processed by member");
+        }
+        assertThat(queue.replayed()).containsExactly("replayed");
     }
 }

@@ -26,6 +26,7 @@ public final class PageTests {
         tests.put("REST: a token gives access until it is revoked", RestApi::aTokenGivesAccessUntilRevoked);
         tests.put("share groups: REST has the operations of the pages", ShareGroupPages::restHasTheOperationsOfThePages);
         tests.put("share groups: REST has the unfinished records", ShareGroupPages::restHasTheUnfinishedRecords);
+        tests.put("dead letters: REST counts, replays and discards them", DeadLetterPages::restHasTheDeadLetters);
         tests.put("forms and query parameters keep non-ASCII text", NonAsciiText::formsKeepText);
         tests.put("non-ASCII and garbled credentials log in", NonAsciiText::credentialsLogIn);
         tests.put("REST: an expiring token creates no lasting credentials", RestApi::anExpiringTokenCreatesNoLastingCredentials);
@@ -83,7 +84,8 @@ public final class PageTests {
         tests.put("SQL: the pages explain how to deploy it", SqlPages::thePagesExplainHowToDeployIt);
         tests.put("transactions that block consumers are ended", TransactionPages::blockingTransactionsAreEnded);
         tests.put("a split transaction is listed", TransactionPages::aSplitTransactionIsListed);
-        tests.put("dead letters are replayed", TransactionPages::deadLettersAreReplayed);
+        tests.put("dead letters are counted, searched, replayed and discarded", DeadLetterPages::deadLettersAreReplayedAndDiscarded);
+        tests.put("a queue's records are moved and deleted", DeadLetterPages::aQueuesRecordsAreMovedAndDeleted);
         tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);
         tests.put("security: a shadow denial warns before enforcing, and is granted", SecurityPages::aShadowDenialIsGranted);
         tests.put("security: a preset is previewed and applied", SecurityPages::aPresetIsPreviewedAndApplied);

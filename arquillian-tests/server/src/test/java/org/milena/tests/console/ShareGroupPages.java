@@ -127,7 +127,7 @@ final class ShareGroupPages {
         Wait.untilAsserted("the member has left, and the dead letter is back in the topic", () -> {
             page.navigate(console.url() + "/group-offsets?name=" + encoded(topic));
             Assertions.assertThat(page.locator("#offsets .warning").count()).isZero();
-            Assertions.assertThat(page.locator("#rows tbody td").nth(1).innerText()).isEqualTo("4");
+            Assertions.assertThat(page.locator("#rows tbody td").nth(1).innerText()).as("with its transaction's marker").isEqualTo("5");
         });
         page.check("#all");
         page.selectOption("#to", "earliest");
@@ -205,7 +205,7 @@ final class ShareGroupPages {
             assertThat(page.locator(".notice")).containsText("it still waits for an earlier record of its key");
 
             page.locator("#records .row-actions a").nth(2).click();
-            page.check("#chosen [type=checkbox]");
+            page.check("#move [type=checkbox]");
             page.click("[id='move:confirmed']");
             assertThat(page.locator(".notice")).containsText("offset 2 of " + topic + "-0 is being moved");
             page.locator("#records tbody th a").first().click();
@@ -254,6 +254,10 @@ final class ShareGroupPages {
         Assertions.assertThat(rest.call("POST", records + "/1/delivery", null, 200).get("waitsForKey").getAsString()).isEqualTo("yes");
         rest.call("POST", records + "/2/dead-letter", null, 204);
         rest.call("POST", records + "/2/dead-letter", null, 409);
+        rest.call("POST", records + "/1/move", "{\"target\": \"" + topic + "\"}", 400);
+        rest.call("POST", records + "/1/move", "{\"target\": \"" + topic + FAILED + "\"}", 204);
+        rest.call("DELETE", records + "/1", null, 409);
+        rest.call("DELETE", records + "/0", null, 204);
         rest.call("GET", records.replace("/topics/" + topic, "/topics/" + topic + FAILED), null, 404);
         Assertions.assertThat(rest.call("GET", "/share-groups/" + encoded(topic), null, 200).keySet()).contains("waiting", "skipped");
     }

@@ -6,15 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -24,7 +21,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.milena.client.SplitTransaction;
 
-/** Browser tests of the pages for unfinished transactions, which block {@code read_committed} consumers, and for dead letters. */
+/** Browser tests of the pages for unfinished transactions, which block {@code read_committed} consumers. */
 final class TransactionPages {
 
     private static final String MARKUP = "<i>&amp;Köln 하늘</i>";
@@ -104,58 +101,6 @@ final class TransactionPages {
         RestClient viewer = RestClient.byPassword(console, server, admin.createUser(server, "viewer"));
         assertThat(admin.call("GET", path, null, 200).toString()).contains(xid, "PGXAException");
         assertThat(viewer.call("GET", path, null, 200).toString()).contains(xid).doesNotContain("PGXAException");
-    }
-
-    /**
-     * Replays one dead letter and then the rest. Each is marked as replayed, and the page warns about other groups that consume the original topic.
-     */
-    static void deadLettersAreReplayed(Console console) throws Exception {
-        String topic = "letters-" + Uuid.randomUuid();
-        String dlqTopic = topic + ".DLT";
-        Page page = console.admin();
-        try (Admin admin = console.createAdminClient(); KafkaProducer<String, String> producer = producer(console, Map.of())) {
-            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1), new NewTopic(dlqTopic, 1, (short) 1))).all().get();
-            admin.alterConsumerGroupOffsets(topic + "-Prüfung", Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))).all().get();
-            for (int i = 0; i < 2; i++) {
-                ProducerRecord<String, String> letter = new ProducerRecord<>(dlqTopic, "키", "Größe " + i);
-                Map.of("topic", topic, "partition", "0", "offset", "4" + i, "group", topic + "-가게", "attempts", "10",
-                        "cause", "java.lang.Exception", "cause.message", MARKUP + i).forEach((header, value) ->
-                                letter.headers().add("milena.dead-letter." + header, value.getBytes(StandardCharsets.UTF_8)));
-                producer.send(letter).get();
-            }
-            ProducerRecord<String, String> springLetter = new ProducerRecord<>(dlqTopic, "키", "Größe 2");
-            springLetter.headers().add("kafka_dlt-original-topic", topic.getBytes(StandardCharsets.UTF_8))
-                    .add("kafka_dlt-original-partition", new byte[4]).add("kafka_dlt-original-offset", new byte[] {0, 0, 0, 0, 0, 0, 1, 0});
-            producer.send(springLetter).get();
-            page.navigate(console.url() + "/dead-letters");
-            page.click("text=" + dlqTopic);
-            Locator rows = page.locator("table.list tbody tr");
-            assertThat(rows).hasCount(3);
-            assertThat(rows.nth(1)).containsText(MARKUP + "1");
-            assertThat(rows.nth(2)).containsText("Offset 256");
-            for (int i = 0; i < 100 && page.locator(".warning").count() == 0; i++) {
-                page.reload(); // the groups of a topic are cached for two seconds, and this group is new
-            }
-            assertThat(page.locator(".warning")).containsText(topic + "-Prüfung");
-            assertThat(page.locator(".warning")).not().containsText(topic + "-가게");
-            console.assertAccessible(page);
-
-            page.click("[id$=chosen]");
-            assertThat(page.locator("[role=alert]")).containsText("Select the dead letters");
-            rows.nth(1).locator("input").check();
-            page.click("[id$=chosen]");
-            assertThat(page.locator("#progress")).containsText("Replayed: 1.");
-            assertThat(rows).hasCount(2);
-            page.click("text=Including replayed");
-            assertThat(rows.nth(1)).containsText("Replayed");
-            page.click("[id$='letters:all']");
-            assertThat(page.locator("#progress")).containsText("Replayed: 2.");
-            assertThat(page.locator("main")).containsText("No dead letters are pending");
-            ListOffsetsResultInfo end = admin.listOffsets(Map.of(new TopicPartition(topic, 0), OffsetSpec.latest())).all().get()
-                    .get(new TopicPartition(topic, 0));
-            assertThat(end.offset()).as("each dead letter is replayed once").isEqualTo(3);
-        }
-        page.context().close();
     }
 
     private static KafkaProducer<String, String> producer(Console console, Map<String, Object> overrides) {

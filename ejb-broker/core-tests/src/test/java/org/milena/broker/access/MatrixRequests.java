@@ -52,9 +52,11 @@ import org.milena.broker.handler.queue.ShareRecordMessages;
 import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.broker.handler.transaction.SplitRequests;
+import org.milena.broker.operation.finish.FinishMessages;
 import org.milena.broker.operation.tiered.DisplacedMessages;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.FinishRecordSchemas;
 import org.milena.protocol.schema.JmsCatalogSchemas;
 import org.milena.protocol.schema.ShareRecordSchemas;
 import org.milena.protocol.schema.ShareWatchSchemas;
@@ -202,6 +204,8 @@ final class MatrixRequests {
         add(variant, alter);
         add(variant, ShareRecordMessages.listRequest(group, new TopicPartition(topic, 0), 0, 1));
         add(variant, ShareRecordMessages.alterRequest(group, new TopicPartition(topic, 0), 0, ShareRecordSchemas.Action.MOVE_TO_DEAD_LETTERS));
+        add(variant, FinishMessages.request(
+                new FinishMessages.Request(FinishRecordSchemas.Action.MOVE, group, new TopicPartition("own", 0), topic, -1), List.of()));
         add(variant, new DeleteShareGroupOffsetsRequestData().setGroupId(group)
                 .setTopics(List.of(new DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic().setTopicName(topic))));
     }

@@ -215,6 +215,16 @@ class OffsetsTest {
         assertThat(Errors.forCode(g.world.get(answer).errorCode())).isEqualTo(Errors.NONE);
     }
 
+    @Test
+    void theMarksOfDeadLettersDoNotExpire() {
+        GroupFixture g = new GroupFixture(Map.of("offsets.retention.minutes", 30));
+        List<String> groups = List.of("t.replayed", "other.replayed");
+        groups.forEach(group -> g.commit(9, commitRequest("", -1, "t", 0, 5).setGroupId(group)));
+        g.world.advance(60 * MINUTE);
+        assertThat(groups).map(group -> g.world.get(g.coordinator.fetchOffsets(GroupFixture.version(9),
+                new OffsetFetchRequestGroup().setGroupId(group).setTopics(null), false)).topics().size()).containsExactly(1, 0);
+    }
+
     /** A clock that is wrong for an hour must not take the offsets of whoever is stopped just then. */
     @ParameterizedTest
     @ValueSource(longs = {10_000 * MINUTE, -10_000 * MINUTE})

@@ -71,6 +71,7 @@ import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.broker.handler.transaction.SplitRequests;
 import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.operation.finish.FinishMessages;
 import org.milena.broker.operation.tiered.DisplacedMessages;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.TestAuthorizers;
@@ -80,6 +81,7 @@ import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.FinishRecordSchemas;
 import org.milena.protocol.schema.JmsCatalogSchemas;
 import org.milena.protocol.schema.ShareRecordSchemas.Action;
 import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
@@ -337,6 +339,8 @@ class ApiRegistryTest {
                     .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, "open").set(TxnShareAcknowledgeSchemas.GROUP.name, "open"));
             case LIST_SHARE_RECORDS -> ShareRecordMessages.listRequest("open", new TopicPartition("open", 0), 0, 1);
             case ALTER_SHARE_RECORD -> ShareRecordMessages.alterRequest("open", new TopicPartition("open", 0), 0, Action.DELIVER_NOW);
+            case FINISH_RECORDS -> FinishMessages.request(
+                    new FinishMessages.Request(FinishRecordSchemas.Action.DELETE, "open", new TopicPartition("open", 0), null, -1), List.of());
             case LIST_DISPLACED_RECORDS -> DisplacedMessages.listRequest("open", List.of(0));
             case EXPORT_DISPLACED_RECORDS -> DisplacedMessages.exportRequest(new TopicPartition("open", 0), 1, 0);
             case DISCARD_DISPLACED_RECORDS -> DisplacedMessages.discardRequest(new TopicPartition("open", 0), 1);
@@ -373,6 +377,7 @@ class ApiRegistryTest {
                 case RESET_GROUP_OFFSETS -> isDenial(OffsetResetMessages.error(message.struct()));
                 case TXN_SHARE_ACKNOWLEDGE -> isDenial(Errors.forCode(message.struct().getShort(TxnShareAcknowledgeSchemas.ERROR.name)));
                 case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD -> isDenial(ShareRecordMessages.error(message).error());
+                case FINISH_RECORDS -> isDenial(FinishMessages.error(message));
                 case LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS ->
                         isDenial(DisplacedMessages.error(message).error());
                 case JMS_CATALOG -> isDenial(Errors.forCode(message.struct().getShort(JmsCatalogSchemas.ERROR.name)));

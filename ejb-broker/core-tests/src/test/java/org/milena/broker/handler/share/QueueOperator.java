@@ -75,6 +75,14 @@ record QueueOperator(EmbeddedBroker broker, Caller caller, String name) {
         get(shares().moveToDeadLetters(caller, name, new PartitionName(name, 0), offset));
     }
 
+    void moveTo(String target, long offset) {
+        get(shares().moveRecord(caller, name, new PartitionName(name, 0), offset, target));
+    }
+
+    void delete(long offset) {
+        get(shares().deleteRecord(caller, name, new PartitionName(name, 0), offset));
+    }
+
     QueueStatus status() {
         return get(shares().queueStatus(caller, name));
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps bulk producing, through REST or a dead-letter replay, from pushing other entries out of the audit trail. A requester's first records in each
+ * Keeps bulk producing through REST from pushing other entries out of the audit trail. A requester's first records in each
  * period get an entry each. The rest are counted by topic and result, and get one entry when the period ends. Thread-safe.
  */
 final class ProduceSummaries {

@@ -68,7 +68,7 @@ final class InFlightRecords {
         List<StateRange> failed = StateRestorer.restore(state, records, config.deliveryCountLimit());
         for (PendingRange range : state.pending()) {
             PendingAcknowledgement pending = PendingAcknowledgement.loaded(range.producerId());
-            OperatorLocks.resume(this, range.firstOffset(), range.lastOffset(), pending);
+            OperatorLocks.resume(this, range, pending);
             for (Run run : claimUnread(range.firstOffset(), range.lastOffset())) {
                 run.deliveryCount = range.deliveryCount();
                 run.pending = pending;

@@ -1,5 +1,6 @@
 package org.milena.broker.share;
 
+import org.milena.broker.group.share.state.PendingRange;
 import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.share.WaitingRecords.Stage;
 
@@ -43,11 +44,13 @@ final class OperatorLocks {
         return run;
     }
 
-    /** Restores the locks in a pending range of the stored state. Only an operator can have accepted a record that is not due. */
-    static void resume(InFlightRecords inFlight, long first, long last, PendingAcknowledgement pending) {
+    /** Restores the locks in a pending range of the stored state. Only an operator accepts a record that is not due, without a new delivery. */
+    static void resume(InFlightRecords inFlight, PendingRange range, PendingAcknowledgement pending) {
         UnfinishedRecords records = inFlight.unfinished();
-        for (long offset = records.waiting.next(first); offset <= last; offset = records.waiting.next(offset + 1)) {
-            if (!WaitingRecords.isDue(records.waiting.get(offset).dueMs(), records.wallMs())) {
+        for (long offset = records.waiting.next(range.firstOffset()); offset <= range.lastOffset(); offset = records.waiting.next(offset + 1)) {
+            WaitingRecords.Entry entry = records.waiting.get(offset);
+            boolean wasDelivered = range.deliveryCount() > Math.max(1, entry.deliveryCount()); // The coordinator stores at least 1.
+            if (!wasDelivered && !WaitingRecords.isDue(entry.dueMs(), records.wallMs())) {
                 Run run = lock(inFlight, offset, 0);
                 run.pending = pending;
                 records.runs.move(run, RecordState.PENDING);

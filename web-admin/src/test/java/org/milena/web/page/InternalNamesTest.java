@@ -25,7 +25,8 @@ class InternalNamesTest {
     void everyKindOfOwnTopicAndTransactionHasAWarning() {
         assertThat(List.of("__consumer_offsets", "_schemas", "_milena-connect-offsets", "_milena-sql-queries", "_milena-jms-reply-a",
                 "a-0a1b2c3d.checkpoints.internal")).map(names::topicWarning).doesNotContain("").doesNotHaveDuplicates();
-        assertThat(List.of("_milena-connect-a-0", "_milena-sql-job-a-out-0-1")).map(names::transactionWarning).doesNotContain("");
+        assertThat(List.of("_milena-connect-a-0", "_milena-sql-job-a-out-0-1", "_milena-move-a-0", "_milena-dead-letters-a"))
+                .map(names::transactionWarning).doesNotContain("");
         assertThat(names.topicWarning("orders") + names.transactionWarning("orders")).isEmpty();
     }
 }

@@ -10,10 +10,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -44,6 +50,8 @@ final class Shop implements AutoCloseable {
         consume("shipping", List.of("orders", "warehouse.stock"), 10_000);
         consume("newsletter", List.of("customers"), 10_000);
         consume("analytics", List.of("orders", "page-views"), 105);
+        work("mailer", "emails", 40);
+        work("label-printer", "shipments", 500);
         closed.await(warmUp.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -86,6 +94,27 @@ final class Shop implements AutoCloseable {
                 while (awaitNextSecond()) {
                     consumer.poll(Duration.ofMillis(200));
                     consumer.commitSync();
+                }
+            }
+            return null;
+        });
+    }
+
+    /** Consumes a topic as a queue, and rejects a message now and then. */
+    private void work(String group, String topic, int maxPerSecond) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            admin.createTopics(List.of(topic(topic + ".DLT"))).all().get();
+            AlterConfigOp deadLetters = new AlterConfigOp(new ConfigEntry("errors.deadletterqueue.topic.name", topic + ".DLT"), OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), List.of(deadLetters))).all().get();
+        }
+        Map<String, Object> configs = Map.of("bootstrap.servers", bootstrap, "group.id", group, "client.id", group + "-1",
+                "share.acknowledgement.mode", "explicit", "share.acquire.mode", "record_limit", "max.poll.records", maxPerSecond);
+        threads.submit(() -> {
+            try (KafkaShareConsumer<String, String> member = new KafkaShareConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
+                member.subscribe(List.of(topic));
+                while (awaitNextSecond()) {
+                    member.poll(Duration.ofMillis(200)).forEach(record ->
+                            member.acknowledge(record, record.offset() % 1_000 == 99 ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT));
                 }
             }
             return null;

@@ -24,7 +24,7 @@ public enum NameOwner {
     MIGRATION,
     /** The topics behind temporary JMS destinations. */
     JMS_REPLIES,
-    /** The groups whose offsets record which dead letters are done with. */
+    /** The groups whose offsets record which dead letters are closed, and the transactions that replay or move records for an operator. */
     DEAD_LETTERS;
 
     /** Hides Milena's own groups. A group's lag still covers all its topics. */
@@ -59,6 +59,9 @@ public enum NameOwner {
     }
 
     public static NameOwner ofTransaction(String transactionalId) {
+        if (transactionalId.startsWith("_milena-dead-letters-") || transactionalId.startsWith("_milena-move-")) {
+            return DEAD_LETTERS;
+        }
         return transactionalId.equals(CONNECT_LEADER) ? CONNECT : byPrefix(transactionalId);
     }
 

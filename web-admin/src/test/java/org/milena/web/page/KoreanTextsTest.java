@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 /** The wording of all Korean bundles. */
 class KoreanTextsTest {
 
-    private static final Pattern BOTH_FORMS = Pattern.compile("\\((이|가|을|를|은|는|와|과|으|로|으로)\\)|이/가|을/를|은/는|와/과|과/와");
+    private static final Pattern BOTH_FORMS =
+            Pattern.compile("\\((이|가|을|를|은|는|와|과|으|로|으로)\\)|이/가|을/를|은/는|와/과|과/와");
     private static final Pattern PARTICLE_AFTER_VALUE = Pattern.compile("\\{\\d}\"?(이|가|을|를|은|는|와|과|로|으로)(?!\\p{IsHangul})");
     private static final Pattern STATE_KEY = Pattern.compile("[ .](state|status|trend|result|comparison)\\.");
     private static final Pattern HANGUL = Pattern.compile("\\p{IsHangul}");

@@ -26,7 +26,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Generates the traffic of a web shop for the manual's screenshots. The rate rises and falls, and one consumer group is too slow at the peaks. */
 final class Shop implements AutoCloseable {
 
-    private static final List<String> TOPICS = List.of("orders", "payments", "customers", "warehouse.stock", "shipments", "emails", "page-views");
+    /** The topic and share group of the JMS queue jms/invoices. */
+    private static final String INVOICES = "jms--u002Finvoices";
+    private static final List<String> TOPICS =
+            List.of("orders", "payments", "customers", "warehouse.stock", "shipments", "emails", "page-views", INVOICES);
     private static final List<String> STATUSES = List.of("PLACED", "PAID", "SHIPPED");
     private static final int AVERAGE_PER_SECOND = 400;
     private static final Duration WAVE_PERIOD = Duration.ofMinutes(13);
@@ -51,6 +54,7 @@ final class Shop implements AutoCloseable {
         consume("newsletter", List.of("customers"), 10_000);
         consume("analytics", List.of("orders", "page-views"), 105);
         work("mailer", "emails", 40);
+        work(INVOICES, INVOICES, 500);
         work("label-printer", "shipments", 500);
         closed.await(warmUp.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -59,6 +63,7 @@ final class Shop implements AutoCloseable {
         return new NewTopic(name, Optional.of(name.equals("orders") ? 6 : 3), Optional.empty()).configs(switch (name) {
             case "customers" -> Map.of("cleanup.policy", "compact");
             case "page-views" -> Map.of("retention.ms", String.valueOf(Duration.ofDays(1).toMillis()));
+            case INVOICES -> Map.of("milena.jms.destination", "queue");
             default -> Map.of();
         });
     }

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.client.BranchXid;
 import org.milena.jms.destination.MilenaQueue;
 import org.milena.jms.error.JmsErrors;
@@ -93,6 +95,27 @@ class QueueDeliveryTest {
     private static long startOffset(String queue) throws Exception {
         return cluster.admin.listShareGroupOffsets(Map.of(queue, new ListShareGroupOffsetsSpec())).partitionsToOffsetInfo(queue).get()
                 .get(new TopicPartition(queue, 0)).startOffset();
+    }
+
+    @Test
+    void aMessageThatAnOperatorHasMovedIsTheSameInItsNewQueue() throws Exception {
+        Queue target = filled("shop/moved-to", "a1");
+        try (JMSContext context = shop.createContext()) {
+            Message sent = context.createTextMessage("a2");
+            context.createProducer().setProperty("JMSXGroupID", "a").setProperty("count", 7).setTimeToLive(HOUR_MS)
+                    .send(context.createQueue("shop-moved-from"), sent);
+            cluster.brokers.get(0).broker().operations().shareGroups().moveRecord(new Caller("anna", Caller.Origin.CONSOLE, null), "shop-moved-from",
+                    new PartitionName("shop-moved-from", 0), 0, "shop/moved-to").toCompletableFuture().get();
+
+            JMSConsumer consumer = context.createConsumer(target);
+            assertThat(text(next(consumer))).isEqualTo("a1");
+            Message moved = next(consumer);
+            assertThat(List.<Object>of(text(moved), moved.getJMSDestination(), moved.getJMSRedelivered(), moved.getObjectProperty("count")))
+                    .containsExactly("a2", target, false, 7);
+            assertThat(List.<Object>of(moved.getJMSMessageID(), moved.getJMSTimestamp(), moved.getJMSExpiration()))
+                    .containsExactly(sent.getJMSMessageID(), sent.getJMSTimestamp(), sent.getJMSExpiration());
+            assertThat(context.createConsumer(context.createQueue("shop-moved-from")).receiveNoWait()).isNull();
+        }
     }
 
     @Nested

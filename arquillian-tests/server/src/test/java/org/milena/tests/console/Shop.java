@@ -10,17 +10,26 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Generates the traffic of a web shop for the manual's screenshots. The rate rises and falls, and one consumer group is too slow at the peaks. */
 final class Shop implements AutoCloseable {
 
-    private static final List<String> TOPICS = List.of("orders", "payments", "customers", "warehouse.stock", "shipments", "emails", "page-views");
+    /** The topic and share group of the JMS queue jms/invoices. */
+    private static final String INVOICES = "jms--u002Finvoices";
+    private static final List<String> TOPICS =
+            List.of("orders", "payments", "customers", "warehouse.stock", "shipments", "emails", "page-views", INVOICES);
     private static final List<String> STATUSES = List.of("PLACED", "PAID", "SHIPPED");
     private static final int AVERAGE_PER_SECOND = 400;
     private static final Duration WAVE_PERIOD = Duration.ofMinutes(13);
@@ -44,6 +53,9 @@ final class Shop implements AutoCloseable {
         consume("shipping", List.of("orders", "warehouse.stock"), 10_000);
         consume("newsletter", List.of("customers"), 10_000);
         consume("analytics", List.of("orders", "page-views"), 105);
+        work("mailer", "emails", 40);
+        work(INVOICES, INVOICES, 500);
+        work("label-printer", "shipments", 500);
         closed.await(warmUp.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -51,6 +63,7 @@ final class Shop implements AutoCloseable {
         return new NewTopic(name, Optional.of(name.equals("orders") ? 6 : 3), Optional.empty()).configs(switch (name) {
             case "customers" -> Map.of("cleanup.policy", "compact");
             case "page-views" -> Map.of("retention.ms", String.valueOf(Duration.ofDays(1).toMillis()));
+            case INVOICES -> Map.of("milena.jms.destination", "queue");
             default -> Map.of();
         });
     }
@@ -86,6 +99,27 @@ final class Shop implements AutoCloseable {
                 while (awaitNextSecond()) {
                     consumer.poll(Duration.ofMillis(200));
                     consumer.commitSync();
+                }
+            }
+            return null;
+        });
+    }
+
+    /** Consumes a topic as a queue, and rejects a message now and then. */
+    private void work(String group, String topic, int maxPerSecond) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            admin.createTopics(List.of(topic(topic + ".DLT"))).all().get();
+            AlterConfigOp deadLetters = new AlterConfigOp(new ConfigEntry("errors.deadletterqueue.topic.name", topic + ".DLT"), OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), List.of(deadLetters))).all().get();
+        }
+        Map<String, Object> configs = Map.of("bootstrap.servers", bootstrap, "group.id", group, "client.id", group + "-1",
+                "share.acknowledgement.mode", "explicit", "share.acquire.mode", "record_limit", "max.poll.records", maxPerSecond);
+        threads.submit(() -> {
+            try (KafkaShareConsumer<String, String> member = new KafkaShareConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
+                member.subscribe(List.of(topic));
+                while (awaitNextSecond()) {
+                    member.poll(Duration.ofMillis(200)).forEach(record ->
+                            member.acknowledge(record, record.offset() % 1_000 == 99 ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT));
                 }
             }
             return null;

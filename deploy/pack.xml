@@ -58,6 +58,19 @@
                with='&lt;bindings>&lt;lookup name="java:/JmsXA" lookup="${default.factory}"/>&lt;/bindings>&lt;remote-naming/>'/>
   </target>
 
+  <!-- Removes WildFly's sample TLS configuration. No listener uses it, and each start warns that its keystore is missing. -->
+  <target name="no-sample-keystore">
+    <replaceregexp file="${stage}/wildfly/${standalone}" match="\s*&lt;tls>.*applicationKS.*&lt;/tls>" replace="" flags="s"/>
+    <fail message="standalone.xml still refers to WildFly's sample TLS configuration">
+      <condition>
+        <or>
+          <resourcecontains resource="${stage}/wildfly/${standalone}" substring="applicationKS"/>
+          <resourcecontains resource="${stage}/wildfly/${standalone}" substring="applicationSSC"/>
+        </or>
+      </condition>
+    </fail>
+  </target>
+
   <target name="distribution">
     <delete dir="${stage}"/>
     <copy todir="${stage}">
@@ -75,6 +88,7 @@
     <ship module="deploy/setup" archive="milena-secure.jar" to="lib"/>
     <ship module="deploy/jms-setup" archive="milena-jms-setup.jar" to="lib"/>
     <antcall target="jms-provider"/>
+    <antcall target="no-sample-keystore"/>
     <copy file="${root}/jca-connector/api/target/milena-connector-api-${project.version}.jar" todir="${stage}/archives"/>
     <copy file="${root}/jca-connector/spi/target/milena-connector-spi-${project.version}.jar" todir="${stage}/archives"/>
     <copy file="${root}/jca-connector/cdi/target/milena-cdi-${project.version}.jar" todir="${stage}/archives"/>

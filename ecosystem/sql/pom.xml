@@ -14,7 +14,6 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <!-- Only for org.milena.csv, which is copied into the WAR below. The whole jar would bring the broker's health checks as CDI beans. -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>provided</scope></dependency>
     <!-- Only so that it is built before: no class of Flink is loaded in the server. -->
@@ -53,7 +52,7 @@
               <excludes>
                 <exclude>jackson-annotations.jar</exclude><exclude>jackson-core.jar</exclude><exclude>jackson-databind.jar</exclude>
                 <exclude>kafka-clients.jar</exclude><exclude>lz4-java.jar</exclude><exclude>snappy-java.jar</exclude><exclude>zstd-jni.jar</exclude>
-                <exclude>milena-common.jar</exclude><exclude>slf4j-api.jar</exclude><exclude>slf4j-jdk14.jar</exclude>
+                <exclude>milena-common.jar</exclude><exclude>slf4j-api.jar</exclude>
                 <exclude>milena-sql-messages.jar</exclude>
               </excludes>
             </resource>

@@ -10,11 +10,22 @@ real_path() {
     fi
 }
 
+# For a probable mistake, which need not be repeated by every command.
+warn_at_start() {
+    case $command in
+        start | run) warn "$@" ;;
+    esac
+}
+
 # Sets base, and server, which is WildFly's part of it.
 locate_base() {
     given=${MILENA_BASE:-${HOME:?set MILENA_BASE to a directory for the data}/milena-base}
     base=$(real_path "$given" 2> /dev/null) || fail "$given is not accessible. Run this command as its owner, or set MILENA_BASE."
     server=$base/wildfly
+    if has_shell_syntax "${MILENA_BASE:-}"; then
+        [ -d "$base" ] || fail "MILENA_BASE has $syntax, and is taken literally as $base. $remedy. If the name is intended, create it first."
+        warn_at_start "MILENA_BASE has $syntax, and is taken literally as $base. $remedy, but first stop the server and move the base."
+    fi
     case $base/ in
         "$home"/*) fail "MILENA_BASE is inside the installation $home, which an upgrade replaces. Choose a directory outside it." ;;
     esac
@@ -25,9 +36,10 @@ locate_base() {
 
 # Exports the variables of server.env that the environment does not set. Values are never evaluated.
 read_server_env() {
-    number=0 from_file=' ' carriage_return=$(printf '\r')
-    while read -r line || [ -n "$line" ]; do
-        number=$((number + 1)) line=${line%"$carriage_return"}
+    text=$(read_text "$base/server.env")
+    number=0 from_file=' '
+    while read -r line; do
+        number=$((number + 1))
         name=${line%%=*}
         case $line in
             '' | '#'*) continue ;;
@@ -36,12 +48,19 @@ read_server_env() {
             '' | "$line" | [0-9]* | *[![:upper:]0-9_]*) fail "Line $number of $base/server.env must have the form NAME=value." ;;
         esac
         case $from_file in
-            *" $name "*) ;;
+            *" $name "*)
+                [ "$(printenv "$name")" = "${line#*=}" ] \
+                    || warn_at_start "$base/server.env:$number: $name overrides an earlier value. Remove the line that should not count." ;;
             *) [ -z "$(printenv "$name")" ] || continue ;;
         esac
+        if has_shell_syntax "${line#*=}"; then
+            warn_at_start "$base/server.env:$number: $name has $syntax, and is taken literally. $remedy, unless that is intended."
+        fi
         from_file="$from_file$name "
         export "$name=${line#*=}"
-    done < "$base/server.env"
+    done <<END
+$text
+END
 }
 
 require_number() {
@@ -99,5 +118,15 @@ read_tx_node_id() {
         echo "milena-$(od -An -N6 -tx1 /dev/urandom | tr -d ' \n')" > "$file"
         sync "$file" "$server"
     fi
-    tx_node_id=$(cat "$file")
+    tx_node_id=$(tr -d '\000' < "$file") plain=$(read_text "$file")
+    if [ "$tx_node_id" = "$plain" ]; then
+        return
+    elif [ -d "$server/data/tx-object-store" ]; then
+        # An earlier release has taken these characters for a part of the name, under which transactions may be in doubt.
+        warn "$file has a byte order mark or a carriage return, which is part of the name. If the server has run without it, remove it."
+    else
+        tx_node_id=$plain
+        printf '%s\n' "$plain" > "$file"
+        sync "$file"
+    fi
 }

@@ -18,7 +18,8 @@ define_data_source() {
 
 # A driver's class is not matched, because the data sources that use it may override it.
 warn_of_unguarded_data_sources() {
-    if sed '/<drivers>/,/<\/drivers>/d' "$server/configuration/standalone.xml" | grep -qF '>org.postgresql.xa.PGXADataSource<'; then
+    if read_text "$server/configuration/standalone.xml" | sed '/<drivers>/,/<\/drivers>/d' \
+        | grep -F '>org.postgresql.xa.PGXADataSource<' > /dev/null; then
         warn "An XA data source of PostgreSQL is unguarded, so a restart of the database can lose rows whose records are committed." \
             "Run bin/milena data-source --upgrade, and restart."
     fi

@@ -52,7 +52,7 @@ link_archives() {
     link_archive milena.ear
     link_archive milena-connector.rar
     # A base of an earlier release has no JMS provider until bin/milena jms-provider adds it to the configuration.
-    if grep -qF milena-jms.rar "$server/configuration/standalone.xml"; then
+    if read_text "$server/configuration/standalone.xml" | grep -F milena-jms.rar > /dev/null; then
         link_archive milena-jms.rar
     else
         unlink_archive milena-jms.rar

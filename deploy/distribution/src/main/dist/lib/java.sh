@@ -64,7 +64,7 @@ configure_offline() {
     claim_base
     commands=$server/tmp/offline.cli
     trap 'rm -f "$commands"' EXIT
-    (umask 077 && { echo embed-server; cat "$1"; } > "$commands")
+    (umask 077 && { echo embed-server; if [ -f "$1" ]; then read_text "$1"; else cat "$1"; fi; } > "$commands")
     shift
     jboss_cli --file="$commands" "$@"
 }

@@ -57,6 +57,12 @@ boot_errors() {
         "$server/log/server.log"
 }
 
+# The broker's and the services' warnings about their configs, since WildFly last logged that it is starting.
+config_warnings() {
+    awk '/WFLYSRV0049/ { found = "" } sub(/^[^[]* WARN[A-Z ]*\[org\.milena\.config\] \([^)]*\) /, "") { found = found "milena: " $0 "\n" }
+        END { printf "%s", found }' "$server/log/server.log" 2> /dev/null || true
+}
+
 # WildFly writes the first marker when its boot ends, with or without errors.
 has_booted() {
     [ -s "$server/tmp/startup-marker" ] && { [ -e "$base/deployments/milena.ear.deployed" ] || [ -e "$base/deployments/milena.ear.failed" ]; }
@@ -113,6 +119,7 @@ start_server() {
         grep -v '^[[:space:]]*at ' "$server/log/console.log" | tail -n 30 >&2
         fail "The server ended while it was starting. Its output is in $server/log/console.log."
     fi
+    config_warnings >&2
     check_boot
     printf 'Milena is running as process %s.\n' "$pid"
     print_addresses

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.milena.common.config.PropertiesFiles;
+import org.milena.common.text.TextFiles;
 
 /** Edits {@code milena.properties}. A changed entry is replaced where it stands, a new one is appended, and all other bytes are kept. */
 final class BrokerProperties {
@@ -69,13 +69,13 @@ final class BrokerProperties {
     }
 
     byte[] content() throws IOException {
-        Charset charset = InputFiles.utf16(original).orElse(ISO_8859_1); // ISO-8859-1 preserves any bytes, and the new text is ASCII
+        Charset charset = TextFiles.utf16(original).orElse(ISO_8859_1); // ISO-8859-1 preserves any bytes, and the new text is ASCII
         String text = new String(original, charset);
         String newline = text.contains("\r\n") ? "\r\n" : "\n";
         String body = text.replaceFirst("^(\ufeff|\u00ef\u00bb\u00bf)", "");
         StringBuilder edited = new StringBuilder(text.substring(0, text.length() - body.length()));
         Set<String> missing = new LinkedHashSet<>(changed);
-        for (String entry : logicalLines(body)) {
+        for (String entry : PropertiesFiles.logicalLines(body)) {
             Optional<String> key = PropertiesFiles.parse(entry.getBytes(charset.equals(ISO_8859_1) ? charset : UTF_8)).stringPropertyNames()
                     .stream().filter(changed::contains).findFirst();
             edited.append(key.map(name -> line(name, values.getProperty(name)) + newline).orElse(entry));
@@ -90,22 +90,6 @@ final class BrokerProperties {
             throw new SetupException(file + " cannot be edited without changing other entries. Join its lines that end with a backslash.");
         }
         return content;
-    }
-
-    /** Each with its line ends. An odd number of backslashes continues a line, unless it is a comment. */
-    private static List<String> logicalLines(String text) {
-        List<String> lines = new ArrayList<>();
-        StringBuilder current = new StringBuilder();
-        for (String line : text.split("(?<=\n)|(?<=\r)(?!\n)")) {
-            boolean comment = current.isEmpty() && line.matches("(?s)\\s*[#!].*");
-            current.append(line);
-            if (comment || !line.replace("\\\\", "").matches("(?s).*\\\\[\r\n]+")) {
-                lines.add(current.toString());
-                current.setLength(0);
-            }
-        }
-        lines.add(current.toString());
-        return lines;
     }
 
     /** An entry of a properties file in ASCII, which Kafka's tools and the broker read alike. */

@@ -2,6 +2,7 @@ package org.milena.setup;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.milena.common.text.TextFiles;
 
 /** The variables and system properties with which the launcher starts the server. They override {@code milena.properties}. */
 final class ServerEnvironment {
@@ -82,9 +84,11 @@ final class ServerEnvironment {
             throw new SetupException("HTTPS must listen on " + address + ", but the variable " + WEB_ADDRESS + " or -Djboss.bind.address selects "
                     + webAddress() + ". Unset it, or confirm it with --bind.");
         }
-        String text = new String(InputFiles.bytes(file), ISO_8859_1);
+        byte[] content = InputFiles.bytes(file);
+        Charset charset = TextFiles.utf16(content).orElse(ISO_8859_1); // ISO-8859-1 preserves any bytes
+        String text = new String(content, charset);
         String line = WEB_ADDRESS + "=" + address;
-        Matcher current = Pattern.compile("(?m)^" + WEB_ADDRESS + "=.*").matcher(text);
-        changes.put(file, (current.find() ? current.replaceAll(line) : text + "\n" + line + "\n").getBytes(ISO_8859_1));
+        Matcher current = Pattern.compile("(?m)(?<=^|^\ufeff|^\u00ef\u00bb\u00bf)" + WEB_ADDRESS + "=.*").matcher(text);
+        changes.put(file, (current.find() ? current.replaceAll(line) : text + "\n" + line + "\n").getBytes(charset));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -41,6 +42,14 @@ class SecureCommandTest {
         JaasContext login = JaasContext.loadClientContext(Map.of("sasl.jaas.config", new Password(client.getProperty("sasl.jaas.config"))));
         assertThat(login.configurationEntries().get(0).getOptions().get("password")).isEqualTo(base.configs().get("milena.admin.password"));
         assertThat(client).containsEntry("bootstrap.servers", "127.0.0.1:9093");
+    }
+
+    @Test
+    void editsAServerEnvInItsOwnEncoding() throws Exception {
+        Path file = Files.writeString(base.path.resolve("server.env"), "\ufeffMILENA_WEB_ADDRESS=127.0.0.1\r\n", StandardCharsets.UTF_16LE);
+        base.secure("--host", "192.0.2.1");
+
+        assertThat(Files.readString(file, StandardCharsets.UTF_16LE)).isEqualTo("\ufeffMILENA_WEB_ADDRESS=0.0.0.0\r\n");
     }
 
     @Test

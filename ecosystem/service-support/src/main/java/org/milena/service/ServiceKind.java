@@ -2,8 +2,7 @@ package org.milena.service;
 
 import java.util.Locale;
 import org.milena.common.config.ConfigKeys;
-import org.milena.common.config.services.ConnectKeys;
-import org.milena.common.config.services.SqlKeys;
+import org.milena.common.config.services.ServiceConfigs;
 
 /** The optional deployments that use the broker's service operations. */
 public enum ServiceKind {
@@ -22,7 +21,11 @@ public enum ServiceKind {
 
     /** The service's config keys, without its prefix. */
     public ConfigKeys keys() {
-        return this == CONNECT ? ConnectKeys.KEYS : SqlKeys.KEYS;
+        return configs().keys();
+    }
+
+    ServiceConfigs configs() {
+        return this == CONNECT ? ServiceConfigs.CONNECT : ServiceConfigs.SQL;
     }
 
     /** The prefix of the service's internal topics, groups and transactional ids, such as {@code _milena-sql}. */

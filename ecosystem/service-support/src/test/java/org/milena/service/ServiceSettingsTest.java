@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.common.config.ConfigProblem;
 import org.milena.common.config.ConfigValues;
 
 /** Where settings come from, and how invalid ones are refused. */
@@ -50,6 +51,28 @@ class ServiceSettingsTest {
         assertThat(values.getInt("engine.heap.mb")).as("the default for an empty value").isEqualTo(768);
         assertThatThrownBy(() -> values.getInt("parallelism")).hasMessageContainingAll("milena.sql.parallelism", "129", "128");
         assertThatThrownBy(() -> values.getInt("max.result.rows")).hasMessageContainingAll("milena.sql.max.result.rows", "ten");
+    }
+
+    @Test
+    void durationsAndSizesMayHaveUnits() {
+        ServiceSettings settings = settings(Map.of("state.ttl.ms", "7d", "max.state.bytes", "1GB", "engine.heap.mb", "2 GiB",
+                "client.request.timeout.ms", "1min", "client.max.request.size", "2MB", "flink.config.a.bytes", "1gb"));
+        assertThat(settings.values().getLong("state.ttl.ms")).isEqualTo(604_800_000);
+        assertThat(settings.values().getLong("max.state.bytes")).isEqualTo(1_000_000_000);
+        assertThat(settings.values().getInt("engine.heap.mb")).isEqualTo(2048);
+        assertThat(settings.withPrefix("client.")).isEqualTo(Map.of("request.timeout.ms", "60000", "max.request.size", "2000000"));
+        assertThat(settings.withPrefix("flink.config.")).isEqualTo(Map.of("a.bytes", "1gb"));
+    }
+
+    @Test
+    void shellSyntaxIsNamedWithItsLine() throws IOException {
+        Path file = Files.writeString(dir.resolve("milena.properties"), "milena.sql.parallelism='2'\nmilena.sql.checkpoint.dir=" + dir + "/a # b");
+        ServiceSettings settings = ServiceSettings.of(ServiceKind.SQL, new SettingSource.Plain(Map.of(), Map.of()), dir);
+        assertThatThrownBy(() -> settings.values().getInt("parallelism")).hasMessageContaining(file + ":1, and has quotes");
+        assertThatThrownBy(settings::problems).hasMessageStartingWith(file + ":2: milena.sql.checkpoint.dir has a trailing comment");
+
+        Files.createDirectory(dir.resolve("a # b"));
+        assertThat(settings.problems()).extracting(ConfigProblem::key).containsExactly("milena.sql.checkpoint.dir", "milena.sql.parallelism");
     }
 
     @Test

@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
-import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaValidatorSlot;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.config.CurrentBrokerConfig;
+import org.milena.broker.config.DependentKeys;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.handler.ApiRegistry;
@@ -35,6 +35,7 @@ import org.milena.broker.share.SharePartitions;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.TransactionCoordinator;
+import org.milena.common.config.ConfigProblem;
 
 /**
  * The composition root, used by the application server, the embedded test broker and the simulation alike. It starts a broker in seven stages, in
@@ -102,8 +103,7 @@ public final class Broker implements AutoCloseable {
      */
     public void listen() throws IOException {
         // Only now are the dynamic configs known, one of which may be the missing one. The other warnings are logged when the configs are read.
-        config().get().warnings().stream().filter(warning -> warning.kind() == ConfigWarning.Kind.NEEDS_OTHER_KEY)
-                .forEach(warning -> System.getLogger(Broker.class.getName()).log(System.Logger.Level.WARNING, warning.text()));
+        config().get().problems().stream().filter(DependentKeys::isAboutBrokerKey).forEach(ConfigProblem::log);
         ActivitySources activity = new ActivitySources(() -> listeners.ifStarted().map(ListenerStage::monitoring)
                 .orElseThrow(() -> Errors.BROKER_NOT_AVAILABLE.exception("The broker is starting")), new SecurityReport(this), transactions());
         listeners.set(ListenerStage.start(context, logs.get(), partitions.get(), groups.get(), transactions.get(), housekeeping.get(), access.get(),

@@ -1,121 +1,38 @@
 package org.milena.web.page;
 
 import java.math.BigDecimal;
-import java.text.Normalizer;
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
+import org.milena.common.text.InvalidQuantityException;
+import org.milena.common.text.Quantities;
 
 /**
- * Parses durations, sizes and numbers as people type them, in English or Korean: {@code 7 days}, {@code 1d12h}, {@code 1,5 GB}, {@code 1,000}.
- * Ambiguous input is rejected, such as {@code 6M} (minutes or months) and {@code 10G} (GB or GiB). Every parse method returns a non-negative value or
- * throws an {@link InputException} that names the cause. The format methods do the reverse: they write a duration or size as text that parses back
- * to exactly the same value.
+ * Parses durations, sizes and numbers by the rules of {@link Quantities}. Every parse method returns a non-negative value or throws an
+ * {@link InputException} that names the cause in the user's language. The format methods do the reverse: they write a duration or size as text that
+ * parses back to exactly the same value.
  */
 public final class Amounts {
 
-    private static final int MAX_INPUT_LENGTH = 100;
-    /** A positive number without a unit is rejected below this value: a user who types 7 is unlikely to mean milliseconds or bytes. */
-    private static final long MIN_WITHOUT_UNIT = 1000;
-
-    private static final String NUMBER = "\\.?\\d++(?:[ _']\\d{3}(?!\\d))*+(?:[.,]\\d++)*+";
-    private static final Pattern QUANTITY = Pattern.compile("(" + NUMBER + ") ?(\\p{L}*+)");
-    private static final Pattern DURATION_PART = Pattern.compile(QUANTITY.pattern() + "(?:,? and |, ?| )?");
-    /** Matches a number with thousands separators, all of the same kind. */
-    private static final Pattern THOUSANDS_GROUPS = Pattern.compile("[1-9]\\d{0,2}([,._' ])\\d{3}(\\1\\d{3})*");
-    /** Matches months and years, which are rejected because their length varies. */
-    private static final Pattern CALENDAR_UNIT = Pattern.compile("mos?|mon|months?|y|yrs?|years?|개월|달|월|년");
-
-    private static final Map<String, Long> TIME_UNITS = indexBySpelling(Map.of(
-            "ms msec msecs milli millis millisecond milliseconds 밀리초", 1L,
-            "s sec secs second seconds 초", 1000L,
-            "m min mins minute minutes 분", 60_000L,
-            "h hr hrs hour hours 시간", 3_600_000L,
-            "d day days 일", 86_400_000L,
-            "w wk wks week weeks 주 주일", 604_800_000L));
-    private static final Map<String, Long> SIZE_UNITS = indexBySpelling(Map.ofEntries(
-            Map.entry("b byte bytes 바이트", 1L),
-            Map.entry("kb kilobyte kilobytes 킬로바이트", 1000L),
-            Map.entry("mb megabyte megabytes 메가바이트", 1_000_000L),
-            Map.entry("gb gigabyte gigabytes 기가바이트", 1_000_000_000L),
-            Map.entry("tb terabyte terabytes 테라바이트", 1_000_000_000_000L),
-            Map.entry("pb petabyte petabytes", 1_000_000_000_000_000L),
-            Map.entry("kib ki kibibyte kibibytes", 1L << 10),
-            Map.entry("mib mi mebibyte mebibytes", 1L << 20),
-            Map.entry("gib gi gibibyte gibibytes", 1L << 30),
-            Map.entry("tib ti tebibyte tebibytes", 1L << 40),
-            Map.entry("pib pi pebibyte pebibytes", 1L << 50)));
     private static final List<String> OUTPUT_SIZE_UNITS = List.of("TB", "TiB", "GB", "GiB", "MB", "MiB", "KB", "KiB");
-    private static final Set<String> UNLIMITED_WORDS = Set.of("forever", "for ever", "infinite", "infinity", "inf", "unlimited", "no limit", "∞",
-            "무기한", "무제한", "영구", "제한 없음");
 
     private Amounts() {
     }
 
-    /** Parses a duration into milliseconds. Accepts units in descending order, ISO 8601 ({@code P7D}), or a number of milliseconds. */
+    /** See {@link Quantities#parseDurationMs}. */
     public static long parseDurationMs(String input) {
-        String text = checkLengthAndNormalize(input, "wrong.time");
-        if (text.matches("(?i)PT?\\d[\\d.,DTHMS]*")) {
-            return parseIsoDuration(text, input);
-        }
-        if (text.matches(NUMBER)) {
-            return parseWithoutUnit(input, "wrong.time.unit");
-        }
-        BigDecimal millis = BigDecimal.ZERO;
-        long previousUnit = Long.MAX_VALUE;
-        Matcher part = DURATION_PART.matcher(text);
-        do {
-            if (!part.lookingAt()) {
-                throw invalidInput("wrong.time", input);
-            }
-            if (part.group(2).equals("M") && previousUnit == Long.MAX_VALUE) {
-                throw invalidInput("wrong.time.m", input);
-            }
-            String name = part.group(2).toLowerCase(Locale.ROOT);
-            Long unit = TIME_UNITS.get(name);
-            if (unit == null || unit >= previousUnit) {
-                throw invalidInput(CALENDAR_UNIT.matcher(name).matches() ? "wrong.time.calendar" : "wrong.time", input);
-            }
-            millis = millis.add(parseNumber(part.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)));
-            previousUnit = unit;
-        } while (part.region(part.end(), text.length()).regionStart() < text.length());
-        return toLong(millis, input);
+        return translated(() -> Quantities.parseDurationMs(input));
     }
 
-    /** Parses a size into bytes. KB, MB and GB are powers of 1000; KiB, MiB and GiB are powers of 1024. */
+    /** See {@link Quantities#parseBytes}. */
     public static long parseBytes(String input) {
-        Matcher quantity = QUANTITY.matcher(checkLengthAndNormalize(input, "wrong.size"));
-        if (!quantity.matches()) {
-            throw invalidInput("wrong.size", input);
-        }
-        String name = quantity.group(2);
-        if (name.isEmpty()) {
-            return parseWithoutUnit(input, "wrong.size.unit");
-        }
-        if (name.matches("(?i)[KMGTP]")) {
-            throw new InputException(Texts.of("Settings", "wrong.size.base", input.strip(), name.toUpperCase(Locale.ROOT)));
-        }
-        if (name.matches("[KMGTP]i?b")) {
-            throw invalidInput("wrong.size.bits", input);
-        }
-        long unit = bytesPerUnit(name.toLowerCase(Locale.ROOT)).orElseThrow(() -> invalidInput("wrong.size", input));
-        return toLong(parseNumber(quantity.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)), input);
+        return translated(() -> Quantities.parseBytes(input));
     }
 
-    /** Parses a whole number, with or without thousands separators. */
+    /** See {@link Quantities#parseCount}. */
     public static long parseCount(String input) {
-        String text = checkLengthAndNormalize(input, "wrong.count");
-        if (!text.matches(NUMBER)) {
-            throw invalidInput("wrong.count", input);
-        }
-        return toLong(parseNumber(text, true, input), input);
+        return translated(() -> Quantities.parseCount(input));
     }
 
     /** Parses a whole number from {@code min} to {@code max}. An error message starts with the label of the field. */
@@ -132,28 +49,19 @@ public final class Amounts {
         return (int) count;
     }
 
-    /** Parses a number with a decimal point or comma, or a percentage. */
+    /** See {@link Quantities#parseDecimal}. */
     public static BigDecimal parseDecimal(String input) {
-        String text = checkLengthAndNormalize(input, "wrong.number");
-        String digits = text.replaceFirst(" ?%$", "");
-        if (!digits.matches(NUMBER)) {
-            throw invalidInput("wrong.number", input);
-        }
-        return parseNumber(digits, false, input).movePointLeft(text.endsWith("%") ? 2 : 0);
+        return translated(() -> Quantities.parseDecimal(input));
     }
 
-    /** Whether the input is a word for no limit, such as {@code forever}. The caller chooses the number that means "no limit" for its config. */
+    /** See {@link Quantities#isUnlimited}. */
     public static boolean isUnlimited(String input) {
-        return UNLIMITED_WORDS.contains(normalized(input).toLowerCase(Locale.ROOT));
+        return Quantities.isUnlimited(input);
     }
 
-    /**
-     * Replaces full-width characters, minus signs and all kinds of spaces by their ASCII forms. Superscripts become question marks, so that 10² is
-     * not read as 102.
-     */
+    /** See {@link Quantities#normalized}. */
     public static String normalized(String input) {
-        String marked = input.replaceAll("\\p{No}", "?").replaceAll("\\p{Cf}", "");
-        return Normalizer.normalize(marked, Normalizer.Form.NFKC).replace('−', '-').replace('–', '-').replaceAll("\\s+", " ").strip();
+        return Quantities.normalized(input);
     }
 
     /** Formats a duration so that {@link #parseDurationMs} parses it back without rounding. */
@@ -165,7 +73,7 @@ public final class Amounts {
     /** Formats a size so that {@link #parseBytes} parses it back without rounding. */
     public static String formatExactSize(long bytes) {
         for (String name : OUTPUT_SIZE_UNITS) {
-            long unit = SIZE_UNITS.get(name.toLowerCase(Locale.ROOT));
+            long unit = bytesPerUnit(name.toLowerCase(Locale.ROOT)).orElseThrow();
             if (bytes > 0 && bytes % unit == 0) {
                 return bytes / unit + " " + name;
             }
@@ -173,75 +81,34 @@ public final class Amounts {
         return bytes + " B";
     }
 
-    /** Returns the number of bytes in a unit. The name of the unit must be in lower case, such as {@code mib}. */
+    /** See {@link Quantities#bytesPerUnit}. */
     static Optional<Long> bytesPerUnit(String unit) {
-        return Optional.ofNullable(SIZE_UNITS.get(unit));
+        return Quantities.bytesPerUnit(unit);
     }
 
-    private static String checkLengthAndNormalize(String input, String errorKey) {
-        if (input.length() > MAX_INPUT_LENGTH) {
-            throw invalidInput(errorKey, input.substring(0, MAX_INPUT_LENGTH) + "…");
-        }
-        return normalized(input);
-    }
-
-    private static long parseIsoDuration(String text, String input) {
+    private static <T> T translated(Supplier<T> parser) {
         try {
-            return Duration.parse(text).toMillis();
-        } catch (DateTimeParseException | ArithmeticException e) {
-            throw invalidInput(text.matches("(?i)P\\d+M") ? "wrong.time.calendar" : "wrong.time", input);
+            return parser.get();
+        } catch (InvalidQuantityException e) {
+            throw new InputException(Texts.of("Settings", textKey(e.problem()), e.arguments().toArray()));
         }
     }
 
-    private static long parseWithoutUnit(String input, String errorKey) {
-        long number = parseCount(input);
-        if (number > 0 && number < MIN_WITHOUT_UNIT) {
-            throw invalidInput(errorKey, input);
-        }
-        return number;
-    }
-
-    /**
-     * Parses a number whose point or comma may be a decimal mark or a thousands separator.
-     *
-     * @param mustBeInteger if true, {@code 1,500} is 1500; if false, it is rejected as ambiguous
-     * @param input         the user's complete input, for error messages
-     */
-    private static BigDecimal parseNumber(String digits, boolean mustBeInteger, String input) {
-        if (digits.matches("\\d+")) {
-            return new BigDecimal(digits);
-        }
-        boolean grouped = THOUSANDS_GROUPS.matcher(digits).matches();
-        boolean fraction = digits.matches("\\d*[.,]\\d+");
-        if (grouped && (!fraction || mustBeInteger && digits.contains(","))) {
-            return new BigDecimal(digits.replaceAll("\\D", ""));
-        }
-        if (mustBeInteger || !fraction) {
-            throw invalidInput(mustBeInteger ? "wrong.count" : "wrong.number", input);
-        }
-        if (grouped && digits.contains(",")) {
-            throw new InputException(Texts.of("Settings", "wrong.comma", input.strip(), digits.replace(",", ""), digits.replace(',', '.')));
-        }
-        return new BigDecimal(digits.replace(',', '.'));
-    }
-
-    private static long toLong(BigDecimal amount, String input) {
-        if (amount.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw invalidInput("wrong.large", input);
-        }
-        if (amount.signum() > 0 && amount.longValue() == 0) {
-            throw invalidInput("wrong.small", input);
-        }
-        return amount.longValue();
-    }
-
-    private static InputException invalidInput(String key, String input) {
-        return new InputException(Texts.of("Settings", key, input.strip()));
-    }
-
-    private static Map<String, Long> indexBySpelling(Map<String, Long> bySpellings) {
-        Map<String, Long> units = new HashMap<>();
-        bySpellings.forEach((spellings, unit) -> List.of(spellings.split(" ")).forEach(name -> units.put(name, unit)));
-        return Map.copyOf(units);
+    private static String textKey(InvalidQuantityException.Problem problem) {
+        return switch (problem) {
+            case NOT_A_DURATION -> "wrong.time";
+            case MINUTES_OR_MONTHS -> "wrong.time.m";
+            case CALENDAR_UNIT -> "wrong.time.calendar";
+            case DURATION_WITHOUT_UNIT -> "wrong.time.unit";
+            case NOT_A_SIZE -> "wrong.size";
+            case SIZE_WITHOUT_UNIT -> "wrong.size.unit";
+            case UNKNOWN_BASE -> "wrong.size.base";
+            case BITS -> "wrong.size.bits";
+            case AMBIGUOUS_COMMA -> "wrong.comma";
+            case NOT_A_COUNT -> "wrong.count";
+            case NOT_A_NUMBER -> "wrong.number";
+            case TOO_LARGE -> "wrong.large";
+            case TOO_SMALL -> "wrong.small";
+        };
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -53,6 +54,11 @@ import org.milena.tests.acceptance.steps.XaBeanStep;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @NeedsMachine
 class AcceptanceTest {
+
+    private static final Pattern WARNING = Pattern.compile("^\\S+ \\S+ (WARN|WARNING|ERROR|SEVERE|FATAL) ");
+    /** The loggers that report late heartbeats and retries on an overloaded machine, and Netty's on one without a network card. */
+    private static final Pattern DEPENDS_ON_MACHINE = Pattern.compile("\\[(org\\.milena\\.(broker\\.|connect|jms|service|sql)"
+            + "|org\\.apache\\.kafka\\.(clients|connect)|org\\.jgroups|org\\.infinispan|io\\.netty\\.util\\.internal\\.MacAddressUtil)");
 
     private final List<Step> steps = new ArrayList<>();
     /** The steps that have failed, and the cluster if it has. */
@@ -117,6 +123,15 @@ class AcceptanceTest {
         assertThat(server.run("milena", "version")).anyMatch(showsBoth);
         assertThat(server.log().lines()).anyMatch(showsBoth);
         admin.awaitPage(server, "/milena/status", Installation.VERSION, commit);
+    }
+
+    @Test
+    @Order(2)
+    void theFirstStartLogsNoWarning() throws Exception {
+        for (Server server : cluster.servers()) {
+            assertThat(server.log().lines().takeWhile(line -> !line.contains("WFLYSRV0025")).filter(WARNING.asPredicate()))
+                    .as("the warnings of %s until WildFly has started", server).allMatch(DEPENDS_ON_MACHINE.asPredicate());
+        }
     }
 
     @ForEachStep
@@ -213,6 +228,14 @@ class AcceptanceTest {
 
     @Test
     @Order(13)
+    void noKafkaClientHasLoggedItsConfigs() throws Exception {
+        for (Server server : cluster.servers()) {
+            assertThat(server.log().lines().filter(line -> line.contains("Config values:"))).as("in the log of %s", server).isEmpty();
+        }
+    }
+
+    @Test
+    @Order(14)
     void serversStop() {
         run(cluster, "stop", cluster::stop);
     }

@@ -8,11 +8,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.runtime.rest.entities.LoggerLevel;
+import org.milena.service.logging.ServerLogger;
 
 /** The loggers of this deployment and their levels. A logger takes the level of the longest namespace that has one. Thread-safe. */
 public final class LogLevels {
     /** Log4j's levels, which Connect's API uses, from the most verbose. */
-    public static final List<String> NAMES = List.of("ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF");
+    public static final List<String> NAMES = ServerLogger.LEVELS;
 
     private static final String ROOT = "root";
     private static final Map<String, ServerLogger> LOGGERS = new ConcurrentHashMap<>();

@@ -1,39 +1,13 @@
 package org.milena.connect.logging;
 
+import org.milena.service.logging.ServiceLogProvider;
 import org.slf4j.ILoggerFactory;
-import org.slf4j.IMarkerFactory;
-import org.slf4j.helpers.BasicMarkerFactory;
-import org.slf4j.helpers.NOPMDCAdapter;
-import org.slf4j.spi.MDCAdapter;
-import org.slf4j.spi.SLF4JServiceProvider;
 
-/** The deployment's SLF4J back end. It keeps no diagnostic context, whose thread locals would hold the deployment in the server's threads. */
-public final class ServerLogProvider implements SLF4JServiceProvider {
-    private final IMarkerFactory markers = new BasicMarkerFactory();
-    private final MDCAdapter context = new NOPMDCAdapter();
+/** The deployment's SLF4J back end, whose levels can change while it runs. */
+public final class ServerLogProvider extends ServiceLogProvider {
 
     @Override
     public ILoggerFactory getLoggerFactory() {
         return LogLevels::logger;
-    }
-
-    @Override
-    public IMarkerFactory getMarkerFactory() {
-        return markers;
-    }
-
-    @Override
-    public MDCAdapter getMDCAdapter() {
-        return context;
-    }
-
-    @Override
-    public String getRequestedApiVersion() {
-        return "2.0.99";
-    }
-
-    @Override
-    public void initialize() {
-        // Loggers are created on demand.
     }
 }

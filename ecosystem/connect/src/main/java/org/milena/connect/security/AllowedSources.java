@@ -21,7 +21,10 @@ record AllowedSources(ServiceSettings settings, List<String> listedDirectories, 
     static final String URLS = ConnectKeys.ALLOWED_OAUTH_URLS;
 
     private static final String PROVIDERS = "config.providers";
-    private static final Map<String, Class<?>> FILE_PROVIDERS = Map.of("file", FileConfigProvider.class, "directory", DirectoryConfigProvider.class);
+    private static final Map<String, Class<?>> FILE_PROVIDERS =
+            Map.of("file", TextFileConfigProvider.class, "directory", DirectoryConfigProvider.class);
+    /** The class names of the providers that read files end like this, whether they are Kafka's or derived from them. */
+    private static final List<String> READERS = List.of(FileConfigProvider.class.getSimpleName(), DirectoryConfigProvider.class.getSimpleName());
 
     AllowedSources(ServiceSettings settings) {
         this(settings, settings.values().getList(DIRECTORIES), settings.values().getList(URLS));
@@ -45,7 +48,7 @@ record AllowedSources(ServiceSettings settings, List<String> listedDirectories, 
         }
         for (String name : names) {
             String type = worker.getOrDefault(PROVIDERS + "." + name + ".class", "");
-            if (FILE_PROVIDERS.values().stream().anyMatch(each -> type.strip().endsWith(each.getSimpleName()))) {
+            if (READERS.stream().anyMatch(type.strip()::endsWith)) {
                 if (paths.isEmpty()) {
                     throw new ConfigException("The config provider " + name + " reads files. List their directories in " + directoriesKey());
                 }

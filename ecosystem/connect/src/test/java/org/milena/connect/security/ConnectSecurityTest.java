@@ -3,6 +3,7 @@ package org.milena.connect.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -268,7 +269,7 @@ class ConnectSecurityTest {
     @Test
     void providersReadOnlyTheListedDirectoriesAndTheirValuesStayHidden() throws Exception {
         Path listed = Files.writeString(secrets.resolve("db.properties"), "topic=provided\nsize=size-secret\n"
-                + "jaas=com.sun.security.auth.module.Krb5LoginModule required;\n");
+                + "jaas=com.sun.security.auth.module.Krb5LoginModule required;\n", StandardCharsets.UTF_16);
         Path unlisted = Files.writeString(dir.resolve("other.properties"), "topic=provided\n");
         leader.as(admin).put("provided", with(source("provided"), "topic", "${file:" + listed + ":topic}"));
         Wait.until("the topic is written", () -> broker.broker().metadata().image().topic("provided") != null);

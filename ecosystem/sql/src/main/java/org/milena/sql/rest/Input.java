@@ -1,14 +1,12 @@
 package org.milena.sql.rest;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.milena.common.text.TextFiles;
 import org.milena.sql.common.Names;
 import org.milena.sql.common.SqlException;
 import org.milena.sql.message.Correction;
@@ -29,11 +27,7 @@ final class Input {
     }
 
     private static String text(Request request) {
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(request.body())).toString().replaceFirst("^\uFEFF", "");
-        } catch (CharacterCodingException e) {
-            throw invalid("The body is not valid UTF-8.");
-        }
+        return TextFiles.decodeExactly(request.body()).orElseThrow(() -> invalid("The body is not valid UTF-8."));
     }
 
     static Statement statement(Request request, int defaultLimit, int maxRows) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.common.security.auth.SaslExtensions;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerClientInitialResponse;
+import org.milena.common.text.TextFiles;
 
 /** OAUTHBEARER (RFC 7628) with a fixed token, a file that is read for each login, or a {@link TokenEndpoint}. */
 final class OAuthBearer implements Mechanism {
@@ -76,7 +76,7 @@ final class OAuthBearer implements Mechanism {
 
     private static String read(Path file) throws HandshakeException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8).strip();
+            return TextFiles.decode(in.readNBytes(MAX_BYTES)).strip();
         } catch (IOException e) {
             throw new HandshakeException("The token file cannot be read: " + e, e);
         }

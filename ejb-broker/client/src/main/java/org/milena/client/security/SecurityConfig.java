@@ -2,7 +2,6 @@ package org.milena.client.security;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,12 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.milena.common.config.ConfigFile;
+import org.milena.common.config.ConfigLiteral;
+import org.milena.common.config.ConfigLiteral.Refuse;
+import org.milena.common.config.ConfigProblem;
+import org.milena.common.config.PropertiesFiles;
+import org.milena.common.text.TextFiles;
 
 /**
  * How a client encrypts and logs in: Kafka's {@code security.protocol}, {@code ssl.*} and {@code sasl.*}. Each such key acts or is refused with an
@@ -50,25 +55,26 @@ public final class SecurityConfig {
         return parsed.usesSasl() ? new SecurityConfig(parsed.protocol, parsed.ssl, SaslKeys.normalize(parsed.sasl)) : parsed;
     }
 
-    /** Reads a Kafka client's properties file, in UTF-8 or ISO 8859-1. */
+    /** Reads a Kafka client's properties file, in UTF-8, UTF-16 or ISO 8859-1, and logs a warning for each probable mistake. */
     public static Map<String, String> read(Path file) {
-        Properties properties = new Properties();
+        Properties asWritten = new Properties();
+        ConfigFile entries;
         try {
-            properties.load(new StringReader(text(file)));
+            String text = TextFiles.decodeOrLatin1(Files.readAllBytes(file));
+            entries = new ConfigFile(file, PropertiesFiles.entries(text));
+            asWritten.load(new StringReader(text));
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException("The client configuration " + file + " cannot be read: " + e, e);
         }
+        entries.repeatedKeys().forEach(ConfigProblem::log);
         Map<String, String> config = new HashMap<>();
-        properties.stringPropertyNames().forEach(key -> config.put(key, properties.getProperty(key).strip()));
-        return config;
-    }
-
-    private static String text(Path file) throws IOException {
-        try {
-            return Files.readString(file).replaceFirst("^\uFEFF", "");
-        } catch (CharacterCodingException e) {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        for (String key : entries.keys()) {
+            // As in Kafka, invisible characters belong to a value, unless they also hide its key.
+            String value = asWritten.getProperty(key, entries.find(key).orElseThrow()).strip();
+            ConfigLiteral.ofForeignKey(key, value, entries.place(key)).check(Refuse.NONE).ifPresent(ConfigProblem::log);
+            config.put(key, value);
         }
+        return config;
     }
 
     /** Returns {@code defaults} with the keys of {@code overrides}. A user name, password or JAAS entry in the overrides replaces all three. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -15,6 +16,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.milena.common.text.TextFiles;
 import org.milena.protocol.tls.Pem;
 import org.milena.protocol.tls.PemClientConfig;
 
@@ -57,7 +59,7 @@ public final class TlsEngines {
     /** Changes nothing if it fails. */
     private void load() {
         List<Long> times = keystoreTimes();
-        Map<String, Object> parsed = new ConfigDef().withClientSslSupport().parse(PemClientConfig.normalize(ssl));
+        Map<String, Object> parsed = new ConfigDef().withClientSslSupport().parse(PemClientConfig.normalize(ssl, TextFiles::toUtf8));
         DefaultSslEngineFactory loaded = new DefaultSslEngineFactory();
         loaded.configure(parsed);
         loaded.createClientSslEngine("localhost", 0, null); // rejects unknown protocols and cipher suites
@@ -66,9 +68,10 @@ public final class TlsEngines {
         keystoreTimes = times;
     }
 
-    /** Kafka's factory receives a PEM keystore as text, so it cannot notice that the files change. */
+    /** Kafka's factory may receive a PEM store as text, so it cannot notice that the files change. */
     private List<Long> keystoreTimes() {
-        return PemClientConfig.files(ssl).stream().map(file -> file.toFile().lastModified()).toList();
+        return Stream.concat(PemClientConfig.files(ssl).stream(), PemClientConfig.trustFile(ssl).stream())
+                .map(file -> file.toFile().lastModified()).toList();
     }
 
     private static String reasons(Throwable failure) {

@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigException;
  */
 public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, ConfigDef.Validator validator,
                         ConfigDef.Importance importance, String documentation, Scope scope, Unit unit, Update update,
-                        List<String> synonyms, ToIntFunction<String> level) {
+                        List<String> synonyms, ToIntFunction<String> level, PathUse pathUse) {
 
     /** What the key belongs to. {@code SERVICE} is Connect, one of its converters, or SQL. */
     public enum Scope { BROKER, TOPIC, GROUP, SERVICE }
@@ -37,9 +37,19 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
         }
     }
 
+    /** What Milena does with the file or directory that a value names, as a path or as a local URL. */
+    public enum PathUse {
+        NONE,
+        /** It must exist. */
+        READ,
+        /** It is created if it is missing. */
+        WRITTEN
+    }
+
     /** The unit of a numeric value. */
     public enum Unit {
-        NONE(""), MILLISECONDS("ms"), MINUTES("minutes"), HOURS("hours"), BYTES("bytes"), BYTES_PER_SECOND("bytes/s"), COUNT("number");
+        NONE(""), MILLISECONDS("ms"), SECONDS("seconds"), MINUTES("minutes"), HOURS("hours"),
+        BYTES("bytes"), MEBIBYTES("MiB"), BYTES_PER_SECOND("bytes/s"), COUNT("number");
 
         private final String text;
 
@@ -50,6 +60,7 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
         /** How many milliseconds one of this unit is. */
         public long toMillis() {
             return switch (this) {
+                case SECONDS -> 1_000L;
                 case MINUTES -> 60_000L;
                 case HOURS -> 3_600_000L;
                 default -> 1L;
@@ -69,7 +80,7 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
 
     /** This key under another name: with the prefix of a listener or of a service. */
     public ConfigKey named(String other) {
-        return new ConfigKey(other, type, defaultValue, validator, importance, documentation, scope, unit, update, synonyms, level);
+        return new ConfigKey(other, type, defaultValue, validator, importance, documentation, scope, unit, update, synonyms, level, pathUse);
     }
 
     public boolean actsWithoutRestart() {

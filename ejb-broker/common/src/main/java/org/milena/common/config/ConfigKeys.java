@@ -14,6 +14,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.config.ConfigKey.PathUse;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKey.Unit;
 import org.milena.common.config.ConfigKey.Update;
@@ -105,6 +106,7 @@ public final class ConfigKeys {
         private Update update = Update.READ_ONLY;
         private List<String> synonyms = List.of();
         private ToIntFunction<String> level = value -> 0;
+        private PathUse pathUse = PathUse.NONE;
 
         private Definition(String name, Type type, String defaultValue, Scope scope) {
             this.name = name;
@@ -164,6 +166,18 @@ public final class ConfigKeys {
             return this;
         }
 
+        /** The value names a file or directory that must exist, or a list of them. */
+        public Definition readPath() {
+            pathUse = PathUse.READ;
+            return this;
+        }
+
+        /** The value names a file or directory that Milena creates, or a list of them. */
+        public Definition writtenPath() {
+            pathUse = PathUse.WRITTEN;
+            return this;
+        }
+
         public Definition clusterWide() {
             update = Update.CLUSTER_WIDE;
             return this;
@@ -203,7 +217,8 @@ public final class ConfigKeys {
         }
 
         public void add(String documentation) {
-            ConfigKey key = new ConfigKey(name, type, defaultValue, validator, importance, documentation, scope, unit, update, synonyms, level);
+            ConfigKey key = new ConfigKey(name, type, defaultValue, validator, importance, documentation, scope, unit, update, synonyms, level,
+                    pathUse);
             if (keys.put(name, key) != null) {
                 throw new IllegalStateException("defined twice: " + name);
             }

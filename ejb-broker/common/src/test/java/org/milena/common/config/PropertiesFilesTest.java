@@ -38,7 +38,7 @@ class PropertiesFilesTest {
     void anUnknownEncodingIsToleratedInCommentsOnly() throws IOException {
         assertThat(PropertiesFiles.parseStrictly("# Größe\nnode.id=7".getBytes(StandardCharsets.ISO_8859_1))).isEqualTo(Map.of("node.id", "7"));
         assertThatThrownBy(() -> PropertiesFiles.parseStrictly("milena.admin.password=Schlüssel".getBytes(StandardCharsets.ISO_8859_1)))
-                .hasMessage("The entry milena.admin.password is not valid UTF-8. Save the file as UTF-8");
+                .hasMessage("Line 1: The entry milena.admin.password is not valid UTF-8. Save the file as UTF-8");
     }
 
     @Test

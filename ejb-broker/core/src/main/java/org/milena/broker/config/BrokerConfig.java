@@ -20,9 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
-import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.common.config.ConfigKey;
+import org.milena.common.config.ConfigProblem;
+import org.milena.common.config.ConfigUnits;
+import org.milena.common.text.NearestName;
 
 /**
  * The broker's configuration, complete and checked; immutable. Static values come from the server (system property, environment,
@@ -35,12 +37,12 @@ public final class BrokerConfig {
     private final Map<String, String> derivedDefaults;
     private final Map<String, String> clusterWide;
     private final Map<String, String> perBroker;
-    private final List<ConfigWarning> warnings;
+    private final List<ConfigProblem> problems;
     private final Map<String, Object> values = new HashMap<>();
 
     private BrokerConfig(Map<String, String> statics, Map<String, String> derivedDefaults, Map<String, String> clusterWide,
-                         Map<String, String> perBroker, List<ConfigWarning> warnings) {
-        this.warnings = List.copyOf(warnings);
+                         Map<String, String> perBroker, List<ConfigProblem> problems) {
+        this.problems = List.copyOf(problems);
         this.statics = Collections.unmodifiableMap(statics);
         this.derivedDefaults = derivedDefaults;
         this.clusterWide = Map.copyOf(clusterWide);
@@ -60,14 +62,14 @@ public final class BrokerConfig {
     public static BrokerConfig of(Function<String, Optional<String>> lookup, Path defaultDataDir) {
         Map<String, String> statics = new LinkedHashMap<>();
         for (String name : BrokerKeys.KEYS.all().keySet()) {
-            lookup.apply(name).ifPresent(value -> statics.put(name, value.trim()));
+            lookup.apply(name).ifPresent(value -> statics.put(name, plain(name, value)));
         }
         statics.remove("broker.id", "-1"); // Kafka's way to say that it is not set
         KeysWithoutEffect.removeControllerListeners(statics, lookup);
         RemoteStorageRules.refusePlugin(statics, lookup);
         for (String listener : statics.getOrDefault("listeners", BrokerKeys.KEYS.get("listeners").defaultValue()).split(",")) {
             ListenerKeyName.all(listener.split("://", 2)[0].trim(), BrokerKeys.KEYS)
-                    .forEach(name -> lookup.apply(name).ifPresent(value -> statics.put(name, value.trim())));
+                    .forEach(name -> lookup.apply(name).ifPresent(value -> statics.put(name, plain(name, value))));
         }
         // What was set is named in the error, not what follows from it (broker.id from node.id).
         statics.forEach((name, value) -> BrokerKeys.KEYS.get(name).named(name).parse(value));
@@ -82,12 +84,16 @@ public final class BrokerConfig {
         return RemoteStorageRules.checkStatic(new BrokerConfig(statics, derived, Map.of(), Map.of(), List.of()));
     }
 
+    private static String plain(String name, String value) {
+        return ConfigUnits.plain(BrokerKeys.KEYS.get(name).named(name), value.trim());
+    }
+
     /** For tests: a map that names {@code milena.data.dir} or {@code log.dirs}. */
     public static BrokerConfig of(Map<String, String> values) {
         refuseUnknown(values);
         BrokerConfig config = of(name -> Optional.ofNullable(values.get(name)), Path.of("milena-data"));
         config.refuseKeysOfUnknownListeners(values);
-        return config.withWarnings(DependentKeys.warnings(config, name -> "the broker's configuration"));
+        return config.withProblems(DependentKeys.problems(config, name -> "the broker's configuration"));
     }
 
     /**
@@ -117,7 +123,7 @@ public final class BrokerConfig {
             boolean ofService = name.startsWith("milena.connect.") || name.startsWith("milena.sql."); // the service checks these
             if (!ofService && !BrokerKeys.KEYS.contains(name) && !KeysWithoutEffect.contains(name, values.get(name))) {
                 throw new ConfigException("Unknown configuration " + name + ": Milena has no such key. Correct or remove it. "
-                        + "The supported keys are listed in docs/reference/configuration.md");
+                        + "The supported keys are listed in docs/reference/configuration.md." + NearestName.suggestion(NearestKey.of(name)));
             }
         }
     }
@@ -127,17 +133,17 @@ public final class BrokerConfig {
         if (newClusterWide.equals(clusterWide) && newPerBroker.equals(perBroker)) {
             return this;
         }
-        return new BrokerConfig(statics, derivedDefaults, dynamicOnly(newClusterWide), dynamicOnly(newPerBroker), warnings);
+        return new BrokerConfig(statics, derivedDefaults, dynamicOnly(newClusterWide), dynamicOnly(newPerBroker), problems);
     }
 
-    /** The same configuration with the warnings that were found where its static values were read. */
-    public BrokerConfig withWarnings(List<ConfigWarning> found) {
-        return found.equals(warnings) ? this : new BrokerConfig(statics, derivedDefaults, clusterWide, perBroker, found);
+    /** The same configuration with the problems that were found where its static values were read. */
+    public BrokerConfig withProblems(List<ConfigProblem> found) {
+        return found.equals(problems) ? this : new BrokerConfig(statics, derivedDefaults, clusterWide, perBroker, found);
     }
 
     /** The static values that are probably not what the operator meant. A dynamic value can supply what a static one lacks. */
-    public List<ConfigWarning> warnings() {
-        return warnings.stream().filter(warning -> DependentKeys.applies(warning, this)).toList();
+    public List<ConfigProblem> problems() {
+        return problems.stream().filter(problem -> DependentKeys.remains(problem, this)).toList();
     }
 
     /** The configuration under the dynamic values of an image. */

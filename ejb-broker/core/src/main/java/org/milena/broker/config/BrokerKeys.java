@@ -101,14 +101,14 @@ public final class BrokerKeys {
         text("broker.rack", null)
                 .add("The rack of this broker. Replicas are spread across racks, and with replica.selector.class consumers can fetch from a replica "
                         + "in their own rack.");
-        text("milena.data.dir", null).high()
+        text("milena.data.dir", null).writtenPath().high()
                 .add("The directory for milena.properties, the embedded metadata database and, by default, the logs. Default: the directory milena "
                         + "in the application server's data directory. Set it as a system property or an environment variable, not in "
                         + "milena.properties.");
-        list("log.dirs", null).high()
+        list("log.dirs", null).writtenPath().high()
                 .add("A comma-separated list of the directories that store partition logs. A directory may have been written by Apache Kafka. "
                         + "Default: log.dir.");
-        list("log.dir", null).high()
+        list("log.dir", null).writtenPath().high()
                 .add("The directory that stores partition logs if log.dirs is not set. Default: the directory logs in milena.data.dir (in Kafka, "
                         + "/tmp/kafka-logs).");
         list(CordonedLogDirs.KEY, "").perBroker().sinceLevel(Feature.CONFIGS_OF_0_4.level())
@@ -138,7 +138,7 @@ public final class BrokerKeys {
     }
 
     private static void database() {
-        text("milena.datasource.url", null).high()
+        text("milena.datasource.url", null).writtenPath().high()
                 .add("The JDBC URL of the metadata database: jdbc:postgresql://host/database or jdbc:h2:file:/path. In-memory databases are not "
                         + "supported. Brokers that share a PostgreSQL database form a cluster. Default: an H2 file in milena.data.dir.");
         text("milena.datasource.user", null).high().add("The user name for milena.datasource.url.");

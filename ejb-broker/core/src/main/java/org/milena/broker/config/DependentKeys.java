@@ -7,8 +7,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.cluster.ConfigWarning.Kind;
+import org.milena.common.config.ConfigProblem;
 
 /**
  * Finds static keys that have no effect without another config. They cause a warning and no refusal, because earlier releases have started with
@@ -52,20 +52,19 @@ public final class DependentKeys {
     }
 
     /** @param placeOf returns where a key is set */
-    public static List<ConfigWarning> warnings(BrokerConfig config, UnaryOperator<String> placeOf) {
+    public static List<ConfigProblem> problems(BrokerConfig config, UnaryOperator<String> placeOf) {
         return BrokerKeys.KEYS.all().keySet().stream().filter(key -> config.isSet(key) && differsFromDefault(config, key))
-                .flatMap(key -> missing(config, key).map(needed -> warning(key, placeOf.apply(key), needed)).stream()).toList();
+                .flatMap(key -> missing(config, key).map(needed -> ConfigProblem.needsOtherKey(key, placeOf.apply(key), needed)).stream()).toList();
     }
 
-    /** Whether a warning still applies under the dynamic values of this configuration. */
-    static boolean applies(ConfigWarning warning, BrokerConfig config) {
-        boolean dependent = warning.kind() == Kind.NEEDS_OTHER_KEY && BrokerKeys.KEYS.contains(warning.key());
-        return !dependent || missing(config, warning.key()).isPresent();
+    /** Whether {@link #problems} has found this one. It may end when a dynamic config is set. */
+    public static boolean isAboutBrokerKey(ConfigProblem problem) {
+        return problem.kind() == ConfigProblem.Kind.NEEDS_OTHER_KEY && BrokerKeys.KEYS.contains(problem.key());
     }
 
-    private static ConfigWarning warning(String key, String place, String needed) {
-        return new ConfigWarning(Kind.NEEDS_OTHER_KEY, key, place, needed,
-                place + ": " + key + " has no effect without " + needed + ". Add that, or remove the key.");
+    /** Whether a problem remains under the dynamic values of this configuration. */
+    static boolean remains(ConfigProblem problem, BrokerConfig config) {
+        return !isAboutBrokerKey(problem) || missing(config, problem.key()).isPresent();
     }
 
     private static Optional<String> missing(BrokerConfig config, String key) {

@@ -35,7 +35,7 @@ public final class ObjectStoreKeys {
     }
 
     static void define(ConfigKeys keys) {
-        keys.key(URL, Type.STRING, null, Scope.BROKER)
+        keys.key(URL, Type.STRING, null, Scope.BROKER).readPath()
                 .require("s3://bucket, s3://bucket/prefix or file:/directory, without credentials",
                         url -> url.isBlank() || S3_URL.matcher(url).matches() || directory(url).isPresent())
                 .add("The bucket of tiered storage, the same on all brokers. The bucket or directory must exist. A directory must be shared by all "
@@ -52,7 +52,7 @@ public final class ObjectStoreKeys {
                         + "profile files, the container and the instance.");
         keys.securityKey(SECRET_ACCESS_KEY, Type.PASSWORD, null).add("The secret of the access key.");
         keys.securityKey(SESSION_TOKEN, Type.PASSWORD, null).low().add("The session token of a temporary access key. The broker cannot renew it.");
-        keys.securityKey(CA_FILE, Type.STRING, null).low()
+        keys.securityKey(CA_FILE, Type.STRING, null).readPath().low()
                 .add("A PEM file with the certificates that are trusted for the S3 endpoint. Default: the JVM's truststore.");
         keys.key(KMS_KEY_ID, Type.STRING, null, Scope.BROKER).low()
                 .add("The id or ARN of the KMS key with which S3 encrypts new objects (SSE-KMS). Default: the bucket's own encryption.");

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.config.ConfigKey.Unit;
 import org.milena.common.config.ConfigKeys;
 
 /** The broker keys for quotas and connection rates. */
@@ -27,11 +28,11 @@ public final class QuotaKeys {
     static void define(ConfigKeys keys) {
         keys.securityKey(WINDOW + "num", Type.INT, "11").atLeast(1).in(COUNT).low()
                 .add("The number of samples over which client quotas and connection rates are measured.");
-        keys.securityKey(WINDOW + "size.seconds", Type.INT, "1").atLeast(1).low()
+        keys.securityKey(WINDOW + "size.seconds", Type.INT, "1").in(Unit.SECONDS).atLeast(1).low()
                 .add("The length of each sample of quota.window.num. Longer windows allow longer bursts.");
         keys.securityKey(CONTROLLER_WINDOW + "num", Type.INT, "11").atLeast(1).in(COUNT).low()
                 .add("The number of samples over which controller_mutation_rate is measured, which determines the size of a burst.");
-        keys.securityKey(CONTROLLER_WINDOW + "size.seconds", Type.INT, "1").atLeast(1).low()
+        keys.securityKey(CONTROLLER_WINDOW + "size.seconds", Type.INT, "1").in(Unit.SECONDS).atLeast(1).low()
                 .add("The length of each sample of controller.quota.window.num.");
         keys.securityKey(CONNECTION_RATE, Type.INT, String.valueOf(Integer.MAX_VALUE)).atLeast(0).in(COUNT).clusterWide().perListener()
                 .add("The maximum number of new connections per second. Further connections are delayed. A listener's own limit applies in addition, "

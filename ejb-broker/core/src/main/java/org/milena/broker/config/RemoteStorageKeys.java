@@ -1,6 +1,7 @@
 package org.milena.broker.config;
 
 import static org.milena.common.config.ConfigKey.Unit.BYTES;
+import static org.milena.common.config.ConfigKey.Unit.BYTES_PER_SECOND;
 import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
@@ -36,8 +37,9 @@ public final class RemoteStorageKeys {
                         + "ownership of the bucket. It must be the same on all brokers.");
         keys.key(COPY_THREADS, Type.INT, "10", Scope.BROKER).atLeast(1).add("How many segments this broker uploads at a time.");
         keys.key(READER_THREADS, Type.INT, "10", Scope.BROKER).atLeast(1).add("How many chunks of remote segments this broker downloads at a time.");
-        dynamic(keys, COPY_RATE, Type.LONG, UNLIMITED).atLeast(1).add("The bytes per second that this broker uploads to the bucket, on average.");
-        dynamic(keys, FETCH_RATE, Type.LONG, UNLIMITED).atLeast(1)
+        dynamic(keys, COPY_RATE, Type.LONG, UNLIMITED).atLeast(1).in(BYTES_PER_SECOND)
+                .add("The bytes per second that this broker uploads to the bucket, on average.");
+        dynamic(keys, FETCH_RATE, Type.LONG, UNLIMITED).atLeast(1).in(BYTES_PER_SECOND)
                 .add("The bytes per second that this broker downloads from the bucket, on average. Reads from the segment cache do not count.");
         dynamic(keys, FETCH_MAX_WAIT_MS, Type.INT, "500").atLeast(1).in(MILLISECONDS)
                 .add("How long a fetch that has no records yet waits for a download, even if its own maximum wait is shorter. The download "

@@ -49,7 +49,7 @@ final class SaslKeys {
     }
 
     private static void oauth(ConfigKeys keys) {
-        keys.securityKey("sasl.oauthbearer.jwks.endpoint.url", Type.STRING, null).perMechanism()
+        keys.securityKey("sasl.oauthbearer.jwks.endpoint.url", Type.STRING, null).readPath().perMechanism()
                 .add("The https, http or file URL of the OAuth provider's JSON Web Key Set. Without it, OAUTHBEARER accepts only Milena's tokens.");
         keys.securityKey("sasl.oauthbearer.expected.issuer", Type.STRING, null).perMechanism()
                 .add("The required value of a JWT's iss claim. It must be set if sasl.oauthbearer.jwks.endpoint.url is set.");
@@ -61,7 +61,7 @@ final class SaslKeys {
                         + "audience that is set is always checked.");
         keys.securityKey("sasl.oauthbearer.sub.claim.name", Type.STRING, "sub").perMechanism().check(new ConfigDef.NonEmptyString())
                 .add("The claim of a JWT that holds the user name.");
-        keys.securityKey("sasl.oauthbearer.clock.skew.seconds", Type.INT, "30").perMechanism().atLeast(0).low()
+        keys.securityKey("sasl.oauthbearer.clock.skew.seconds", Type.INT, "30").perMechanism().atLeast(0).low().in(Unit.SECONDS)
                 .add("The tolerated difference, in seconds, between the clocks of the OAuth provider and the broker.");
         keys.securityKey("sasl.oauthbearer.jwks.endpoint.refresh.ms", Type.LONG, "3600000").perMechanism().atLeast(1).low().in(Unit.MILLISECONDS)
                 .add("How often the JSON Web Key Set is refreshed. A token with an unknown key causes an earlier refresh, at most every 10 seconds.");
@@ -76,7 +76,7 @@ final class SaslKeys {
     }
 
     private static void kerberos(ConfigKeys keys) {
-        keys.securityKey("milena.kerberos.keytab", Type.STRING, null).perListener()
+        keys.securityKey("milena.kerberos.keytab", Type.STRING, null).readPath().perListener()
                 .add("The keytab file with the keys of milena.kerberos.principal. An alternative to the option keyTab in sasl.jaas.config.");
         keys.securityKey("milena.kerberos.principal", Type.STRING, null).perListener()
                 .add("The broker's Kerberos principal, as service/host@REALM. An alternative to the option principal in sasl.jaas.config.");

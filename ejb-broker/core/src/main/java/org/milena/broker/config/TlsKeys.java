@@ -19,10 +19,10 @@ final class TlsKeys {
     }
 
     private static void keystore(ConfigKeys keys) {
-        keys.securityKey(KEYSTORE_LOCATION, Type.STRING, null).perListener().perBroker().high()
+        keys.securityKey(KEYSTORE_LOCATION, Type.STRING, null).readPath().perListener().perBroker().high()
                 .add("The file with a listener's private key and certificate chain. It is reloaded when it changes. A dynamic value needs the "
                         + "listener's prefix, and must name a file in the directory of the configured one.");
-        keys.securityKey("ssl.key.location", Type.STRING, null).perListener()
+        keys.securityKey("ssl.key.location", Type.STRING, null).readPath().perListener()
                 .add("The PEM file with the private key, such as tls.key, if ssl.keystore.location contains only the certificates, such as tls.crt. "
                         + "It is reloaded when it changes. Kafka's broker does not have this config.");
         keys.securityKey("ssl.keystore.type", Type.STRING, "JKS").perListener().check(storeTypes())
@@ -48,7 +48,7 @@ final class TlsKeys {
                 .check(ConfigDef.CaseInsensitiveValidString.in("required", "requested", "none"))
                 .add("Whether clients must (required), may (requested) or do not (none) present a certificate. As in Kafka, a SASL_SSL listener uses "
                         + "only the config with its own prefix.");
-        keys.securityKey("ssl.truststore.location", Type.STRING, null).perListener()
+        keys.securityKey("ssl.truststore.location", Type.STRING, null).readPath().perListener()
                 .add("The file with the certificate authorities that are trusted to issue client certificates. It is reloaded when it changes.");
         keys.securityKey("ssl.truststore.type", Type.STRING, "JKS").perListener().check(storeTypes())
                 .add("The format of the truststore. A file in another of these formats is recognized by its content.");

@@ -161,7 +161,7 @@ public final class Operations implements AutoCloseable {
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
         this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock,
-                () -> config.get().warnings());
+                () -> config.get().problems());
     }
 
     /** Registers the inter-broker APIs with which other brokers collect this broker's statistics. A standalone broker does not need them. */

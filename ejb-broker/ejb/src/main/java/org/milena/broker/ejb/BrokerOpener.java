@@ -84,7 +84,7 @@ final class BrokerOpener {
         NodeIdResolver ids = ids(settings);
         int id = ids.choose(settings.nodeId());
         ids.rejectDuplicateId(id, BrokerOpener::pause);
-        parts.put(BrokerConfig.class, settings.brokerConfig(id));
+        parts.put(BrokerConfig.class, settings.brokerConfig(id).withProblems(parts.get(BrokerConfig.class).problems()));
         LOG.log(Level.INFO, "This server is broker {0}", String.valueOf(id));
     }
 

@@ -11,6 +11,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +22,10 @@ import org.milena.broker.api.Configuration;
 import org.milena.broker.api.ExternalRegistrySettings;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.BrokerKeys;
+import org.milena.broker.config.DependentKeys;
 import org.milena.broker.config.ExternalRegistryKeys;
 import org.milena.broker.config.UrlCredentials;
+import org.milena.common.config.ConfigProblem;
 
 /** Reads the settings; a wrong one stops the deployment here, before anything was opened. */
 @Startup
@@ -43,19 +46,29 @@ public class ConfigurationBean implements Configuration {
     void start() {
         ServerPhase.until(System.currentTimeMillis()).ifPresent(BrokerStatus.current()::phaseDone);
         StartPhase.run(parts, "configuration", () -> {
-            settings = Settings.ofThisServer();
-            config = settings.brokerConfig();
+            settings = parts.put(Settings.class, Settings.ofThisServer());
+            config = reviewed(settings.brokerConfig());
             UnprefixedSettings bare = UnprefixedSettings.of(settings);
             bare.warning().ifPresent(warning -> LOG.log(Level.WARNING, warning));
             bare.rejectForeignLogDirs(config);
             settings.withoutEffect().ifPresent(notice -> LOG.log(Level.INFO, notice));
-            IgnoredVariables.warning(System.getenv(), settings, config).ifPresent(warning -> LOG.log(Level.WARNING, warning));
-            parts.put(Settings.class, settings);
+            IgnoredVariables.warning(System.getenv(), settings, config)
+                .ifPresent(warning -> System.getLogger(ConfigProblem.LOGGER).log(Level.WARNING, warning));
             parts.put(BrokerConfig.class, config);
         }, () -> { });
         LOG.log(Level.INFO, "Broker {0}, data in {1}, logs in {2}, listening on {3}{4}",
             BrokerOpener.needsDatabase(settings) && settings.nodeId().isEmpty() ? "id not assigned yet" : String.valueOf(config.nodeId()),
             settings.dataDirectory(), config.logDirs(), config.listeners(), settings().isEmpty() ? "; all configs at their defaults" : "");
+    }
+
+    /** Logs what no other part logs, and keeps all problems for the console. */
+    private BrokerConfig reviewed(BrokerConfig valid) {
+        SettingsReview review = new SettingsReview(settings);
+        List<ConfigProblem> problems = new ArrayList<>(review.ofBroker(valid));
+        problems.stream().filter(problem -> !DependentKeys.isAboutBrokerKey(problem)).forEach(ConfigProblem::log);
+        problems.addAll(review.ofServices(valid));
+        problems.addAll(IgnoredVariables.problems(System.getenv(), settings, valid));
+        return valid.withProblems(problems);
     }
 
     /** The bean that was first is the last to go. */

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.BrokerKeys;
+import org.milena.common.config.ConfigProblem;
+import org.milena.common.text.NearestName;
 
 /**
  * Finds {@code MILENA_} environment variables that have no effect: a misspelled name, or a value that the application server discards because it
@@ -35,14 +37,36 @@ final class IgnoredVariables {
 
     /** Names the variables but not their values, which may be secrets. An empty value counts as not set. */
     static Optional<String> warning(Map<String, String> environment, Settings settings, BrokerConfig config) {
-        Set<String> used = Stream.of(BrokerKeys.KEYS.all().keySet(), config.listenerKeys(), OTHER_KEYS).flatMap(Collection::stream)
-                .map(key -> key.startsWith(Settings.PREFIX) ? key : Settings.PREFIX + key).filter(key -> settings.find(key).isPresent())
-                .map(key -> key.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT)).collect(Collectors.toSet());
-        List<String> ignored = environment.keySet().stream().filter(name -> name.startsWith("MILENA_") && !environment.get(name).isEmpty())
-                .filter(name -> !used.contains(name) && !NOT_CONFIGS.matcher(name).matches() && !OF_SERVICES.matcher(name).matches())
-                .sorted().toList();
-        return ignored.isEmpty() ? Optional.empty() : Optional.of("Ignoring the environment variables " + String.join(", ", ignored)
+        List<ConfigProblem> ignored = problems(environment, settings, config);
+        String names = ignored.stream().map(ConfigProblem::key).collect(Collectors.joining(", "));
+        String nearest = ignored.stream().map(ConfigProblem::detail).filter(name -> !name.isEmpty()).collect(Collectors.joining(", "));
+        return ignored.isEmpty() ? Optional.empty() : Optional.of("Ignoring the environment variables " + names
                 + ": the name matches no config, or the value has an expression that cannot be resolved. "
-                + "Check them against docs/reference/configuration.md.");
+                + "Check them against docs/reference/configuration.md." + NearestName.suggestion(Optional.of(nearest).filter(any -> !any.isEmpty())));
+    }
+
+    /** One problem for each variable of the {@link #warning}. */
+    static List<ConfigProblem> problems(Map<String, String> environment, Settings settings, BrokerConfig config) {
+        List<String> keys = Stream.of(BrokerKeys.KEYS.all().keySet(), config.listenerKeys(), OTHER_KEYS).flatMap(Collection::stream)
+                .map(key -> key.startsWith(Settings.PREFIX) ? key : Settings.PREFIX + key).toList();
+        Set<String> used = keys.stream().filter(key -> settings.find(key).isPresent()).map(IgnoredVariables::variable).collect(Collectors.toSet());
+        List<String> known = keys.stream().map(IgnoredVariables::variable).toList();
+        return environment.keySet().stream().filter(name -> name.startsWith("MILENA_") && !environment.get(name).isEmpty())
+                .filter(name -> !used.contains(name) && !NOT_CONFIGS.matcher(name).matches() && !OF_SERVICES.matcher(name).matches()).sorted()
+                .map(name -> known.contains(name) ? unresolved(name) : ConfigProblem.unknownKey(name, place(name), NearestName.of(name, known)))
+                .toList();
+    }
+
+    private static ConfigProblem unresolved(String name) {
+        return new ConfigProblem(ConfigProblem.Kind.UNKNOWN_KEY, name, place(name), "",
+                "The " + place(name) + " is ignored, because its value has an expression that cannot be resolved. Correct or remove it.");
+    }
+
+    private static String place(String name) {
+        return "environment variable " + name;
+    }
+
+    private static String variable(String key) {
+        return key.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
     }
 }

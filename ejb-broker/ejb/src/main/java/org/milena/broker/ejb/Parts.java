@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.milena.common.Build;
 
@@ -36,6 +37,10 @@ public class Parts {
             throw new NoSuchElementException(type.getName());
         }
         return type.cast(part);
+    }
+
+    <T> Optional<T> find(Class<T> type) {
+        return Optional.ofNullable(type.cast(parts.get(type)));
     }
 
     /** A part has started; it is undone at once if another has failed meanwhile, or when one does. */

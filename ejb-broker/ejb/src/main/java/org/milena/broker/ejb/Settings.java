@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Properties;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.api.Configuration.Setting;
@@ -18,7 +17,9 @@ import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.KeySynonyms;
 import org.milena.broker.config.KeysWithoutEffect;
 import org.milena.broker.config.UrlCredentials;
-import org.milena.common.config.PropertiesFiles;
+import org.milena.common.config.ConfigFile;
+import org.milena.common.config.ConfigLiteral;
+import org.milena.common.config.ConfigLiteral.Refuse;
 import org.milena.persistence.DatabaseSettings;
 
 /**
@@ -37,7 +38,7 @@ final class Settings {
 
     private final Function<String, Optional<Setting>> server;
     private final Path dataDirectory;
-    private final Properties file = new Properties();
+    private final ConfigFile file;
 
     /**
      * @param server        what the server configures
@@ -47,15 +48,8 @@ final class Settings {
     Settings(Function<String, Optional<Setting>> server, Optional<Path> serversData) {
         this.server = server;
         dataDirectory = usable(dataDirectory(serversData));
-        Path path = dataDirectory.resolve(FILE);
-        if (Files.exists(path)) {
-            try {
-                file.putAll(PropertiesFiles.parseStrictly(Files.readAllBytes(path)));
-            } catch (IOException | IllegalArgumentException e) {
-                throw new ConfigException("The configuration file " + path + " cannot be read: " + e.getMessage());
-            }
-            refuseWhatCantActHere(path);
-        }
+        file = ConfigFile.read(dataDirectory.resolve(FILE));
+        refuseWhatCantActHere();
     }
 
     static Settings ofThisServer() {
@@ -97,7 +91,17 @@ final class Settings {
     }
 
     private Optional<Setting> inFile(String name) {
-        return Optional.ofNullable(file.getProperty(name)).map(value -> new Setting(value.trim(), dataDirectory.resolve(FILE).toString()));
+        return file.find(name).map(value -> new Setting(value.trim(), file.path().toString()));
+    }
+
+    ConfigFile file() {
+        return file;
+    }
+
+    /** Where a key that {@link #find} finds is set. For the file, this includes the line. */
+    String placeOf(String key) {
+        String source = find(key).orElseThrow().source();
+        return source.equals(file.path().toString()) ? file.place(isPrefixed(key) ? PREFIX + key : key) : source;
     }
 
     /** @throws ConfigException names key, value and what is allowed */
@@ -164,15 +168,17 @@ final class Settings {
         return (path.startsWith("/") ? path : "/" + path) + (path.endsWith("/") ? "" : "/");
     }
 
-    private void refuseWhatCantActHere(Path path) {
-        if (file.containsKey(DATA_DIR)) {
-            throw new ConfigException(path + ": " + DATA_DIR + " cannot be set in this file, because it determines where the file is. "
+    private void refuseWhatCantActHere() {
+        if (file.find(DATA_DIR).isPresent()) {
+            throw new ConfigException(file.place(DATA_DIR) + ": " + DATA_DIR + " cannot be set in this file, because it determines where it is. "
                     + "Set it as a system property or an environment variable");
         }
-        try {
-            BrokerConfig.refuseUnknown(ofTheFile());
-        } catch (ConfigException e) {
-            throw new ConfigException(path + ": " + e.getMessage());
+        for (String name : file.keys()) {
+            try {
+                BrokerConfig.refuseUnknown(Map.of(withoutPrefix(name), file.find(name).orElseThrow()));
+            } catch (ConfigException e) {
+                throw new ConfigException(file.place(name) + ": " + e.getMessage());
+            }
         }
     }
 
@@ -183,17 +189,18 @@ final class Settings {
 
     private Map<String, String> ofTheFile() {
         Map<String, String> values = new HashMap<>();
-        file.stringPropertyNames().forEach(name -> values.put(withoutPrefix(name), file.getProperty(name)));
+        file.keys().forEach(name -> values.put(withoutPrefix(name), file.find(name).orElseThrow()));
         return values;
     }
 
-    private static String withoutPrefix(String name) {
+    static String withoutPrefix(String name) {
         String key = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
         return BrokerKeys.KEYS.contains(key) && !key.startsWith(PREFIX) ? key : name;
     }
 
     private Path dataDirectory(Optional<Path> serversData) {
         Optional<Setting> configured = server.apply(DATA_DIR);
+        configured.ifPresent(setting -> ConfigLiteral.ofDataDirectory(DATA_DIR, setting.value(), setting.source()).check(Refuse.ALL));
         try {
             return configured.map(setting -> Path.of(setting.value())).or(() -> serversData.map(dir -> dir.resolve("milena")))
                 .orElseThrow(() -> new ConfigException(DATA_DIR, null, "The data directory of this application server is unknown. "

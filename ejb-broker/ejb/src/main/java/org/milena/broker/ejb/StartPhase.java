@@ -3,6 +3,7 @@ package org.milena.broker.ejb;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Phase;
 
@@ -23,13 +24,19 @@ final class StartPhase {
         try {
             work.run();
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "Milena does not start: {0}", String.valueOf(e.getMessage()));
+            LOG.log(Level.ERROR, "Milena does not start: {0}", explain(parts, e));
             undo.run();
             parts.fail();
             throw e;
         }
         parts.started(undo);
         BrokerStatus.current().phaseDone(new Phase(name, begin, System.currentTimeMillis()));
+    }
+
+    private static String explain(Parts parts, Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        return parts.find(Settings.class).filter(settings -> failure instanceof ConfigException)
+            .map(settings -> new SettingsReview(settings).withPlaces(message)).orElse(message);
     }
 
     /**

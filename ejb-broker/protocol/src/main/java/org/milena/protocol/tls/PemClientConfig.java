@@ -6,11 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Rewrites the PEM keystore in a client's {@code ssl.*} configs as what Kafka's engine factory requires: a PKCS#8 key and an ordered chain. */
@@ -21,6 +24,9 @@ public final class PemClientConfig {
     private static final String KEY = "ssl.keystore.key";
     private static final String CHAIN = "ssl.keystore.certificate.chain";
     private static final String KEY_PASSWORD = "ssl.key.password";
+    private static final String TRUST_TYPE = "ssl.truststore.type";
+    private static final String TRUST_LOCATION = "ssl.truststore.location";
+    private static final String TRUSTED = "ssl.truststore.certificates";
 
     private PemClientConfig() {
     }
@@ -30,12 +36,41 @@ public final class PemClientConfig {
         return Stream.of(LOCATION, Pem.KEY_LOCATION).map(ssl::get).filter(Objects::nonNull).map(String::strip).map(Path::of).toList();
     }
 
+    /** The file of a PEM truststore. */
+    public static Optional<Path> trustFile(Map<String, String> ssl) {
+        boolean pem = ssl.getOrDefault(TRUST_TYPE, "").strip().equalsIgnoreCase("PEM") && !ssl.containsKey(TRUSTED);
+        return Optional.ofNullable(pem ? ssl.get(TRUST_LOCATION) : null).map(String::strip).map(Path::of);
+    }
+
     /**
      * Reads the key and the chain, and returns the configs with both as text. Other keystores, and combinations that Kafka refuses, are unchanged.
      *
+     * @param toUtf8 converts the content of a text file
      * @throws IllegalArgumentException names the files and the cause, and never a secret
      */
-    public static Map<String, String> normalize(Map<String, String> ssl) {
+    public static Map<String, String> normalize(Map<String, String> ssl, UnaryOperator<byte[]> toUtf8) {
+        return normalizeKeystore(normalizeTruststore(ssl, toUtf8), toUtf8);
+    }
+
+    /** Kafka reads the file as UTF-8, so one in another encoding is passed as text. */
+    private static Map<String, String> normalizeTruststore(Map<String, String> ssl, UnaryOperator<byte[]> toUtf8) {
+        Optional<Path> file = trustFile(ssl);
+        try {
+            byte[] content = file.isPresent() ? Files.readAllBytes(file.get()) : new byte[0];
+            byte[] converted = toUtf8.apply(content);
+            if (Arrays.equals(content, converted)) {
+                return ssl;
+            }
+            Map<String, String> config = new HashMap<>(ssl);
+            config.remove(TRUST_LOCATION);
+            config.put(TRUSTED, new String(converted, StandardCharsets.UTF_8));
+            return config;
+        } catch (IOException e) {
+            return ssl; // Kafka reports the file
+        }
+    }
+
+    private static Map<String, String> normalizeKeystore(Map<String, String> ssl, UnaryOperator<byte[]> toUtf8) {
         boolean separate = ssl.containsKey(Pem.KEY_LOCATION);
         boolean pem = ssl.getOrDefault(TYPE, separate ? "PEM" : "").strip().equalsIgnoreCase("PEM");
         boolean inFiles = pem && ssl.containsKey(LOCATION) && !ssl.containsKey(KEY) && !ssl.containsKey(CHAIN);
@@ -49,7 +84,7 @@ public final class PemClientConfig {
         try {
             byte[] content = (inline ? ssl.get(CHAIN) + ssl.get(KEY) : "").getBytes(StandardCharsets.UTF_8);
             for (Path file : files(ssl)) {
-                content = Pem.join(content, Files.readAllBytes(file));
+                content = Pem.join(content, toUtf8.apply(Files.readAllBytes(file)));
             }
             return withKey(ssl, new Pem(content).certifiedKey(ssl.containsKey(KEY_PASSWORD) ? ssl.get(KEY_PASSWORD).trim() : null));
         } catch (GeneralSecurityException | IOException e) {

@@ -10,6 +10,7 @@ import org.milena.broker.objects.BlockingStore;
 import org.milena.broker.objects.S3Settings;
 import org.milena.broker.objects.S3StoreFactory;
 import org.milena.common.http.ServerTrust;
+import org.milena.common.text.TextFiles;
 
 /** Creates the {@link S3Store}. */
 public final class SdkStoreFactory implements S3StoreFactory {
@@ -21,7 +22,7 @@ public final class SdkStoreFactory implements S3StoreFactory {
 
     private static SSLContext trust(S3Settings settings) {
         try {
-            return ServerTrust.issuedBy(Files.readAllBytes(settings.caFile()));
+            return ServerTrust.issuedBy(TextFiles.toUtf8(Files.readAllBytes(settings.caFile())));
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException(ObjectStoreKeys.CA_FILE, settings.caFile(), "It must be a readable file of PEM certificates (" + e + ")");
         }

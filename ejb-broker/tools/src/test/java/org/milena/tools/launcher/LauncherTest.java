@@ -3,6 +3,7 @@ package org.milena.tools.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -112,6 +113,34 @@ class LauncherTest {
         assertThat(recorded("environment")).contains("SECRET=$(id) 'a\\b=").noneMatch(line -> line.startsWith("MILENA_BASE="));
         assertThat(recorded("arguments")).contains("-Xmx2g", "*", "-Djboss.socket.binding.port-offset=100");
         assertThat(recorded("milena.properties")).contains("listeners=PLAINTEXT://127.0.0.1:9192");
+    }
+
+    @Test
+    void readsFilesAsWindowsSavesThemAndRepeatsWarnings() throws IOException {
+        write(base.resolve("wildfly/tx-node-id"), "\ufeffone\r\n");
+        Files.writeString(base.resolve("server.env"), "\ufeffNAME=a\r\nNAME=Köln\r\nSECRET='hidden'\r\n", StandardCharsets.UTF_16LE);
+        environment.put("WARNED", "a repeated key");
+
+        assertThat(milena(0, "start")).doesNotContain("hidden")
+                .contains("server.env:2: NAME overrides", "server.env:3: SECRET has quotes", "milena: a repeated key");
+        assertThat(recorded("environment")).contains("NAME=Köln");
+        assertThat(recorded("arguments")).contains("-Djboss.tx.node.id=one");
+
+        milena(0, "stop");
+        write(base.resolve("wildfly/tx-node-id"), "\ufeffone\n");
+        assertThat(milena(0, "start")).contains("part of the name");
+        assertThat(recorded("arguments")).contains("-Djboss.tx.node.id=\ufeffone");
+    }
+
+    @Test
+    void aBaseWithShellSyntaxMustExist() throws IOException {
+        base = directory.resolve("$HOME/base");
+        environment.put("MILENA_BASE", base.toString());
+        assertThat(milena(1, "init")).contains("MILENA_BASE has a variable");
+        assertThat(base.getParent()).doesNotExist();
+
+        Files.createDirectories(base);
+        assertThat(milena(0, "start")).contains("MILENA_BASE has a variable", "is running");
     }
 
     @Test

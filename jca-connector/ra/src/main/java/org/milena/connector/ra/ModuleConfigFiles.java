@@ -1,13 +1,12 @@
 package org.milena.connector.ra;
 
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.lang.System.Logger.Level;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.milena.common.text.TextFiles;
 
 /** Adds the config files of a WAR to the config of its EAR, for a server that leaves them out. They precede the files of the EAR. */
 final class ModuleConfigFiles {
@@ -89,8 +89,8 @@ final class ModuleConfigFiles {
         URLConnection connection = file.openConnection();
         connection.setUseCaches(false); // a cached jar would stay open after undeployment
         Properties properties = new Properties();
-        try (Reader reader = new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8)) {
-            properties.load(reader);
+        try (InputStream in = connection.getInputStream()) {
+            properties.load(new StringReader(TextFiles.decode(in.readAllBytes())));
         }
         Map<String, String> values = new HashMap<>();
         properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));

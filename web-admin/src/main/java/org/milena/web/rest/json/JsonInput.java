@@ -24,13 +24,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.milena.common.text.TextFiles;
 
 /**
  * Strictly deserializes a JSON object into a Java record. Unknown fields and values of the wrong type are rejected, because ignoring a misspelled
@@ -39,7 +39,6 @@ import java.util.stream.Collectors;
  */
 public final class JsonInput {
 
-    private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(StandardCharsets.UTF_8);
     private static final JsonProvider PROVIDER = JsonProvider.provider();
     private static final JsonParserFactory PARSERS = PROVIDER.createParserFactory(Map.of());
     private static final JsonBuilderFactory BUILDERS = PROVIDER.createBuilderFactory(Map.of());
@@ -52,7 +51,7 @@ public final class JsonInput {
      * @throws InvalidFieldException if a field is unknown or invalid
      */
     public static <T> T read(byte[] json, Class<T> type) {
-        byte[] body = withoutByteOrderMark(json);
+        byte[] body = TextFiles.toUtf8(json); // it may be a file that a Windows editor has saved
         if (body.length == 0) {
             throw new InvalidBodyException("The body is empty. It must be a JSON object");
         }
@@ -60,13 +59,6 @@ public final class JsonInput {
             throw new InvalidBodyException("The body must be a JSON object");
         }
         return type.cast(record("", object, type));
-    }
-
-    /** Windows editors begin a UTF-8 file with a byte order mark, and RFC 8259 allows a parser to ignore it. */
-    private static byte[] withoutByteOrderMark(byte[] json) {
-        int length = BYTE_ORDER_MARK.length;
-        return json.length >= length && Arrays.equals(json, 0, length, BYTE_ORDER_MARK, 0, length) ? Arrays.copyOfRange(json, length, json.length)
-                : json;
     }
 
     /**

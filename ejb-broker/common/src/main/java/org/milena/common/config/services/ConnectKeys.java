@@ -16,9 +16,9 @@ public final class ConnectKeys {
     public static final ConfigKeys KEYS = ServiceKeys.define();
 
     static {
-        KEYS.key(PLUGIN_PATH, Type.LIST, null)
+        KEYS.key(PLUGIN_PATH, Type.LIST, null).readPath()
                 .add("The directories of plugins. Default: connect/plugins in the data directory.");
-        KEYS.key(ALLOWED_DIRECTORIES, Type.LIST, null)
+        KEYS.key(ALLOWED_DIRECTORIES, Type.LIST, null).readPath()
                 .add("The directories whose files a connector's config may name.");
         KEYS.key(ALLOWED_OAUTH_URLS, Type.LIST, null)
                 .add("The token endpoints that a connector's config may name.");

@@ -66,6 +66,13 @@ class StoresTest {
     }
 
     @Test
+    void pemThatPowerShellHasRedirected() throws Exception {
+        Path file = CertificateAuthority.writePemKeystore(CA.issue("CN=windows"), dir.resolve("broker.pem"));
+        Files.writeString(file, "\ufeff" + Files.readString(file).replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+        assertThat(presented(LOCATION, file.toString())).isEqualTo("CN=windows");
+    }
+
+    @Test
     @Proves({LOCATION, "ssl.keystore.type", "ssl.keystore.password"})
     void pkcs12() throws Exception {
         String file = CertificateAuthority.writePkcs12Keystore(CA.issue("CN=p12"), dir.resolve("broker.p12")).toString();

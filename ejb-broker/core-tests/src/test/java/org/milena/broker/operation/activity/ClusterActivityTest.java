@@ -171,7 +171,8 @@ class ClusterActivityTest {
             ByBroker<List<ConfigWarning>> warnings = get(view(1).configWarnings(SHOP));
             assertThat(warnings.missing()).isEmpty();
             assertThat(warnings.values().get(2)).isEmpty();
-            assertThat(warnings.values().get(3)).isEqualTo(broker(3).config().get().warnings()).extracting(ConfigWarning::kind, ConfigWarning::key)
+            assertThat(warnings.values().get(3)).isEqualTo(get(view(3).configWarnings(SHOP)).values().get(3))
+                    .extracting(ConfigWarning::kind, ConfigWarning::key)
                     .containsExactly(tuple(ConfigWarning.Kind.NEEDS_OTHER_KEY, "milena.remote.s3.region"));
         });
         assertThatThrownBy(() -> get(view(1).configWarnings(new Caller("eve", Caller.Origin.REST, null))))

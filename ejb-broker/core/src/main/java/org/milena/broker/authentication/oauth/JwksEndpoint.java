@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import org.milena.common.http.HttpLimits;
 import org.milena.common.http.HttpRequest;
 import org.milena.common.http.HttpResponse;
 import org.milena.common.http.HttpSender;
+import org.milena.common.text.TextFiles;
 import org.milena.protocol.tls.Pem;
 import org.milena.protocol.tls.PemClientConfig;
 
@@ -81,7 +81,7 @@ final class JwksEndpoint implements SigningKeys.Source {
             }
         }
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
-            factory.configure(new ConfigDef().withClientSslSupport().parse(PemClientConfig.normalize(options)));
+            factory.configure(new ConfigDef().withClientSslSupport().parse(PemClientConfig.normalize(options, TextFiles::toUtf8)));
             return factory.sslContext();
         } catch (KafkaException | IllegalArgumentException e) {
             throw new ConfigException("The ssl options in sasl.jaas.config of OAUTHBEARER cannot be used: " + e.getMessage());
@@ -113,7 +113,7 @@ final class JwksEndpoint implements SigningKeys.Source {
             if (content.length > MAX_BYTES) {
                 throw new IOException("the content is larger than " + MAX_BYTES + " bytes");
             }
-            return new String(content, StandardCharsets.UTF_8);
+            return TextFiles.decode(content);
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import org.milena.common.text.TextFiles;
 import org.milena.protocol.tls.Pem;
 
 /** Where the bytes of a keystore or truststore come from. {@code toString} names the key and the file, and never a secret. */
@@ -34,7 +35,7 @@ sealed interface StoreSource {
             throw new IOException("the file is larger than " + MAX_BYTES + " bytes");
         }
         try {
-            return Files.readAllBytes(file);
+            return TextFiles.toUtf8(Files.readAllBytes(file)); // leaves a binary store as it is
         } catch (AccessDeniedException e) {
             throw new IOException("the application server has no permission to read the file", e);
         }

@@ -30,6 +30,7 @@ import org.milena.broker.operation.statistics.Cached;
 import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.transaction.TransactionActivity;
 import org.milena.broker.time.BrokerClock;
+import org.milena.common.config.ConfigProblem;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.StatisticsSchemas;
 
@@ -47,11 +48,11 @@ public final class ClusterActivity implements ClusterMonitoring {
     private final BrokerClock clock;
     private final Cached<ByBroker<BrokerSummary>> remoteSummaries;
     private final Cached<ByBroker<BrokerClients>> remoteClients;
-    private final Supplier<List<ConfigWarning>> configWarnings;
+    private final Supplier<List<ConfigProblem>> configProblems;
     private final Cached<ByBroker<List<ConfigWarning>>> remoteConfigWarnings;
 
     public ClusterActivity(int nodeId, ActivitySources sources, PeerStatistics peers, TransactionActivity transactions, AclRequests acls,
-                           Authorizer authorizer, BrokerClock clock, Supplier<List<ConfigWarning>> configWarnings) {
+                           Authorizer authorizer, BrokerClock clock, Supplier<List<ConfigProblem>> configProblems) {
         this.nodeId = nodeId;
         this.sources = sources;
         this.transactions = transactions;
@@ -62,7 +63,7 @@ public final class ClusterActivity implements ClusterMonitoring {
                 (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.summary(response, clock.millis())));
         this.remoteClients = peers.query(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, Part.CLIENTS.request(),
                 (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.clients(response)));
-        this.configWarnings = configWarnings;
+        this.configProblems = configProblems;
         this.remoteConfigWarnings = peers.query(PrivateApiKey.LIST_CONFIG_WARNINGS, new Struct(StatisticsSchemas.REQUEST),
                 (broker, response) -> ByBroker.of(broker, ConfigWarningMessages.warnings(response)));
     }
@@ -102,13 +103,13 @@ public final class ClusterActivity implements ClusterMonitoring {
     public CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
         return Failures.wrap("The config warnings could not be listed", () -> {
             authorization(caller).require(Operation.DESCRIBE_BROKER_CONFIGS, Resource.CLUSTER);
-            return remoteConfigWarnings.get().thenApply(ByBroker.of(nodeId, configWarnings.get())::and);
+            return remoteConfigWarnings.get().thenApply(ByBroker.of(nodeId, localConfigWarnings())::and);
         });
     }
 
     /** Returns this broker's response to ListConfigWarnings. */
     public Struct configWarningsResponse() {
-        return ConfigWarningMessages.response(configWarnings.get());
+        return ConfigWarningMessages.response(localConfigWarnings());
     }
 
     @Override
@@ -133,6 +134,10 @@ public final class ClusterActivity implements ClusterMonitoring {
     private BrokerSummary localSummary() {
         Monitoring monitoring = sources.monitoring().get();
         return new BrokerSummary(monitoring.changes(), monitoring.traffic().samples(), sources.security().listeners(), monitoring.certificates());
+    }
+
+    private List<ConfigWarning> localConfigWarnings() {
+        return configProblems.get().stream().map(ConfigWarningMessages::warning).toList();
     }
 
     private BrokerClients localClients() {

@@ -15,11 +15,16 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.cluster.ConfigWarning.Kind;
+import org.milena.common.config.ConfigProblem;
 
 /** Reads and writes the response to ListConfigWarnings. */
 final class ConfigWarningMessages {
 
     private ConfigWarningMessages() {
+    }
+
+    static ConfigWarning warning(ConfigProblem problem) {
+        return new ConfigWarning(kind(problem.kind().name()), problem.key(), problem.place(), problem.detail(), problem.text());
     }
 
     static Struct response(List<ConfigWarning> warnings) {

@@ -1,5 +1,6 @@
-package org.milena.connect.logging;
+package org.milena.service.logging;
 
+import java.util.List;
 import java.util.logging.Logger;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
@@ -7,23 +8,27 @@ import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
 /** Passes the messages at or above its own level to {@code java.util.logging}, which both servers write to their log. */
-final class ServerLogger extends LegacyAbstractLogger {
+public final class ServerLogger extends LegacyAbstractLogger {
+    /** Log4j's levels, from the most verbose. */
+    public static final List<String> LEVELS = List.of("ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF");
+
     private static final long serialVersionUID = 1;
-    private static final int TRACE = LogLevels.NAMES.indexOf("TRACE");
-    private static final int DEBUG = LogLevels.NAMES.indexOf("DEBUG");
-    private static final int INFO = LogLevels.NAMES.indexOf("INFO");
-    private static final int WARN = LogLevels.NAMES.indexOf("WARN");
-    private static final int ERROR = LogLevels.NAMES.indexOf("ERROR");
+    private static final int TRACE = LEVELS.indexOf("TRACE");
+    private static final int DEBUG = LEVELS.indexOf("DEBUG");
+    private static final int INFO = LEVELS.indexOf("INFO");
+    private static final int WARN = LEVELS.indexOf("WARN");
+    private static final int ERROR = LEVELS.indexOf("ERROR");
 
     private volatile int threshold;
 
-    ServerLogger(String name, String level) {
+    /** @param level one of {@link #LEVELS} */
+    public ServerLogger(String name, String level) {
         this.name = name;
         setLevel(level);
     }
 
-    void setLevel(String level) {
-        threshold = LogLevels.NAMES.indexOf(level);
+    public void setLevel(String level) {
+        threshold = LEVELS.indexOf(level);
     }
 
     @Override

@@ -1,7 +1,7 @@
 # Part of bin/milena: files and values as people save and type them, by the rules of the Java package org.milena.common.text.
 # shellcheck shell=sh
 
-# Prints a file that may be in UTF-16, without its byte order mark and without the carriage returns at the ends of its lines.
+# Prints a file that may be in UTF-16, without its byte order mark, and with a line feed for each CRLF or CR.
 read_text() {
     [ -r "$1" ] || fail "$1 cannot be read. Run this command as its owner."
     case $(od -An -N2 -tx1 < "$1" | tr -d ' \n') in
@@ -13,7 +13,7 @@ read_text() {
         fail "$1 cannot be converted from UTF-16. Save it as UTF-8."
     fi
     if [ -n "$encoding" ]; then iconv -f $encoding -t UTF-8; else cat; fi < "$1" \
-        | LC_ALL=C sed -e "1s/^$(printf '\357\273\277')//" -e "s/$(printf '\r')\$//"
+        | LC_ALL=C sed -e "1s/^$(printf '\357\273\277')//" -e "s/$(printf '\r')\$//" | LC_ALL=C tr '\r' '\n'
 }
 
 # Sets syntax and remedy if a value has something that a shell would interpret, and fails if not.

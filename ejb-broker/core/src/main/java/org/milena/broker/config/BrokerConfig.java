@@ -304,7 +304,9 @@ public final class BrokerConfig {
         try {
             return Path.of(text).toAbsolutePath().normalize();
         } catch (InvalidPathException e) {
-            throw new ConfigException(key, text, "It must be a valid file system path");
+            boolean ascii = text.chars().allMatch(character -> character < 0x80);
+            throw new ConfigException(key, text, "It must be a valid file system path"
+                    + (ascii ? "" : ". For a name that is not ASCII, start the server with a UTF-8 locale, such as LANG=C.UTF-8"));
         }
     }
 

@@ -7,7 +7,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.milena.broker.api.cluster.ConfigWarning.Kind;
 import org.milena.common.config.ConfigProblem;
 
 /**

@@ -178,7 +178,7 @@ public final class Operations implements AutoCloseable {
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
         this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock,
-                () -> config.get().warnings());
+                () -> config.get().problems());
     }
 
     /** Registers FinishRecords, which is served by sending other requests. */

@@ -16,10 +16,11 @@ final class RecentErrors {
     private Map<ConnectorTaskId, Count> counts = Map.of();
 
     synchronized List<ConnectorTaskId> tasks(Map<ConnectorTaskId, Double> errors, long nowNanos) {
+        Map<ConnectorTaskId, Count> previous = counts;
         Map<ConnectorTaskId, Count> next = new HashMap<>();
         errors.forEach((task, count) -> {
-            Count before = counts.get(task);
-            next.put(task, before != null && before.errors() == count ? before : new Count(count, nowNanos));
+            Count before = previous.get(task);
+            next.put(task, before != null && Double.compare(before.errors(), count) == 0 ? before : new Count(count, nowNanos));
         });
         counts = next;
         return next.keySet().stream().filter(task -> next.get(task).errors() > 0 && nowNanos - next.get(task).changedNanos() < RECENT_NANOS)

@@ -33,12 +33,15 @@ public final class ProblemMonitor {
 
     /** Returns the current problems of all topics and groups. */
     public synchronized List<BrokerProblem> problems() {
-        sample();
-        return finders.stream().flatMap(finder -> finder.problems(sampledMs)).sorted(ORDER).toList();
+        long nowMs = sample();
+        return finders.stream().flatMap(finder -> finder.problems(nowMs)).sorted(ORDER).toList();
     }
 
-    private void sample() {
-        sampledMs = clock.monotonicMillis();
-        finders.forEach(finder -> finder.sample(sampledMs));
+    /** Returns the time of the sample. */
+    private long sample() {
+        long nowMs = clock.monotonicMillis();
+        sampledMs = nowMs;
+        finders.forEach(finder -> finder.sample(nowMs));
+        return nowMs;
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
@@ -11,6 +12,7 @@ import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaValidatorSlot;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.config.CurrentBrokerConfig;
+import org.milena.broker.config.DependentKeys;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.handler.ApiRegistry;
@@ -34,6 +36,7 @@ import org.milena.broker.share.SharePartitions;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.TransactionCoordinator;
+import org.milena.common.config.ConfigProblem;
 
 /**
  * The composition root, used by the application server, the embedded test broker and the simulation alike. It starts a broker in seven stages, in
@@ -100,10 +103,14 @@ public final class Broker implements AutoCloseable {
      * @throws IOException names the address that cannot be bound
      */
     public void listen() throws IOException {
-        ActivitySources activity = new ActivitySources(() -> listeners.ifStarted().map(ListenerStage::monitoring)
-                .orElseThrow(() -> Errors.BROKER_NOT_AVAILABLE.exception("The broker is starting")), new SecurityReport(this), transactions());
+        // Only now are the dynamic configs known, one of which may be the missing one. The other warnings are logged when the configs are read.
+        config().get().problems().stream().filter(DependentKeys::isAboutBrokerKey).forEach(ConfigProblem::log);
+        Supplier<ListenerStage> started = () -> listeners.ifStarted()
+                .orElseThrow(() -> Errors.BROKER_NOT_AVAILABLE.exception("The broker is starting"));
+        ActivitySources activity = new ActivitySources(() -> started.get().monitoring(), new SecurityReport(this), transactions(),
+                () -> started.get().problems().problems());
         listeners.set(ListenerStage.start(context, logs.get(), partitions.get(), groups.get(), transactions.get(), housekeeping.get(), access.get(),
-                activity));
+                activity, this::report));
     }
 
     /**

@@ -17,16 +17,19 @@ import org.milena.protocol.schema.BacklogSchemas;
 import org.milena.protocol.schema.BrokerProofSchemas;
 import org.milena.protocol.schema.CacheSchemas;
 import org.milena.protocol.schema.CachedChunkSchemas;
+import org.milena.protocol.schema.ConfigWarningSchemas;
 import org.milena.protocol.schema.ControllerSchemas;
 import org.milena.protocol.schema.CoordinatorSchemas;
 import org.milena.protocol.schema.DenialSchemas;
 import org.milena.protocol.schema.DisplacedRecordSchemas;
 import org.milena.protocol.schema.EnvelopeSchemas;
+import org.milena.protocol.schema.FinishRecordSchemas;
 import org.milena.protocol.schema.JmsCatalogSchemas;
 import org.milena.protocol.schema.LagHistorySchemas;
 import org.milena.protocol.schema.ListenerSchemas;
 import org.milena.protocol.schema.OffsetResetSchemas;
 import org.milena.protocol.schema.PartitionSchemas;
+import org.milena.protocol.schema.ProblemSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
 import org.milena.protocol.schema.RetentionSchemas;
 import org.milena.protocol.schema.SchemaTopicSchemas;
@@ -71,7 +74,8 @@ public enum PrivateApiKey {
     /** Returns the sizes, rates and offsets of the partitions that a broker leads. */
     TOPIC_STATISTICS(30_009, "TopicStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.TOPICS_RESPONSE)),
     /** Returns the state and lag of the groups that a broker coordinates. */
-    GROUP_STATISTICS(30_010, "GroupStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.GROUPS_RESPONSE)),
+    GROUP_STATISTICS(30_010, "GroupStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.GROUPS_RESPONSE),
+            new Version(StatisticsSchemas.GROUPS_REQUEST_V1, StatisticsSchemas.GROUPS_RESPONSE_V1)),
     /** Reports the total size of a broker's logs, for the placement of new partitions. */
     REPORT_LOG_SIZE(30_011, "ReportLogSize", BROKER, new Version(ControllerSchemas.SIZE_REQUEST, ControllerSchemas.RESPONSE)),
     /** A leader's request to change what its tiered partitions have to settle with the bucket. */
@@ -99,6 +103,8 @@ public enum PrivateApiKey {
     /** Ends the wait of an unfinished record of a share group, or moves it to the dead-letter topic. */
     ALTER_SHARE_RECORD(30_026, "AlterShareRecord", GROUP_OPERATIONS,
             new Version(ShareRecordSchemas.ALTER_REQUEST, ShareRecordSchemas.ALTER_RESPONSE)),
+    /** Deletes or moves records of a share group, or discards or replays dead letters. */
+    FINISH_RECORDS(30_035, "FinishRecords", GROUP_OPERATIONS, new Version(FinishRecordSchemas.REQUEST, FinishRecordSchemas.RESPONSE)),
     /** Finds or creates the topics and share groups of JMS destinations and subscriptions, and guards client ids. */
     JMS_CATALOG(30_027, "JmsCatalog", CONNECTOR, new Version(JmsCatalogSchemas.REQUEST, JmsCatalogSchemas.RESPONSE),
             new Version(JmsCatalogSchemas.REQUEST_WITH_DEFAULTS, JmsCatalogSchemas.RESPONSE)),
@@ -135,6 +141,8 @@ public enum PrivateApiKey {
     LIST_DENIALS(30_110, "ListDenials", BROKER, new Version(StatisticsSchemas.REQUEST, DenialSchemas.RESPONSE)),
     /** Lists the clients that a broker has throttled recently. */
     LIST_THROTTLED_CLIENTS(30_119, "ListThrottledClients", BROKER, new Version(StatisticsSchemas.REQUEST, ThrottledClientSchemas.RESPONSE)),
+    /** Lists the conditions on a broker that need an operator. */
+    LIST_BROKER_PROBLEMS(30_118, "ListBrokerProblems", BROKER, new Version(StatisticsSchemas.REQUEST, ProblemSchemas.RESPONSE)),
     /** Lists a broker's followers that make no progress. */
     LIST_STALLED_FOLLOWERS(30_120, "ListStalledFollowers", BROKER, new Version(StatisticsSchemas.REQUEST, StalledFollowerSchemas.RESPONSE)),
     /** Returns the recent lag of the groups that a broker coordinates. */
@@ -149,6 +157,8 @@ public enum PrivateApiKey {
     /** Returns the sizes and the upload lag of the tiered partitions that a broker leads, and its problems with tiered storage. */
     DESCRIBE_TIERED_STORAGE(30_125, "DescribeTieredStorage", BROKER, new Version(StatisticsSchemas.REQUEST, TieredStorageSchemas.RESPONSE)),
 
+    /** Lists the warnings about a broker's static configs. */
+    LIST_CONFIG_WARNINGS(30_129, "ListConfigWarnings", BROKER, new Version(StatisticsSchemas.REQUEST, ConfigWarningSchemas.RESPONSE)),
     /** Returns a broker's throughput, listeners, certificates, clients or unfinished transactions. */
     DESCRIBE_BROKER_ACTIVITY(30_130, "DescribeBrokerActivity", BROKER, new Version(ActivitySchemas.REQUEST, ActivitySchemas.RESPONSE));
 
@@ -159,12 +169,13 @@ public enum PrivateApiKey {
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
+            LIST_CONFIG_WARNINGS, LIST_BROKER_PROBLEMS,
             RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
-            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS);
+            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS, FINISH_RECORDS);
     private static final Set<PrivateApiKey> FORWARDED = EnumSet.of(LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, LIST_DISPLACED_RECORDS,
-            EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS);
+            EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, FINISH_RECORDS, JMS_CATALOG);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

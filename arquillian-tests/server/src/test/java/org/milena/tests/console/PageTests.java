@@ -26,6 +26,7 @@ public final class PageTests {
         tests.put("REST: a token gives access until it is revoked", RestApi::aTokenGivesAccessUntilRevoked);
         tests.put("share groups: REST has the operations of the pages", ShareGroupPages::restHasTheOperationsOfThePages);
         tests.put("share groups: REST has the unfinished records", ShareGroupPages::restHasTheUnfinishedRecords);
+        tests.put("dead letters: REST counts, replays and discards them", DeadLetterPages::restHasTheDeadLetters);
         tests.put("forms and query parameters keep non-ASCII text", NonAsciiText::formsKeepText);
         tests.put("non-ASCII and garbled credentials log in", NonAsciiText::credentialsLogIn);
         tests.put("REST: an expiring token creates no lasting credentials", RestApi::anExpiringTokenCreatesNoLastingCredentials);
@@ -44,6 +45,7 @@ public final class PageTests {
         tests.put("frame: times are in the browser's zone, which can be changed", FramePages::timesAreInTheBrowsersZone);
         tests.put("a topic config is changed after a preview, and reset", TopicPages::aConfigIsChangedAfterAPreview);
         tests.put("internal topics are hidden unless shown or searched for", TopicPages::internalTopicsAreHiddenUnlessShownOrSearchedFor);
+        tests.put("internal groups are hidden, and their reset warns", InternalPages::ownNamesAreHiddenAndAResetWarns);
         tests.put("records and topics are deleted after confirmation", TopicPages::deletionsRequireConfirmation);
         tests.put("selected topics survive a refresh and are emptied where allowed", TopicPages::aSelectionSurvivesARefreshAndIsEmptiedWhereAllowed);
         tests.put("markup from Kafka clients is escaped", HostileNames::markupIsEscaped);
@@ -60,6 +62,7 @@ public final class PageTests {
         tests.put("a single broker needs no reassignment, and cannot be drained", BrokerPages::aSingleBrokerNeedsNoReassignment);
         tests.put("the health page shows the checks and the requests", BrokerPages::healthPageShowsChecksAndRequests);
         tests.put("shared: the theme follows the system until one is chosen", SharedComponents::theThemeFollowsTheSystemUntilOneIsChosen);
+        tests.put("shared: the menu fits a small screen", SharedComponents::theMenuFitsASmallScreen);
         tests.put("shared: a row opens its page, and the breadcrumb leads back", SharedComponents::aRowOpensItsPageAndTheBreadcrumbLeadsBack);
         tests.put("shared: a page warns while it cannot reach the server", SharedComponents::aPageWarnsWhileItCannotReachTheServer);
         tests.put("shared: a chart shows its values to mouse and keyboard", SharedComponents::aChartShowsItsValuesToMouseAndKeyboard);
@@ -69,6 +72,7 @@ public final class PageTests {
         tests.put("REST: the reference page has commands to copy", RestApi::theReferenceHasCommandsToCopy);
         tests.put("the warning about records that were deleted unread links to the topic's retention",
                 OverviewPages::missedRecordsLinkToRetention);
+        tests.put("a count on the overview links to a list of that length", OverviewPages::aCountLinksToItsList);
         tests.put("a stuck group skips a record", GroupPages::aStuckGroupSkipsARecord);
         tests.put("a group is created, reset and deleted", GroupPages::aGroupIsCreatedResetAndDeleted);
         tests.put("Streams groups: tasks are shown with their owners and lag", StreamsGroupPages::tasksAreShownWithTheirOwnersAndLag);
@@ -83,7 +87,8 @@ public final class PageTests {
         tests.put("SQL: the pages explain how to deploy it", SqlPages::thePagesExplainHowToDeployIt);
         tests.put("transactions that block consumers are ended", TransactionPages::blockingTransactionsAreEnded);
         tests.put("a split transaction is listed", TransactionPages::aSplitTransactionIsListed);
-        tests.put("dead letters are replayed", TransactionPages::deadLettersAreReplayed);
+        tests.put("dead letters are counted, searched, replayed and discarded", DeadLetterPages::deadLettersAreReplayedAndDiscarded);
+        tests.put("a queue's records are moved and deleted", DeadLetterPages::aQueuesRecordsAreMovedAndDeleted);
         tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);
         tests.put("security: a shadow denial warns before enforcing, and is granted", SecurityPages::aShadowDenialIsGranted);
         tests.put("security: a preset is previewed and applied", SecurityPages::aPresetIsPreviewedAndApplied);

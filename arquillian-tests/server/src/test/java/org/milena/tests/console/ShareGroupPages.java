@@ -101,12 +101,13 @@ final class ShareGroupPages {
             });
             Wait.untilAsserted("the rejected record is finished", () -> {
                 page.navigate(console.url() + "/groups?type=share&q=" + topic);
-                Assertions.assertThat(page.locator("#list tbody td").allInnerTexts()).startsWith("Stable", "1", "1", "1");
+                Assertions.assertThat(page.locator("#list tbody td").allInnerTexts()).as("ready, in flight, waiting, dead, unfinished, consumers")
+                        .containsExactly("0", "1", "0", "1", "1", "1");
             });
-            assertThat(page.locator("#list thead")).containsText("Redeliveries");
-            console.assertAccessible(page);
-            page.click("#list tbody a");
+            page.click("#list tbody th a");
             assertThat(page.locator("#deliveries")).containsText("Rejected: 1");
+            console.assertAccessible(page);
+            page.click(".tabs a:text-is('Consumers')");
             assertThat(page.locator("#members")).containsText("worker");
             console.assertAccessible(page);
         }
@@ -127,7 +128,7 @@ final class ShareGroupPages {
         Wait.untilAsserted("the member has left, and the dead letter is back in the topic", () -> {
             page.navigate(console.url() + "/group-offsets?name=" + encoded(topic));
             Assertions.assertThat(page.locator("#offsets .warning").count()).isZero();
-            Assertions.assertThat(page.locator("#rows tbody td").nth(1).innerText()).isEqualTo("4");
+            Assertions.assertThat(page.locator("#rows tbody td").nth(1).innerText()).as("with its transaction's marker").isEqualTo("5");
         });
         page.check("#all");
         page.selectOption("#to", "earliest");
@@ -196,7 +197,7 @@ final class ShareGroupPages {
         Page page = console.admin();
         try {
             page.navigate(console.url() + "/group?name=" + encoded(topic));
-            page.click(".tabs a:has-text('Unfinished records')");
+            page.click(".tabs a:text-is('Messages')");
             assertThat(page.locator("#records .badge")).hasText(new String[] {"Delayed", "Waiting for its key", "Waiting for its key"});
             assertThat(page.locator("#records tbody tr").first()).containsText(KEY);
             page.locator("#records .row-actions a").nth(1).click();
@@ -205,7 +206,7 @@ final class ShareGroupPages {
             assertThat(page.locator(".notice")).containsText("it still waits for an earlier record of its key");
 
             page.locator("#records .row-actions a").nth(2).click();
-            page.check("#chosen [type=checkbox]");
+            page.check("#move [type=checkbox]");
             page.click("[id='move:confirmed']");
             assertThat(page.locator(".notice")).containsText("offset 2 of " + topic + "-0 is being moved");
             page.locator("#records tbody th a").first().click();
@@ -227,6 +228,7 @@ final class ShareGroupPages {
             Wait.untilAsserted("a fetch has passed over the records", () -> {
                 Assertions.assertThat(member.poll(Duration.ofMillis(500))).isEmpty();
                 page.navigate(console.url() + "/group?name=" + encoded(topic));
+                Assertions.assertThat(page.locator("#queue-figures .figure").allInnerTexts()).containsExactly("0", "0", "2", "1");
                 Assertions.assertThat(page.locator("#waiting .figure").allInnerTexts()).containsExactly("1", "1", "0");
             });
         }
@@ -254,6 +256,10 @@ final class ShareGroupPages {
         Assertions.assertThat(rest.call("POST", records + "/1/delivery", null, 200).get("waitsForKey").getAsString()).isEqualTo("yes");
         rest.call("POST", records + "/2/dead-letter", null, 204);
         rest.call("POST", records + "/2/dead-letter", null, 409);
+        rest.call("POST", records + "/1/move", "{\"target\": \"" + topic + "\"}", 400);
+        rest.call("POST", records + "/1/move", "{\"target\": \"" + topic + FAILED + "\"}", 204);
+        rest.call("DELETE", records + "/1", null, 409);
+        rest.call("DELETE", records + "/0", null, 204);
         rest.call("GET", records.replace("/topics/" + topic, "/topics/" + topic + FAILED), null, 404);
         Assertions.assertThat(rest.call("GET", "/share-groups/" + encoded(topic), null, 200).keySet()).contains("waiting", "skipped");
     }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -93,7 +94,10 @@ final class ExportedMetrics {
                 "group.share.min.heartbeat.interval.ms", "50", "group.share.heartbeat.interval.ms", "50");
         Map<String, String> tiered = Tiering.brokerConfigs(dir.resolve("bucket"));
         tiered.putAll(config);
-        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), tiered)) {
+        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), tiered);
+             var withoutCommit = new KafkaConsumer<>(first.properties("group.id", "readers", "group.protocol", "consumer",
+                     "enable.auto.commit", "false"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            join(first, withoutCommit);
             use(first);
             useRetention(first);
             useShareGroup(first);
@@ -117,8 +121,13 @@ final class ExportedMetrics {
         }
     }
 
-    private static void use(EmbeddedBroker broker) throws Exception {
+    private static void join(EmbeddedBroker broker, KafkaConsumer<byte[], byte[]> consumer) {
         Wait.until("the broker has joined", () -> hasBrokers(broker, 1));
+        consumer.subscribe(List.of("news"));
+        Wait.until("the assignment", () -> consumer.poll(Duration.ofMillis(50)).isEmpty() && !consumer.assignment().isEmpty());
+    }
+
+    private static void use(EmbeddedBroker broker) throws Exception {
         limit(broker, "client-id", "limited", Map.of(QuotaType.PRODUCER_BYTE_RATE, 1.0, QuotaType.REQUEST_PERCENTAGE, 1e4,
                 QuotaType.CONTROLLER_MUTATION_RATE, 1e4));
         limit(broker, "ip", "127.0.0.1", Map.of(QuotaType.CONNECTION_CREATION_RATE, 1e4));

@@ -1,5 +1,6 @@
 package org.milena.broker.operation;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -13,6 +14,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.JmsOperations;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.QueueOverviews;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations;
@@ -22,9 +24,11 @@ import org.milena.broker.api.security.QuotaOperations;
 import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.group.GroupActivity;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.queue.QueueBrowsers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.operation.acl.AclRequests;
 import org.milena.broker.operation.acl.DenialMessages;
@@ -33,12 +37,18 @@ import org.milena.broker.operation.broker.BrokerRequests;
 import org.milena.broker.operation.broker.MembershipRequests;
 import org.milena.broker.operation.broker.ReplicationReport;
 import org.milena.broker.operation.config.QuotaRequests;
+import org.milena.broker.operation.finish.FinishEnvironment;
+import org.milena.broker.operation.finish.FinishRecordsApi;
+import org.milena.broker.operation.finish.FinishRequests;
 import org.milena.broker.operation.group.GroupListeners;
 import org.milena.broker.operation.group.GroupRequests;
 import org.milena.broker.operation.group.RetentionReport;
 import org.milena.broker.operation.group.ShareGroupRequests;
+import org.milena.broker.operation.group.ShareLoads;
 import org.milena.broker.operation.group.ShareStatistics;
+import org.milena.broker.operation.group.WaitingRecordLoader;
 import org.milena.broker.operation.jms.JmsRequests;
+import org.milena.broker.operation.jms.QueueRequests;
 import org.milena.broker.operation.lag.LagHistories;
 import org.milena.broker.operation.lag.LagSampler;
 import org.milena.broker.operation.overview.CoordinatedShareGroups;
@@ -92,7 +102,9 @@ public final class Operations implements AutoCloseable {
     private final ShareStatistics shareStatistics;
     private final ShareGroupOperations shareGroups;
     private final RecordOperations records;
-    private final JmsOperations jms;
+    private final JmsRequests jms;
+    private final QueueOverviews queues;
+    private final Function<QueueBrowsers, FinishEnvironment> finishing;
     private final AclAuthorizer authorizer;
     private final AclRequests acls;
     private final QuotaRequests quotas;
@@ -102,6 +114,7 @@ public final class Operations implements AutoCloseable {
     private final RetentionOffsets retentionOffsets;
     private final RetentionReport retention;
     private final LagSampler lagSampler;
+    private final WaitingRecordLoader waitingLoader;
     private final LagHistories lagHistories;
     private final GroupListeners listeners;
     private final ClusterActivity activity;
@@ -146,28 +159,46 @@ public final class Operations implements AutoCloseable {
         this.retentionOffsets = new RetentionOffsets(nodeId, metadata, sources.replicas(), sources.groups(), peers);
         SkipCounter skips = new SkipCounter(retentionOffsets::deletions, clock);
         this.retention = new RetentionReport(sources.replicas(), skips, peerStatistics, clock);
-        this.lagSampler = new LagSampler(() -> FutureUtils.concat(sources.groups().activity(), coordinatedShares.activity()),
+        this.lagSampler = new LagSampler(() -> FutureUtils.concat(sources.groups().activity(), sampleShareGroups(coordinatedShares)),
                 new BacklogLookup(router)::describeAvailable, skips, responseExecutor, clock);
         this.lagHistories = new LagHistories(lagSampler, peerStatistics);
         this.listeners = new GroupListeners(router, coordinators, nodeId, sources.listeners(), peers, authorizer, responseExecutor);
         GroupRequests groupRequests = new GroupRequests(router, coordinators, overviews, lagHistories, listeners, retention);
         this.groups = groupRequests;
         this.shareStatistics = new ShareStatistics(sources.sharePartitions(), coordinatedShares, peerStatistics);
-        this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics);
-        this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
         this.records = new RecordRequests(router, clock);
+        this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics, new FinishRequests(router, records));
+        this.finishing = browsers -> new FinishEnvironment(router, CoordinatorClient.forIdempotentRequests(router, localBroker::delay), records,
+                groups, browsers, config, clock, responseExecutor);
+        this.waitingLoader = new WaitingRecordLoader(metadata, shareGroups);
+        this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
         this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay,
                 config);
+        this.queues = new QueueRequests(router, jms, overviews, new ShareLoads(router, shareStatistics, peerStatistics));
         this.authorizer = authorizer;
         this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
-        this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock);
+        this.activity = new ClusterActivity(nodeId, sources.activity(), peerStatistics, transactionActivity, acls, authorizer, clock,
+                () -> config.get().problems());
+    }
+
+    /** Registers FinishRecords, which is served by sending other requests. */
+    public void registerFinishRecords(ApiRegistry registry, QueueBrowsers browsers) {
+        registry.register(new FinishRecordsApi(finishing.apply(browsers)).api());
+    }
+
+    private CompletableFuture<List<GroupActivity>> sampleShareGroups(CoordinatedShareGroups coordinated) {
+        return coordinated.all().thenApply(all -> {
+            waitingLoader.load(all);
+            return coordinated.activity(all);
+        });
     }
 
     /** Registers the inter-broker APIs with which other brokers collect this broker's statistics. A standalone broker does not need them. */
     public void register(ApiRegistry registry) {
         registry.register(api(PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
                 StatisticsMessages.topicsResponse(TopicStatistics.collectLocal(sources.replicas(), sources.rates())), responseExecutor)));
-        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> lagCache.localGroups().thenApply(StatisticsMessages::groupsResponse)));
+        registry.register(api(PrivateApiKey.GROUP_STATISTICS, request ->
+                lagCache.localGroups().thenApply(local -> StatisticsMessages.groupsResponse(request, local))));
         registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
                 CompletableFuture.completedFuture(CacheMessages.response(nodeId, sources.cache().get()))));
         registry.register(api(PrivateApiKey.LIST_DENIALS, () ->
@@ -176,6 +207,8 @@ public final class Operations implements AutoCloseable {
                 CompletableFuture.supplyAsync(quotas::localResponse, responseExecutor)));
         registry.register(api(PrivateApiKey.LIST_STALLED_FOLLOWERS, () ->
                 CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(sources.replicas())), responseExecutor)));
+        registry.register(api(PrivateApiKey.LIST_BROKER_PROBLEMS, () ->
+                CompletableFuture.supplyAsync(activity::respondWithProblems, responseExecutor)));
         registry.register(api(PrivateApiKey.RETENTION_OFFSETS, request -> retentionOffsets.respond(request)));
         registry.register(api(PrivateApiKey.DESCRIBE_RETENTION, () ->
                 CompletableFuture.supplyAsync(() -> RetentionMessages.response(retention.local()), responseExecutor)));
@@ -187,6 +220,7 @@ public final class Operations implements AutoCloseable {
                 CompletableFuture.supplyAsync(() -> listeners.respond(request), responseExecutor)));
         registry.register(api(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, request ->
                 CompletableFuture.completedFuture(request).thenComposeAsync(activity::respond, responseExecutor)));
+        registry.register(api(PrivateApiKey.LIST_CONFIG_WARNINGS, () -> CompletableFuture.completedFuture(activity.configWarningsResponse())));
     }
 
     private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Supplier<CompletableFuture<Struct>> response) {
@@ -238,6 +272,10 @@ public final class Operations implements AutoCloseable {
 
     public ShareGroupOperations shareGroups() {
         return shareGroups;
+    }
+
+    public QueueOverviews queues() {
+        return queues;
     }
 
     public JmsOperations jms() {

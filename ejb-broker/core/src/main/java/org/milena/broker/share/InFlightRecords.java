@@ -68,6 +68,7 @@ final class InFlightRecords {
         List<StateRange> failed = StateRestorer.restore(state, records, config.deliveryCountLimit());
         for (PendingRange range : state.pending()) {
             PendingAcknowledgement pending = PendingAcknowledgement.loaded(range.producerId());
+            OperatorLocks.resume(this, range, pending);
             for (Run run : claimUnread(range.firstOffset(), range.lastOffset())) {
                 run.deliveryCount = range.deliveryCount();
                 run.pending = pending;
@@ -101,7 +102,7 @@ final class InFlightRecords {
     }
 
     /** Claims records whose keys and priorities may not be known yet. */
-    private List<Run> claimUnread(long first, long last) {
+    List<Run> claimUnread(long first, long last) {
         List<Run> claimed = records.claim(first, last);
         if (records.mode.ordered() || records.mode.prioritized()) {
             claimed.forEach(run -> LongStream.rangeClosed(run.first, run.last).forEach(records.unlinked::add));
@@ -146,9 +147,10 @@ final class InFlightRecords {
                 : Math.min(runs.nextDeadlineMs(), records.waiting.nextPromotionMs(nowMs, records.wallMs()));
     }
 
-    /** Whether nothing would be lost or delayed if the state were dropped and loaded again. */
+    /** Whether nothing would be lost, delayed or missing from the statistics if the state were dropped. */
     boolean isIdle() {
-        return runs.unfinished() == runs.count(AVAILABLE) && !hasChanges() && records.expiry.isEmpty() && !records.lookAhead.isAhead();
+        return runs.unfinished() == runs.count(AVAILABLE) && records.waiting.size() == 0 && awaitingRedelivery() == 0 && !hasChanges()
+                && records.expiry.isEmpty() && !records.lookAhead.isAhead();
     }
 
     /** Whether records wait for earlier ones of their keys, and none is ready. */
@@ -370,10 +372,10 @@ final class InFlightRecords {
         (unread ? claimUnread(offset, offset) : records.claim(offset, offset)).forEach(run -> archive(run, Failure.OPERATOR));
     }
 
-    private void requireUnused(long offset) {
+    void requireUnused(long offset) {
         Run run = runs.at(offset);
         String state = records.next(offset) != offset ? "is finished" : run == null ? null : switch (run.state) {
-            case ACQUIRED -> "is being processed by member " + run.member;
+            case ACQUIRED -> OperatorLocks.holds(run) ? "is being moved by an operator" : "is being processed by member " + run.member;
             case PENDING -> "is accepted in a transaction that has not ended";
             case ARCHIVING -> "awaits its dead letter";
             case AVAILABLE, FINISHED -> null;
@@ -463,6 +465,10 @@ final class InFlightRecords {
 
     /** A durable delivery count never decreases, so the run stays pending until the member's release, for at most one lock duration. */
     private void aborted(Run run, long nowMs) {
+        if (OperatorLocks.holds(run)) {
+            OperatorLocks.release(records, run);
+            return;
+        }
         PendingAcknowledgement pending = run.pending;
         pending.releaseDeadlineMs = Math.min(pending.releaseDeadlineMs, nowMs + config.recordLockDurationMs());
         if (run.releaseOnAbort == null && nowMs < pending.releaseDeadlineMs) {
@@ -518,13 +524,16 @@ final class InFlightRecords {
         records.changes.wantWrite();
     }
 
-    SharePartitionStatistics statistics(String groupId, TopicPartition partition) {
-        long awaitingRedelivery = records.waiting.redeliveries() + (runs.count(AVAILABLE) == 0 ? 0
+    private long awaitingRedelivery() {
+        return records.waiting.redeliveries() + (runs.count(AVAILABLE) == 0 ? 0
                 : matching(run -> run.state == AVAILABLE && run.deliveryCount > 0).stream().mapToLong(Run::size).sum());
+    }
+
+    SharePartitionStatistics statistics(String groupId, TopicPartition partition) {
         long heldForDeadLetter = matching(run -> run.state == ACQUIRED && run.awaitsDeadLetter).stream().mapToLong(Run::size).sum();
         return new SharePartitionStatistics(groupId, partition, (int) (runs.count(ACQUIRED) - heldForDeadLetter), (int) runs.count(PENDING),
-                (int) awaitingRedelivery, (int) (runs.count(ARCHIVING) + heldForDeadLetter), config.maxRecordLocks(), accepted, released, rejected,
-                lockTimeouts, dispatcher.redeliveries(), exhausted, archiving.deadLetters(), waitingStatistics());
+                (int) awaitingRedelivery(), (int) (runs.count(ARCHIVING) + heldForDeadLetter), config.maxRecordLocks(), accepted, released,
+                rejected, lockTimeouts, dispatcher.redeliveries(), exhausted, archiving.deadLetters(), waitingStatistics());
     }
 
     WaitingStatistics waitingStatistics() {

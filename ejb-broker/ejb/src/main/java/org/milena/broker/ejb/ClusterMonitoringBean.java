@@ -9,12 +9,17 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.milena.broker.Broker;
+import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.security.RecentDenials;
 
 /** Exposes the activity of all brokers to components in the same application server. */
@@ -52,8 +57,23 @@ public class ClusterMonitoringBean implements ClusterMonitoring {
     }
 
     @Override
+    public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query, Predicate<UnfinishedTransaction> filter) {
+        return monitoring.transactions(caller, query, filter);
+    }
+
+    @Override
+    public CompletionStage<ByBroker<List<BrokerProblem>>> problems(Caller caller) {
+        return monitoring.problems(caller);
+    }
+
+    @Override
     public CompletionStage<RecentDenials> denials(Caller caller) {
         return monitoring.denials(caller);
+    }
+
+    @Override
+    public CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
+        return monitoring.configWarnings(caller);
     }
 
     @Override

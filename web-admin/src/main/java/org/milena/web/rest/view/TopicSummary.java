@@ -2,6 +2,7 @@ package org.milena.web.rest.view;
 
 import java.util.List;
 import java.util.Optional;
+import org.milena.broker.api.operation.NameOwner;
 import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
@@ -18,13 +19,16 @@ import org.milena.broker.api.operation.TopicOperations.TopicOverview;
  */
 public record TopicSummary(String name, String id, boolean internal, int partitions, int replicationFactor, int offlinePartitions,
                            int underReplicatedPartitions, Long messages, long bytes, double recordsPerSecond, double bytesPerSecond,
-                           Keeping retention, long lag, List<GroupLag> groups, Optional<TieredUsageView> tiered) {
+                           Keeping retention, long lag, List<GroupLag> groups, Optional<TieredUsageView> tiered, NameOwner owner) {
 
-    /** @param lag in records */
-    public record GroupLag(String group, long lag) {
+    /**
+     * @param lag         in records
+     * @param lagComplete false if the lag lacks a partition
+     */
+    public record GroupLag(String group, long lag, boolean lagComplete) {
 
         static GroupLag of(Reader reader) {
-            return new GroupLag(reader.group(), reader.lag());
+            return new GroupLag(reader.group(), reader.lag(), reader.complete());
         }
     }
 
@@ -49,6 +53,6 @@ public record TopicSummary(String name, String id, boolean internal, int partiti
                 topic.underReplicated(), ViewNumbers.orNull(topic.messages()), topic.bytes(),
                 ViewNumbers.rounded(topic.recordsPerSecond()), ViewNumbers.rounded(topic.bytesPerSecond()), Keeping.of(topic.retention()),
                 topic.lag(),
-                topic.readers().stream().map(GroupLag::of).toList(), TieredUsageView.ofTopic(topic.tiered()));
+                topic.readers().stream().map(GroupLag::of).toList(), TieredUsageView.ofTopic(topic.tiered()), NameOwner.ofTopic(topic.name()));
     }
 }

@@ -1,7 +1,9 @@
 package org.milena.broker.api.cluster;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Certificate;
 import org.milena.broker.api.Monitoring.Clients;
@@ -34,8 +36,33 @@ public interface ClusterMonitoring {
     /** Returns the transactions of {@link TransactionOperations#unfinished}, with the same limits on what the caller may see. */
     CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query);
 
+    /**
+     * Like {@link #transactions(Caller, ListQuery)}, for those that {@code filter} accepts.
+     *
+     * @param filter sees each transaction without the partitions that it blocks; must not block
+     */
+    default CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query, Predicate<UnfinishedTransaction> filter) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not filter transactions"));
+    }
+
+    /**
+     * Returns each broker's problems with itself and with the topics and groups that the caller may see. Other operations report replication,
+     * lag, retention, certificates, transactions and most problems of tiered storage.
+     */
+    default CompletionStage<ByBroker<List<BrokerProblem>>> problems(Caller caller) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not report problems"));
+    }
+
     /** Returns the denials of {@link AclOperations#denials}, and requires the same permission. */
     CompletionStage<RecentDenials> denials(Caller caller);
+
+    /**
+     * Returns the warnings about each broker's static configs. Like the configs themselves, they are open to every user of the console. A broker of
+     * release 0.4 or earlier has none, and is reported as missing with {@link MissingBroker.Reason#EARLIER_RELEASE}.
+     */
+    default CompletionStage<ByBroker<List<ConfigWarning>>> configWarnings(Caller caller) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not list config warnings"));
+    }
 
     /**
      * Returns a number that changes when {@link Monitoring#changes} of another broker does, or when one stops or resumes responding. It is 0 on a

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,11 +43,13 @@ import org.milena.broker.api.Monitoring.Sample;
 import org.milena.broker.api.Monitoring.Source;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
+import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.BrokerClients;
 import org.milena.broker.api.cluster.ClusterMonitoring.BrokerSummary;
 import org.milena.broker.api.cluster.ClusterMonitoring.ClusterTransactions;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
+import org.milena.broker.api.cluster.ConfigWarning;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -109,7 +112,7 @@ class ClusterActivityTest {
         Path keystore = CertificateAuthority.writePemKeystore(new CertificateAuthority().issue("CN=three"), dir.resolve("key.pem"));
         Map<String, String> plain = Map.of("milena.segment.cache.bytes", "0");
         Map<String, String> tls = Map.of("milena.segment.cache.bytes", "0", "listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0",
-                "ssl.keystore.type", "PEM", "ssl.keystore.location", keystore.toString());
+                "ssl.keystore.type", "PEM", "ssl.keystore.location", keystore.toString(), "milena.remote.s3.region", "eu-west-1");
         brokers = new Brokers(dir, id -> id == 3 ? tls : plain, new UnsyncedDisk());
         for (int id = 1; id <= 3; id++) {
             broker(id).access().users().save(ANNA, new User("shop", Role.OPERATOR, List.of("shop."), List.of("shop."), false));
@@ -165,6 +168,20 @@ class ClusterActivityTest {
     }
 
     @Test
+    void aBrokerShowsTheConfigWarningsOfTheOthers() throws Exception {
+        Wait.untilAsserted("the warnings", () -> {
+            ByBroker<List<ConfigWarning>> warnings = get(view(1).configWarnings(SHOP));
+            assertThat(warnings.missing()).isEmpty();
+            assertThat(warnings.values().get(2)).isEmpty();
+            assertThat(warnings.values().get(3)).isEqualTo(get(view(3).configWarnings(SHOP)).values().get(3))
+                    .extracting(ConfigWarning::kind, ConfigWarning::key)
+                    .containsExactly(tuple(ConfigWarning.Kind.NEEDS_OTHER_KEY, "milena.remote.s3.region"));
+        });
+        assertThatThrownBy(() -> get(view(1).configWarnings(new Caller("eve", Caller.Origin.REST, null))))
+                .hasMessageContaining("There is no user eve");
+    }
+
+    @Test
     void aBrokerShowsTheClientsOfTheOthers() throws Exception {
         KafkaProducer<String, String> producer = producer("client.id", "till");
         producer.send(new ProducerRecord<>("payroll", 1, null, "to broker 2")).get();
@@ -176,6 +193,24 @@ class ClusterActivityTest {
             assertThat(two.libraries().clients()).filteredOn(library -> library.name().equals("apache-kafka-java"))
                     .flatExtracting(Client::sources).extracting(Source::clientId).contains("till");
         });
+    }
+
+    @Test
+    void aKindOfProblemOfALaterReleaseIsKept() {
+        BrokerProblem problem = new BrokerProblem(BrokerProblem.Kind.WAITING_LIMIT, "결제", "jobs", "jobs-0", 7, 5, "x");
+        Struct response = ProblemMessages.response(List.of(problem, problem));
+        ((Struct) response.getArray("problems")[1]).set("kind", "NEW_KIND");
+
+        assertThat(ProblemMessages.problems(response))
+                .containsExactly(problem, new BrokerProblem(BrokerProblem.Kind.OTHER, "결제", "jobs", "NEW_KIND", 7, 5, "x"));
+    }
+
+    @Test
+    void aBrokerWithTooManyProblemsOrThatIsStartingIsMarked() {
+        List<BrokerProblem> many = Collections.nCopies(2_000, BrokerProblem.of(BrokerProblem.Kind.CHECK_FAILED).withDetail("x".repeat(40_000)));
+
+        assertThat(ActivityResponse.share(2, ProblemMessages.response(many), "").missing()).containsExactly(new MissingBroker(2, Reason.TRUNCATED));
+        assertThat(ActivityResponse.share(2, ProblemMessages.unavailable(), "").missing()).containsExactly(new MissingBroker(2, Reason.NO_RESPONSE));
     }
 
     @Test
@@ -266,9 +301,9 @@ class ClusterActivityTest {
     void aStartingBrokerRespondsAndIsMarked() throws Exception {
         ActivitySources starting = new ActivitySources(() -> {
             throw new BrokerNotAvailableException("The broker is starting");
-        }, null, null);
+        }, null, null, null);
         PeerStatistics noPeers = new PeerStatistics(null, 2, null, null, null, null, time);
-        ClusterActivity activity = new ClusterActivity(2, starting, noPeers, null, null, null, time);
+        ClusterActivity activity = new ClusterActivity(2, starting, noPeers, null, null, null, time, List::of);
 
         for (Part part : List.of(Part.SUMMARY, Part.CLIENTS)) {
             assertThat(ActivityResponse.share(2, get(activity.respond(part.request())), "nothing"))
@@ -369,7 +404,7 @@ class ClusterActivityTest {
         };
         Broker local = broker(1);
         StatisticsSources sources = new StatisticsSources(local.replicas(), local.groups(), null, () -> members, null, null, null,
-                new TestGate(), null, new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions()));
+                new TestGate(), null, new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions(), List::of));
         Operations operations = new Operations(local.apis(), local.metadata()::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run,
                 Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()),
                 () -> BrokerShare.UNUSED);

@@ -3,6 +3,7 @@ package org.milena.broker.operation.group;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +26,7 @@ import org.milena.broker.api.operation.UnfinishedRecord.Listing;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.handler.queue.ShareRecordMessages;
 import org.milena.broker.operation.config.ConfigRequests;
+import org.milena.broker.operation.finish.FinishRequests;
 import org.milena.broker.operation.routing.CoordinatorClient;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.FutureUtils;
@@ -41,13 +43,16 @@ public final class ShareGroupRequests implements ShareGroupOperations {
     private final GroupRequests groups;
     private final GroupOffsets offsets;
     private final ShareStatistics statistics;
+    private final FinishRequests finishes;
 
-    public ShareGroupRequests(RequestRouter addresses, CoordinatorClient coordinators, GroupRequests groups, ShareStatistics statistics) {
+    public ShareGroupRequests(RequestRouter addresses, CoordinatorClient coordinators, GroupRequests groups, ShareStatistics statistics,
+                              FinishRequests finishes) {
         this.addresses = addresses;
         this.coordinators = coordinators;
         this.groups = groups;
         this.offsets = new GroupOffsets(addresses, coordinators);
         this.statistics = statistics;
+        this.finishes = finishes;
     }
 
     /** AlterShareGroupOffsets would reset an existing group, so the group is looked up first. */
@@ -93,6 +98,16 @@ public final class ShareGroupRequests implements ShareGroupOperations {
                 ShareRecordMessages.alterRequest(group, topicPartition(partition), offset, Action.MOVE_TO_DEAD_LETTERS)).thenApply(moved -> null));
     }
 
+    @Override
+    public CompletionStage<Void> deleteRecord(Caller caller, String group, PartitionName partition, long offset) {
+        return Failures.wrap("The record can't be deleted", () -> finishes.delete(caller, group, topicPartition(partition), offset));
+    }
+
+    @Override
+    public CompletionStage<Void> moveRecord(Caller caller, String group, PartitionName partition, long offset, String target) {
+        return Failures.wrap("The record can't be moved", () -> finishes.move(caller, group, topicPartition(partition), offset, target));
+    }
+
     private static TopicPartition topicPartition(PartitionName partition) {
         return new TopicPartition(partition.topic(), partition.partition());
     }
@@ -113,12 +128,17 @@ public final class ShareGroupRequests implements ShareGroupOperations {
 
     @Override
     public CompletionStage<Set<String>> deadLetterTopics(Caller caller) {
+        return deadLetterTopicsByGroup(caller).thenApply(topics -> new TreeSet<>(topics.values()));
+    }
+
+    @Override
+    public CompletionStage<Map<String, String>> deadLetterTopicsByGroup(Caller caller) {
         NameLimits limits = addresses.limits(caller);
-        Set<String> topics = new TreeSet<>();
+        Map<String, String> topics = new TreeMap<>();
         addresses.image().groupConfigs().forEach((group, configs) -> {
-            String topic = configs.getOrDefault(DEAD_LETTER_TOPIC, "");
+            String topic = configs.getOrDefault(DEAD_LETTER_TOPIC, "").trim();
             if (!topic.isEmpty() && limits.groups().test(group) && limits.topics().test(topic)) {
-                topics.add(topic);
+                topics.put(group, topic);
             }
         });
         return CompletableFuture.completedStage(topics);

@@ -4,12 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Page;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.TopicPartition;
 import org.assertj.core.api.Assertions;
 import org.milena.testing.Wait;
 
@@ -24,10 +19,12 @@ final class InternalPages {
         String own = "_milena-sql-job-" + topic + "-checkpoint";
         RestClient rest = RestClient.byPassword(console, "admin", console.password());
         Page page = console.admin();
-        try (Admin admin = console.createAdminClient()) {
-            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
-            for (String group : List.of(topic, own)) {
-                admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))).all().get();
+        try {
+            rest.call("POST", "/topics", "{\"name\":\"" + topic + "\"}", 201);
+            rest.call("POST", "/topics/" + topic + "/records", "{\"records\":[{\"value\":\"a\"}]}", 200);
+            String reset = "{\"topics\":[\"" + topic + "\"],\"to\":\"latest\"}";
+            for (String group : List.of(topic, own)) { // only an administrator may use the reserved id
+                rest.call("PATCH", "/groups/" + group + "/offsets", reset.replace("}", ",\"members\":\"new-group\"}"), 200);
             }
             for (String list : List.of("/groups", "/topic?name=" + topic)) {
                 Wait.untilAsserted(list + " has both groups once it shows the internal ones", () -> {
@@ -42,7 +39,6 @@ final class InternalPages {
 
             page.navigate(console.url() + "/group-offsets?name=" + own);
             assertThat(page.locator("#damage")).containsText("damages the query");
-            String reset = "{\"topics\":[\"" + topic + "\"],\"to\":\"latest\"}";
             Assertions.assertThat(rest.call("PATCH", "/groups/" + own + "/offsets?dryRun=true", reset, 200).get("warning").getAsString())
                     .contains("damages the query");
             Wait.untilAsserted("REST lists both groups", () -> Assertions.assertThat(rest.call("GET", "/groups?q=" + topic, null, 200).toString())
@@ -51,8 +47,9 @@ final class InternalPages {
             page.navigate(console.url() + "/groups?q=" + topic);
             page.click("[data-cookie=milena-language]");
             assertThat(page.locator("#list tbody td .badge")).hasText(new String[] {"비어 있음", "비어 있음"});
-            admin.deleteConsumerGroups(List.of(topic, own)).all().get();
-            admin.deleteTopics(List.of(topic)).all().get();
+            for (String path : List.of("/groups/" + topic, "/groups/" + own, "/topics/" + topic)) {
+                rest.call("DELETE", path, null, 204);
+            }
         } finally {
             page.context().close();
         }

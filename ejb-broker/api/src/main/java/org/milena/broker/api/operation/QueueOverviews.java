@@ -32,7 +32,8 @@ public interface QueueOverviews {
      * @param id        the id of its share group, which for a JMS queue is also the name of its topic
      * @param name      the name that its users gave it
      * @param topics    the Kafka topics that it consumes, sorted
-     * @param hasGroup  false if the share group does not exist, or the caller may not describe it
+     * @param hasGroup  false if the share group does not exist, or the caller may not describe it. Without a response from its
+     *                  coordinator, only a JMS queue that no client has used is assumed to have none
      * @param consumers the members of the group; -1 if the number is unknown
      */
     record Queue(String id, String name, Kind kind, List<String> topics, boolean hasGroup, int consumers, Messages messages) {

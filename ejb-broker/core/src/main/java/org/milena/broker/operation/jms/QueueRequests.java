@@ -154,7 +154,8 @@ public final class QueueRequests implements QueueOverviews {
     private static CompletableFuture<Queue> queue(Entry entry, NameLimits limits, QueueCounter counter) {
         List<String> destination = entry.destination == null ? List.of() : List.of(entry.destination.topic());
         boolean isVisible = limits.groups().test(entry.id);
-        Queue unknown = new Queue(entry.id, entry.name, entry.kind, destination, isVisible, -1, Messages.UNKNOWN);
+        boolean expectsGroup = entry.kind != Kind.JMS_QUEUE || JmsRequests.isSetUp(counter.image(), counter.image().topic(entry.id));
+        Queue unknown = new Queue(entry.id, entry.name, entry.kind, destination, isVisible && expectsGroup, -1, Messages.UNKNOWN);
         if (!isVisible) {
             return completedFuture(unknown);
         }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ final class TestServer implements AutoCloseable {
     private final Path directory;
     private final Supplier<EmbeddedBroker> broker;
     private final ServiceOperations operations;
+    private Supplier<Map<String, Object>> registered;
 
     /** A response. */
     record Reply(int status, String text) {
@@ -152,6 +154,16 @@ final class TestServer implements AutoCloseable {
     ProcessHandle engine() throws IOException {
         List<JsonNode> starts = requests("configure");
         return ProcessHandle.of(starts.get(starts.size() - 1).get("pid").asLong()).orElseThrow();
+    }
+
+    /** What the console reads from the service. It stays readable after the broker has stopped. */
+    Map<String, Object> registeredStatus() {
+        if (registered == null) {
+            operations.register(URI.create("http://127.0.0.1:8080/milena-sql"), service::status);
+            registered = Wait.forValue("the registration", () -> broker.get().broker().services().registration("sql"), Optional::isPresent)
+                    .orElseThrow().status();
+        }
+        return registered.get();
     }
 
     void failJobs(String code, String message) throws IOException {

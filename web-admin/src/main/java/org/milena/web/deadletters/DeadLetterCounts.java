@@ -72,6 +72,7 @@ public class DeadLetterCounts {
 
     private LetterSources sources;
     private LetterIndexes indexes;
+    private LetterTopicFinder finder;
 
     @PostConstruct
     void start() {
@@ -81,6 +82,7 @@ public class DeadLetterCounts {
     void start(LetterSources operations, Executor refreshes) {
         sources = operations;
         indexes = new LetterIndexes(operations, refreshes);
+        finder = new LetterTopicFinder(operations, refreshes);
     }
 
     public LetterSources sources() {
@@ -88,24 +90,27 @@ public class DeadLetterCounts {
     }
 
     /**
-     * Returns the counts of the topics that share groups use for dead letters, and of those that are named like dead-letter topics. They may be two
-     * seconds old. The call waits at most two seconds for them, and reports a slower topic as unknown.
+     * Returns the counts of the topics that share groups use for dead letters, and of those that are named or look like dead-letter topics. They may
+     * be two seconds old. The call waits at most two seconds for new topics and two for the counts, and reports a slower topic as unknown.
      *
      * @throws OperationException if the topics cannot be listed
      */
     public DeadLetterTotals totals(Caller caller, NameLimits limits) {
+        boolean isSearched = Await.until(finder.search(), System.nanoTime() + TOTALS_WAIT_NANOS).orElse(false);
         Map<String, String> configured = Await.result(sources.shares().deadLetterTopicsByGroup(LetterSources.SERVER));
         Set<String> names = Set.copyOf(configured.values());
         TopicQuery query = new TopicQuery(new ListQuery("", 0, ListQuery.MAX_SIZE), TopicQuery.Order.BYTES, /* descending */ true,
                 /* internal */ false);
-        NameLimits wanted = new NameLimits(topic -> names.contains(topic) || isDeadLetterTopic(topic), group -> true).and(limits);
+        NameLimits wanted = new NameLimits(topic -> names.contains(topic) || isDeadLetterTopic(topic) || finder.hasFound(topic), group -> true)
+                .and(limits);
         Page<TopicOverview> found = Await.result(sources.topics().overview(caller, query, wanted));
         Map<TopicOverview, CompletableFuture<LetterSummary>> summaries = new LinkedHashMap<>();
-        found.entries().forEach(topic -> summaries.put(topic, recent(topic)));
+        found.entries().forEach(finder::forgetIfRecreated);
+        found.entries().stream().filter(topic -> wanted.topics().test(topic.name())).forEach(topic -> summaries.put(topic, recent(topic)));
         long deadlineNanos = System.nanoTime() + TOTALS_WAIT_NANOS;
         List<DeadLetterTotals.Topic> counted = summaries.entrySet().stream()
                 .map(each -> new DeadLetterTotals.Topic(each.getKey(), indexes.await(each.getKey().name(), each.getValue(), deadlineNanos))).toList();
-        return new DeadLetterTotals(counted, found.total() <= counted.size(), configured, limits);
+        return new DeadLetterTotals(counted, isSearched && found.total() <= found.entries().size(), configured, limits);
     }
 
     private CompletableFuture<LetterSummary> recent(TopicOverview topic) {

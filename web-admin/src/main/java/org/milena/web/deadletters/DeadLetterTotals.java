@@ -46,6 +46,11 @@ public final class DeadLetterTotals {
         return topics;
     }
 
+    /** False while other topics are being examined for dead letters. */
+    public boolean hasAllTopics() {
+        return hasAllTopics;
+    }
+
     /** The sum over all {@link #topics}. */
     public LetterCount all() {
         return topics.stream().map(Topic::count).reduce(new LetterCount(0, hasAllTopics), LetterCount::plus);
@@ -58,7 +63,8 @@ public final class DeadLetterTotals {
     public LetterCount ofGroup(String group) {
         String own = configured.get(group);
         boolean isHidden = !limits.groups().test(group) || (own != null && !limits.topics().test(own));
-        return topicsOf(group).stream().map(topic -> topic.countOf(group)).reduce(new LetterCount(0, hasAllTopics && !isHidden), LetterCount::plus);
+        boolean knowsTopics = hasAllTopics || topics.stream().anyMatch(topic -> topic.name().equals(own));
+        return topicsOf(group).stream().map(topic -> topic.countOf(group)).reduce(new LetterCount(0, knowsTopics && !isHidden), LetterCount::plus);
     }
 
     /** The topics in which a group has open dead letters, and the one that it is configured to use. The one with the most comes first. */

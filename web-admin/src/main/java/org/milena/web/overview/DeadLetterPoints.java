@@ -22,6 +22,8 @@ final class DeadLetterPoints {
                         mayRead ? CurrentUrl.of("dead-letter-topic", "name", topic.name()) : topics, false));
         Stream<Point> unknown = totals.topics().stream().filter(topic -> !topic.count().isKnown()).map(Topic::name)
                 .map(name -> new Point(Texts.of("Overview", "dead.letters.unknown", name), topics, false));
-        return List.of(ProblemList.of("dead-letters", open), ProblemList.of("dead-letters-unknown", unknown));
+        Stream<Point> unsearched = totals.hasAllTopics() ? Stream.of()
+                : Stream.of(new Point(Texts.of("Overview", "dead.letters.searching"), topics, false));
+        return List.of(ProblemList.of("dead-letters", open), ProblemList.of("dead-letters-unknown", Stream.concat(unknown, unsearched)));
     }
 }

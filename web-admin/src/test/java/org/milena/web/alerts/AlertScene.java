@@ -2,14 +2,24 @@ package org.milena.web.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.milena.broker.Broker;
 import org.milena.testing.Wait;
+import org.milena.testing.alerts.Promtool;
+import org.milena.testing.alerts.Scrape;
 import org.milena.web.PageBeans;
 import org.milena.web.alerts.State.Step;
 import org.milena.web.alerts.State.Steps;
@@ -24,6 +34,7 @@ import org.milena.web.overview.Attention.Point;
  */
 record AlertScene<S extends Stage>(String name, Duration lasts, Duration fades, List<State<S>> states) {
 
+    static final Promtool RULES = new Promtool(Path.of("../deploy/monitoring/alerts.yaml"));
     private static final Duration STEP = Duration.ofMinutes(1);
 
     /** Asserts that no state is reported at first, that the overview and the alert report each while it holds, and that both clear. */
@@ -63,9 +74,21 @@ record AlertScene<S extends Stage>(String name, Duration lasts, Duration fades, 
             List<String> lines = overview(stage, Locale.ENGLISH);
             assertThat(states).filteredOn(state -> lines.stream().anyMatch(Pattern.compile(state.overview()).asPredicate()) != holds)
                     .extracting(State::rule).as("%s the overview:%n%s%n", holds ? "Missing from" : "Still on", String.join("\n", lines)).isEmpty();
-            phases.set(phase, Scrape.of(stage));
-            Promtool.verify(states, phases, stage.directory());
+            phases.set(phase, scrape(stage));
+            RULES.verify(states.stream().map(State::alert).toList(), phases, stage.directory());
         });
+    }
+
+    private static Scrape scrape(Stage stage) throws IOException {
+        Map<Integer, Optional<String>> responses = new HashMap<>();
+        for (Map.Entry<Integer, Optional<Broker>> target : stage.targets().entrySet()) {
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            if (target.getValue().isPresent()) {
+                target.getValue().get().metrics().scrape(out, "text/plain");
+            }
+            responses.put(target.getKey(), target.getValue().map(running -> out.toString(StandardCharsets.UTF_8)));
+        }
+        return Scrape.of(stage.console().environment().platform().clock().millis(), responses);
     }
 
     private static List<String> overview(Stage stage, Locale locale) {

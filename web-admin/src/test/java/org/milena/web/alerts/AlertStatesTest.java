@@ -16,7 +16,7 @@ import org.milena.web.FacesRequest;
 
 /**
  * Puts brokers into each state that has a rule in {@code alerts.yaml}. Prometheus' promtool must fire the alert on their real metrics, the overview
- * must name the state, and both must clear when it ends. {@code .ci/install} installs promtool.
+ * must name the state, and both must clear when it ends. The modules of Connect and SQL test their own rules.
  */
 @ExtendWith(FacesRequest.Extension.class)
 class AlertStatesTest {
@@ -56,7 +56,7 @@ class AlertStatesTest {
     @Test
     void everyRuleHasAState() throws Exception {
         assertThat(Stream.concat(quick(), slow()).flatMap(play -> play.scenes().stream()).flatMap(scene -> scene.states().stream())
-                .map(State::rule)).containsExactlyInAnyOrderElementsOf(Promtool.rules());
+                .map(State::rule)).containsExactlyInAnyOrderElementsOf(AlertScene.RULES.rules());
     }
 
     @SecondTier
@@ -76,7 +76,7 @@ class AlertStatesTest {
     @Test
     @SecondTier
     void allRuleFilesAreValidAndPassTheirOwnTests() throws Exception {
-        Promtool.run("check", "rules", "alerts.yaml", "connect-alerts.yaml", "sql-alerts.yaml");
-        Promtool.run("test", "rules", "alerts-test.yaml");
+        AlertScene.RULES.run("check", "rules", "alerts.yaml", "connect-alerts.yaml", "sql-alerts.yaml");
+        AlertScene.RULES.run("test", "rules", "alerts-test.yaml");
     }
 }

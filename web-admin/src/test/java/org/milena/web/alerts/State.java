@@ -1,5 +1,7 @@
 package org.milena.web.alerts;
 
+import org.milena.testing.alerts.Alert;
+
 /**
  * A state of a cluster for which an alert rule exists, and how a test reaches and leaves it.
  *
@@ -24,6 +26,10 @@ record State<S>(String rule, String labels, String overview, String growing, Ste
     static <S> State<S> of(Class<S> stage, String rule, String labels, String overview) {
         Step<S> nothing = stage::cast;
         return new State<>(rule, labels, overview, null, new Steps<>(nothing, nothing, nothing, nothing));
+    }
+
+    Alert alert() {
+        return new Alert(rule, labels, growing);
     }
 
     State<S> prepare(Step<S> step) {

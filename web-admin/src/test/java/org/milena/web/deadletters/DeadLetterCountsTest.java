@@ -1,5 +1,6 @@
 package org.milena.web.deadletters;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.web.deadletters.LetterFilter.NONE;
@@ -10,6 +11,7 @@ import static org.milena.web.deadletters.LetterTopic.values;
 
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,6 +33,7 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.ShareGroupOperations;
+import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.Wait;
 import org.milena.web.deadletters.DeadLetterReader.LetterPage;
@@ -98,6 +102,22 @@ class DeadLetterCountsTest {
         assertThat(Stream.of("shop", "bills", "idle").map(group -> totals.ofGroup(group).text())).containsExactly("3", "1", "0");
         DeadLetterTotals limited = topic.counts.totals(ANNA, new NameLimits(name -> !name.equals(topic.name), group -> !group.equals("bills")));
         assertThat(Stream.of("bills", "idle").map(limited::ofGroup)).containsOnly(LetterCount.UNKNOWN);
+    }
+
+    @Test
+    void aTopicWithAnotherNameIsFoundByItsHeaders() {
+        List<ProducerRecord<String, String>> records = new ArrayList<>();
+        for (String[] each : new String[][] {{"failed", "__connect.errors.topic"}, {"retry-0", "kafka_original-topic"}, {"audit", "topic"}}) {
+            Await.result(topic.sources.topics().create(ANNA, new NewTopic(each[0], 2, 1, Map.of())));
+            records.add(new ProducerRecord<>(each[0], 1, "k", "v", List.of(new RecordHeader(each[1], topic.original.getBytes(UTF_8)))));
+        }
+        topic.write(records);
+        NameLimits own = new NameLimits(List.of("failed", "retry-0", "audit")::contains, group -> true);
+
+        DeadLetterTotals totals = Wait.forValue("the search", () -> topic.counts.totals(ANNA, own), each -> each.all().open() > 0);
+
+        assertThat(totals.topics()).map(DeadLetterTotals.Topic::name).containsExactly("failed");
+        assertThat(totals.all()).isEqualTo(new LetterCount(1, true));
     }
 
     @Test

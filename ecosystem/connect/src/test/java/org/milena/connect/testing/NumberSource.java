@@ -15,7 +15,8 @@ import org.apache.kafka.connect.source.SourceTask;
 
 /**
  * A source whose tasks each write the numbers from 0 to {@code count} - 1 to {@code topic}, with the task's number as the key, and resume from
- * their offsets. With {@code fault} set to {@code throw} or {@code exit}, they fail instead. Install it with {@link PluginJar}.
+ * their offsets. With {@code fault} set to {@code throw} or {@code exit}, they fail instead, and with {@code start} the connector does.
+ * Install it with {@link PluginJar}.
  */
 public final class NumberSource extends SourceConnector {
     private Map<String, String> config;
@@ -37,6 +38,9 @@ public final class NumberSource extends SourceConnector {
 
     @Override
     public void start(Map<String, String> connectorConfig) {
+        if ("start".equals(connectorConfig.get("fault"))) {
+            throw new ConnectException("The connector failed");
+        }
         config = connectorConfig;
     }
 

@@ -140,7 +140,7 @@ class DeadLetterAttemptTest {
 
     @Test
     void withoutAProducerIdTheRecordsAreCopiedAndARepetitionIsLogged() {
-        producerIds = () -> CompletableFuture.failedFuture(new IllegalStateException("The database is away"));
+        producerIds = () -> CompletableFuture.failedFuture(new IllegalStateException("The database is unavailable"));
         try (Logged logged = new Logged(DeadLetterWriter.class.getName())) {
             acquire(lead(CompletableFuture.failedFuture(new TimeoutException("The answer is lost"))));
             runUntil("the archiving", () -> store.stored.finishedBetween(2, 4) == 2);

@@ -59,8 +59,18 @@ public final class JmsClient implements AutoCloseable {
         this.transactionTimeoutMs = transactionTimeoutMs;
         this.catalog = new JmsCatalog(cluster);
         this.producer = new SharedProducer(cluster, threads);
-        this.receivers = new Receivers(cluster, fetchClients, threads, catalog, () -> resourceManager.get().settle(cluster));
+        this.receivers = new Receivers(cluster, fetchClients, threads, catalog, this::settle);
         this.monitor = new OutageMonitor(cluster, fetchClients, threads);
+    }
+
+    private void settle() {
+        ResourceManager manager;
+        try {
+            manager = resourceManager.get();
+        } catch (IllegalArgumentException unnamed) {
+            return; // Without a name, this client has begun no transaction of its own.
+        }
+        manager.settle(cluster);
     }
 
     public Cluster cluster() {

@@ -69,9 +69,11 @@ class ConnectAlertStatesTest {
         worker.put("numbers", config);
     }
 
-    /** As a worker does with its tasks before it leaves. */
+    /** As a worker does before it leaves. Connect would keep the status of a running task until the next rebalance. */
     private static void stopTask(TestWorker worker) {
         worker.awaitTasks("numbers", "RUNNING");
+        Wait.until("the pause", () -> worker.send("PUT", "/connectors/numbers/pause", null).status() == 202);
+        worker.awaitTasks("numbers", "PAUSED");
         worker.supervisor().running().orElseThrow().worker().stopAndAwaitTasks(List.of(new ConnectorTaskId("numbers", 0)));
     }
 

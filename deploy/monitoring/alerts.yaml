@@ -187,7 +187,9 @@ groups:
           runbook: docs/operate/troubleshooting.md#consumer-lag-grows
       - alert: MilenaConsumerNotCommitting
         # Exclude the groups that store their offsets elsewhere.
-        expr: max by (job, consumergroup, topic) (milena_consumer_group_uncommitted_records{job=~"milena.*"}) > 0
+        expr: |-
+          max by (job, consumergroup, topic) (milena_consumer_group_uncommitted_records{job=~"milena.*"}) > 0
+          and on (job, consumergroup) kafka_consumergroup_members{job=~"milena.*"} > 0
         for: 15m
         labels:
           severity: warning

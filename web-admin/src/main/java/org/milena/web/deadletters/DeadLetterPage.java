@@ -98,6 +98,21 @@ public class DeadLetterPage {
             throw new InputException(Texts.of(TEXTS, "topic.missing"));
         }
         loaded = true;
+        try {
+            read();
+        } catch (OperationException e) {
+            if (!hasOwnJob()) {
+                throw e;
+            }
+            problem = e.getMessage(); // The failure may have ended the job, whose report the operator needs.
+        }
+    }
+
+    private boolean hasOwnJob() {
+        return me.isOperator() && me.limits().topics().test(getName()) && jobs.latest(getName()) != null;
+    }
+
+    private void read() {
         log = new LetterLog(counts.sources(), me.caller(), getName()).requireReadable();
         if (!refresh.isAsked()) {
             listing = LetterListing.read(new DeadLetterReader(log, counts.current(log), content()), getFilter(), isAll(),
@@ -143,7 +158,7 @@ public class DeadLetterPage {
     /** The running or latest job of the topic on this server; null if there is none. */
     public LetterJob.Report getJob() {
         loadOnce();
-        LetterJob job = log == null ? null : jobs.latest(log.name());
+        LetterJob job = log != null || hasOwnJob() ? jobs.latest(getName()) : null;
         return job == null ? null : job.report();
     }
 

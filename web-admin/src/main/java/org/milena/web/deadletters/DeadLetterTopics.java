@@ -20,14 +20,19 @@ public class DeadLetterTopics {
     @Inject
     private CurrentUser me;
 
-    private List<DeadLetterTotals.Topic> found;
+    private DeadLetterTotals totals;
 
     public void load() {
-        found = counts.totals(me.caller(), me.limits()).topics();
+        totals = counts.totals(me.caller(), me.limits());
     }
 
     public List<DeadLetterTotals.Topic> getFound() {
-        return found;
+        return totals == null ? List.of() : totals.topics();
+    }
+
+    /** Whether all topics have been examined for dead letters. */
+    public boolean isComplete() {
+        return totals != null && totals.hasAllTopics();
     }
 
     /** The groups with the most open dead letters in a topic, as far as the user may see them. */

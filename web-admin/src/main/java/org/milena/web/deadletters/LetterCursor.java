@@ -13,6 +13,9 @@ public record LetterCursor(Map<Integer, Long> offsets) {
 
     public static final LetterCursor START = new LetterCursor(Map.of());
 
+    /** The largest offset that the text can have. */
+    static final long MAX_OFFSET = 999_999_999_999_999_999L;
+
     private static final Pattern ENTRY = Pattern.compile("(\\d{1,7}):(\\d{1,18})");
 
     public LetterCursor {

@@ -1,6 +1,8 @@
 package org.milena.web.deadletters;
 
 import java.util.Objects;
+import org.milena.broker.api.operation.RecordOperations.Header;
+import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.ContentReader;
 import org.milena.records.filter.ExpressionException;
 import org.milena.records.filter.Filter;
@@ -12,7 +14,7 @@ import org.milena.records.filter.Skipped;
  *
  * @param group the group that failed
  * @param cause a {@link DeadLetter#causeName}
- * @param text  what the key, the decoded value or a header must contain, in any case
+ * @param text  what the key, the decoded value or the value of a header must contain, in any case
  */
 public record LetterFilter(String group, String cause, String text) {
 
@@ -42,7 +44,13 @@ public record LetterFilter(String group, String cause, String text) {
     record Matcher(LetterFilter filter, RecordMatcher records) {
 
         boolean matches(DeadLetter letter) {
-            return filter.admits(letter.group(), letter.causeName()) && records.matches(letter.partition(), letter.record());
+            return filter.admits(letter.group(), letter.causeName()) && records.matches(letter.partition(), searchable(letter.record()));
+        }
+
+        /** Every dead letter has header names with words such as "topic" and "message", so a filter by one would close them all. */
+        private static StoredRecord searchable(StoredRecord record) {
+            return new StoredRecord(record.offset(), record.timestamp(), record.key(), record.keyBytes(), record.value(), record.valueBytes(),
+                    record.headers().stream().map(header -> new Header("", header.value())).toList());
         }
 
         /** The number of rejected dead letters that were too large or too binary to be searched completely. */

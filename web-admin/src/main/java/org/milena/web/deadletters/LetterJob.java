@@ -106,8 +106,8 @@ public final class LetterJob implements Runnable {
     public void run() {
         try {
             LetterLog log = new LetterLog(sources, caller, topic);
-            until = selection.until() != null ? selection.until() : log.ends();
-            boolean done = selection.places() == null ? closeMatching(log) : closePlaces(log);
+            until = log.limit(selection.until());
+            boolean done = closeSelected(log);
             closer.authorize();
             if (done && lacksPartition(log)) {
                 throw log.unavailable().get(0);
@@ -122,6 +122,17 @@ public final class LetterJob implements Runnable {
             state = State.FAILED;
         } finally {
             finished.countDown();
+        }
+    }
+
+    private boolean closeSelected(LetterLog log) {
+        try {
+            return selection.places() == null ? closeMatching(log) : closePlaces(log);
+        } catch (OperationException e) {
+            if (e.error().endsWith("AUTHORIZATION_FAILED")) {
+                closer.authorize(); // A refused read is not audited, and names a lesser right than the job needs.
+            }
+            throw e;
         }
     }
 

@@ -143,6 +143,17 @@ public final class LetterLog {
         return new LetterCursor(partitions().stream().collect(Collectors.toMap(partition -> partition, this::end)));
     }
 
+    /**
+     * Where a job stops. A partition that is unavailable keeps its limit, so that a job that continues this one does not omit it.
+     *
+     * @param requested null for the records that exist now
+     */
+    LetterCursor limit(LetterCursor requested) {
+        return new LetterCursor(topic.partitions().stream().map(Partition::index).collect(Collectors.toMap(partition -> partition, partition ->
+                Math.min(requested == null ? LetterCursor.MAX_OFFSET : requested.of(partition),
+                        offsets.containsKey(partition) ? end(partition) : LetterCursor.MAX_OFFSET))));
+    }
+
     DeadLetterMarks marks(int partition) {
         return marks.computeIfAbsent(partition, unmarked -> new DeadLetterMarks(0));
     }

@@ -25,20 +25,20 @@ import org.milena.broker.api.operation.TopicQuery;
 import org.milena.web.page.Await;
 
 /**
- * Finds the dead-letter topics to which beans, connectors and queries have given any name, by the headers of their latest records. No broker knows
- * those names. A topic is examined when it first has records, and then once a day. Nothing runs while nobody asks. Thread-safe.
+ * Finds the dead-letter topics to which beans, connectors and queries have given any name, by the headers of their latest record. No broker knows
+ * those names. A topic is examined when it first has records. If it changes, it is examined again after a minute for each record that it had, and
+ * at the latest after a day. Nothing runs while nobody asks. Thread-safe.
  */
 final class LetterTopicFinder {
 
     private static final System.Logger LOG = System.getLogger(LetterTopicFinder.class.getName());
     private static final long VALID_NANOS = TimeUnit.DAYS.toNanos(1);
-    private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** Some of them may be transaction markers. */
     private static final int SAMPLED_OFFSETS = 4;
-    private static final TopicQuery LARGEST = new TopicQuery(new ListQuery("", 0, ListQuery.MAX_SIZE), TopicQuery.Order.MESSAGES,
-            /* descending */ true, /* internal */ false, /* unhealthy */ false, TopicQuery.Owner.APPLICATIONS);
 
-    private record Verdict(String topicId, boolean hasDeadLetters, long expiryNanos) {
+    /** @param messages the topic's size at the time; -1 if it could not be read */
+    private record Verdict(String topicId, long messages, boolean hasDeadLetters, long expiryNanos) {
     }
 
     private final LetterSources sources;
@@ -61,23 +61,32 @@ final class LetterTopicFinder {
         verdicts.computeIfPresent(topic.name(), (name, verdict) -> verdict.topicId.equals(topic.id()) ? verdict : null);
     }
 
-    /** Examines the topics that are due, unless that is under way. The result is false if they could not be listed. */
+    /** Examines the topics that are due, unless that is under way. The result is false if one could not be examined. */
     synchronized CompletableFuture<Boolean> search() {
         if (search.isDone()) {
-            search = CompletableFuture.runAsync(this::examineDueTopics, executor).handle((done, failure) -> failure == null);
+            search = CompletableFuture.supplyAsync(this::examineDueTopics, executor).exceptionally(unlisted -> false);
         }
         return search;
     }
 
-    private void examineDueTopics() {
+    private boolean examineDueTopics() {
         long startNanos = System.nanoTime();
         NameLimits due = new NameLimits(topic -> isDue(verdicts.get(topic), startNanos), group -> true);
         List<TopicOverview> topics;
         do {
-            topics = Await.result(sources.topics().overview(SERVER, LARGEST, due)).entries().stream().filter(topic -> topic.messages() > 0).toList();
+            topics = list(due, ListQuery.MAX_SIZE, /* descending */ true).stream().filter(topic -> topic.messages() > 0).toList();
             topics.forEach(topic -> verdicts.put(topic.name(), examine(topic)));
         } while (topics.size() == ListQuery.MAX_SIZE);
         verdicts.values().removeIf(verdict -> verdict.expiryNanos - startNanos < -VALID_NANOS);
+        // The size of a topic with an unavailable partition is -1.
+        List<TopicOverview> smallestNew = list(new NameLimits(topic -> !verdicts.containsKey(topic), group -> true), 1, /* descending */ false);
+        return smallestNew.stream().allMatch(topic -> topic.messages() >= 0)
+                && verdicts.values().stream().noneMatch(verdict -> verdict.messages < 0 && !isDue(verdict, startNanos));
+    }
+
+    private List<TopicOverview> list(NameLimits limits, int size, boolean descending) {
+        return Await.result(sources.topics().overview(SERVER, new TopicQuery(new ListQuery("", 0, size), TopicQuery.Order.MESSAGES, descending,
+                /* internal */ false, /* unhealthy */ false, TopicQuery.Owner.APPLICATIONS), limits)).entries();
     }
 
     private static boolean isDue(Verdict verdict, long nowNanos) {
@@ -85,20 +94,25 @@ final class LetterTopicFinder {
     }
 
     private Verdict examine(TopicOverview topic) {
-        // A JMS queue may hold dead letters that an operator has moved there. The broker knows which queues are dead-letter queues.
-        if (sources.jms().destination(SERVER, topic.name()).filter(Destination::queue).isPresent()) {
-            return new Verdict(topic.id(), false, System.nanoTime() + VALID_NANOS);
-        }
+        long validNanos = Math.min(VALID_NANOS, TimeUnit.MINUTES.toNanos(topic.messages()));
+        Verdict last = verdicts.get(topic.name());
         try {
-            List<StoredRecord> sample = latestRecords(topic);
-            if (!sample.isEmpty()) {
-                boolean hasDeadLetters = sample.stream().allMatch(record -> isDeadLetter(record, topic.name()));
-                return new Verdict(topic.id(), hasDeadLetters, System.nanoTime() + VALID_NANOS);
-            }
+            boolean isUnchanged = last != null && last.topicId.equals(topic.id()) && last.messages == topic.messages();
+            return new Verdict(topic.id(), topic.messages(), isUnchanged ? last.hasDeadLetters : hasDeadLetters(topic),
+                    System.nanoTime() + validNanos);
         } catch (OperationException e) {
             LOG.log(Level.DEBUG, () -> "The topic " + topic.name() + " is examined for dead letters later: " + e.getMessage());
+            return new Verdict(topic.id(), -1, hasFound(topic.name()), System.nanoTime() + RETRY_NANOS);
         }
-        return new Verdict(topic.id(), hasFound(topic.name()), System.nanoTime() + RETRY_NANOS);
+    }
+
+    /** A JMS queue may hold dead letters that an operator has moved there. The broker knows which queues are dead-letter queues. */
+    private boolean hasDeadLetters(TopicOverview topic) {
+        if (sources.jms().destination(SERVER, topic.name()).filter(Destination::queue).isPresent()) {
+            return false;
+        }
+        List<StoredRecord> sample = latestRecords(topic);
+        return !sample.isEmpty() && isDeadLetter(sample.get(sample.size() - 1), topic.name());
     }
 
     /** Those of the first partition that has any. */

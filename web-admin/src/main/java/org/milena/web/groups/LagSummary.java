@@ -17,7 +17,7 @@ import org.milena.web.page.Format;
  * @param records  the sum over the partitions whose lag is known
  * @param ageMs    the age of the oldest unread record; 0 if there is none, -1 if it is unknown
  * @param timeline oldest first, ending with the current lag; a sample with lag -1 marks a gap
- * @param partial  whether more than {@code records} may be unread: a partition is unavailable or has no committed offset, or none is known
+ * @param partial  whether more than {@code records} may be unread: a partition is unavailable or has no offset within its log, or none is known
  * @param stalled  whether a committed offset has stopped advancing although a record is available
  * @param uncommitted the records in the assigned partitions without a committed offset
  */
@@ -30,7 +30,8 @@ public record LagSummary(long records, long ageMs, LagTrend trend, List<Sample> 
         long records = partitions.stream().mapToLong(partition -> Math.max(0, partition.lag())).sum();
         long oldestMs = partitions.stream().mapToLong(partition -> partition.age() == null ? 0 : partition.age().toMillis()).max().orElse(0);
         boolean isAgeKnown = oldestMs > 0 || !partitions.isEmpty() && partitions.stream().allMatch(partition -> partition.age() != null);
-        boolean isComplete = !partitions.isEmpty() && partitions.stream().allMatch(partition -> partition.lag() >= 0);
+        boolean isComplete = !partitions.isEmpty()
+                && partitions.stream().allMatch(partition -> partition.lag() >= 0 && partition.offset() <= partition.end());
         LagSummary lag = of(records, isComplete, isAgeKnown ? oldestMs : -1, history, now);
         boolean stalled = history.stalls().stream().anyMatch(stall -> partitions.stream().anyMatch(stall::matches));
         return new LagSummary(records, lag.ageMs, lag.trend, lag.timeline, lag.partial, stalled,

@@ -42,6 +42,7 @@ import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.cluster.ClusterView;
 import org.milena.web.deadletters.DeadLetterCounts;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
@@ -102,6 +103,8 @@ public class Attention {
     private ServiceReports services;
     @Inject
     private DeadLetterCounts deadLetters;
+    @Inject
+    private JmsLabels jmsLabels;
 
     /** Not final, so that a test can let a day pass. */
     private Clock clock = Clock.systemUTC();
@@ -174,7 +177,7 @@ public class Attention {
         checkGroups(lags, found -> List.of(GroupPoints.of(found)));
         checkUncommitted(problems);
         check(() -> RetentionPoints.of(await(retention, RetentionStatus::missing), resultSoFar(troubles, Troubles::missed), clock.instant()));
-        check(() -> DeadLetterPoints.of(deadLetters.totals(me.caller(), me.limits()), me.isReader()));
+        check(() -> DeadLetterPoints.of(deadLetters.totals(me.caller(), me.limits()), me.isReader(), jmsLabels::topicName));
         for (Service service : Service.values()) {
             check(() -> services.of(service).map(report -> new ServicePoints(service).of(report, me.isLimited())).orElse(List.of()));
         }

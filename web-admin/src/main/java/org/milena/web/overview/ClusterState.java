@@ -7,9 +7,11 @@ import jakarta.inject.Named;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.milena.broker.api.Configuration;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.operation.BrokerOperations;
+import org.milena.broker.api.operation.BrokerOperations.BrokerAddress;
 import org.milena.broker.api.operation.BrokerOperations.Cluster;
 import org.milena.broker.api.operation.ReplicationStatus;
 import org.milena.web.login.CurrentUser;
@@ -55,6 +57,14 @@ public class ClusterState {
 
     public ReplicationStatus getReplication() {
         return orNull(loadReplication());
+    }
+
+    /** The brokers that are online or offline, also one that has gone offline while the page was loaded; -1 if they are unknown. */
+    public long getBrokerCount() {
+        Cluster online = getCluster();
+        ReplicationStatus status = getReplication();
+        return online == null || status == null ? -1
+                : Stream.concat(online.brokers().stream().map(BrokerAddress::id), status.offlineBrokers().stream()).distinct().count();
     }
 
     /** The number of a topic's partitions that refuse writes with {@code acks=all}; 0 if the status is not available. */

@@ -34,7 +34,7 @@ import org.milena.web.rest.view.DeadLetterPageView.DeadLetterView;
 import org.milena.web.rest.view.DeadLetterResultView;
 import org.milena.web.rest.view.DeadLetterSelectionInput;
 import org.milena.web.rest.view.DeadLetterTopicView;
-import org.milena.web.rest.view.Listed;
+import org.milena.web.rest.view.DeadLetterTopicsView;
 import org.milena.web.rest.view.RecordView;
 import org.milena.web.rest.view.SchemaDecoder;
 
@@ -61,11 +61,10 @@ public class DeadLetterResource {
     private Replies replies;
 
     @GET
-    public CompletionStage<Listed<DeadLetterTopicView>> list() {
+    public CompletionStage<DeadLetterTopicsView> list() {
         Caller caller = me.caller();
         NameLimits limits = me.limits();
-        return run(() -> Listed.unpaged(counts.totals(caller, limits).topics().stream().map(topic -> DeadLetterTopicView.listed(topic, limits))
-                .toList()));
+        return run(() -> DeadLetterTopicsView.of(counts.totals(caller, limits), limits));
     }
 
     @GET

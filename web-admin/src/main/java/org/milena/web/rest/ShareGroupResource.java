@@ -86,7 +86,7 @@ public class ShareGroupResource {
             }
             CompletionStage<List<Status>> status = shares.status(caller, List.of(group));
             CompletionStage<QueueStatus> queue = shares.queueStatus(caller, group);
-            return groups.progress(caller, group).thenCompose(progress ->
+            return groups.progressOfAllPartitions(caller, group).thenCompose(progress ->
                     status.thenCombine(queue, (deliveries, waiting) -> ShareGroupView.of(description, progress, deliveries.get(0), waiting)));
         }), Function.identity());
     }

@@ -69,6 +69,11 @@ class DeadLetterCountsTest {
         return new LetterSources(real.topics(), records, real.groups(), real.shares(), real.jms());
     }
 
+    private LetterSources withSecondPartitionOffline() {
+        return intercepted("ranges", ranges -> Map.of(0, ((Map<?, ?>) ranges).get(0), 1,
+                CompletableFuture.failedFuture(new OperationException(5, "LEADER_NOT_AVAILABLE", true, "No leader"))));
+    }
+
     @Test
     void onlyCommittedLettersThatAreNeitherClosedNorDeletedCount() {
         topic.write(List.of(topic.letter(0, "deleted"), topic.letter(0, "discarded"), topic.letter(0, "open")));
@@ -97,6 +102,7 @@ class DeadLetterCountsTest {
                 .containsExactly(new Share("Timeout", new LetterCount(3, true)), new Share(DeadLetter.UNKNOWN_CAUSE, new LetterCount(1, true)));
         assertThat(topic.open(new LetterFilter("shop", "Timeout", ""))).containsExactlyInAnyOrder("a", "b");
         assertThat(topic.open(new LetterFilter("", "", "STOCK"))).containsExactly("d");
+        assertThat(topic.open(new LetterFilter("", "", "dead-letter"))).isEmpty();
         DeadLetterTotals totals = Wait.forValue("the cached overview of the topics", () -> topic.counts.totals(ANNA, NameLimits.NONE),
                 each -> each.ofGroup("shop").open() > 0);
         assertThat(Stream.of("shop", "bills", "idle").map(group -> totals.ofGroup(group).text())).containsExactly("3", "1", "0");
@@ -158,8 +164,7 @@ class DeadLetterCountsTest {
     void pagesSpanAllPartitionsAndAnUnavailableOneKeepsItsPlace() {
         long now = System.currentTimeMillis();
         topic.write(IntStream.range(0, 7).mapToObj(i -> new ProducerRecord<String, String>(topic.name, i % 2, now + i, null, "v" + i)).toList());
-        LetterLog oneOffline = new LetterLog(intercepted("ranges", ranges -> Map.of(0, ((Map<?, ?>) ranges).get(0), 1,
-                CompletableFuture.failedFuture(new OperationException(5, "LEADER_NOT_AVAILABLE", true, "No leader")))), ANNA, topic.name);
+        LetterLog oneOffline = new LetterLog(withSecondPartitionOffline(), ANNA, topic.name);
         LetterSummary partial = new LetterIndex().refresh(oneOffline, 100);
 
         LetterPage first = topic.reader().read(NONE, false, LetterCursor.START, 2);
@@ -171,6 +176,19 @@ class DeadLetterCountsTest {
         assertThat(values(third)).containsExactly("v3", "v5", "v6");
         assertThat(third.next()).isNull();
         assertThat(partial.count(NONE)).isEqualTo(new LetterCount(4, false));
+    }
+
+    @Test
+    void aJobThatIsContinuedIncludesThePartitionThatWasUnavailable() {
+        topic.write(List.of(topic.letter(0, "a"), topic.letter(1, "b")));
+        LetterJob first = new LetterJob(withSecondPartitionOffline(), ANNA, topic.name, DISCARD, LetterSelection.matching(NONE, null), CONTENT);
+        first.run();
+        assertThat(first.report().state()).isEqualTo(LetterJob.State.FAILED);
+        topic.write(0, "later");
+
+        topic.run(DISCARD, LetterSelection.matching(NONE, LetterCursor.parse(first.next().until().text()).orElseThrow()));
+
+        assertThat(topic.open()).containsExactly("later");
     }
 
     @Test

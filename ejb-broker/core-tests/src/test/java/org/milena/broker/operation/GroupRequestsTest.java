@@ -84,6 +84,16 @@ class GroupRequestsTest extends OperationsFixture {
         }
     }
 
+    @Test
+    void aGroupWithoutMembersIsNotCaughtUpWhileAPartitionOfItsTopicHasNoOffset() throws Exception {
+        try (KafkaConsumer<String, String> consumer = consumer("consumer")) {
+            consumer.commitSync(Map.of(new TopicPartition("orders", 1), new OffsetAndMetadata(0)));
+        }
+
+        awaitOverview(0, 5, false);
+        assertThat(get(groups().progressOfAllPartitions(ANNA, "billing"))).extracting(Progress::lag).containsExactly(-1L, 0L);
+    }
+
     private void awaitOverview(long lag, long uncommitted, boolean complete) {
         GroupQuery all = new GroupQuery(new ListQuery("", 0, 10), "", GroupQuery.Order.NAME, false);
         Wait.untilAsserted("the overview", () -> assertThat(get(groups().overview(ANNA, all, NameLimits.NONE)).entries())

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param missedByTopic the number of records that were deleted before the group consumed them; omits topics without such records
  * @param sinceCommitMs the longest time since the last offset commit among the partitions that have lag; -1 if none has lag, and for a share group
  * @param uncommittedByTopic for each topic with partitions that the members consume without a committed offset, the records in those partitions
- * @param unavailableTopics  those with a partition whose leader has not responded, and which the other figures therefore lack
+ * @param unavailableTopics  those with a partition of unknown lag: its leader has not responded, or the offset is beyond its end
  */
 public record UnreadRecords(Map<String, Long> lagByTopic, Map<String, Long> missedByTopic, long sinceCommitMs, Map<String, Long> uncommittedByTopic,
                             Set<String> unavailableTopics) {

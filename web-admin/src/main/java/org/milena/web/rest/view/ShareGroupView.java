@@ -21,10 +21,11 @@ import org.milena.web.rest.view.GroupView.GroupMember;
  *
  * @param lag     the sum over the partitions whose lag is known
  * @param skipped the sum over the partitions for which it is known
+ * @param lagComplete false if the lag and the other sums lack a partition
  */
 public record ShareGroupView(String name, String state, long lag, ShareDeliveries deliveries, List<GroupMember> members,
                              List<SharePartition> partitions, List<ShareAcknowledgement> pendingAcknowledgements, ShareWaiting waiting,
-                             long skipped) {
+                             long skipped, boolean lagComplete) {
 
     /** Numbers of records, as described by {@link Waiting}. */
     public record ShareWaiting(long forTime, long forKey, long forMember, long withoutValidTime, Instant nextDue, long selectorFailures) {
@@ -65,7 +66,9 @@ public record ShareGroupView(String name, String state, long lag, ShareDeliverie
     public record ShareAcknowledgement(String topic, int partition, long producerId, long firstOffset, long lastOffset, long records) {
     }
 
-    public static ShareGroupView of(GroupDescription group, List<Progress> progress, Status status, QueueStatus queue) {
+    /** @param all includes the partitions without a start offset */
+    public static ShareGroupView of(GroupDescription group, List<Progress> all, Status status, QueueStatus queue) {
+        List<Progress> progress = all.stream().filter(each -> each.offset() >= 0).toList();
         Map<PartitionName, PartitionQueue> queues = queue.partitions().stream()
                 .collect(Collectors.toMap(each -> new PartitionName(each.topic(), each.partition()), Function.identity()));
         Map<PartitionName, Deliveries> deliveries = status.partitions().stream()
@@ -78,6 +81,6 @@ public record ShareGroupView(String name, String state, long lag, ShareDeliverie
                                 new PartitionQueue(each.topic(), each.partition(), Waiting.NONE, -1, false, -1)))).toList(),
                 status.pending().stream().map(each -> new ShareAcknowledgement(each.topic(), each.partition(), each.producerId(), each.firstOffset(),
                         each.lastOffset(), each.records())).toList(),
-                ShareWaiting.of(queue.waiting()), queue.skipped());
+                ShareWaiting.of(queue.waiting()), queue.skipped(), !all.isEmpty() && all.stream().allMatch(each -> each.lag() >= 0));
     }
 }

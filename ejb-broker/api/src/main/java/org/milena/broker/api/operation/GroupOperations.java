@@ -27,8 +27,8 @@ public interface GroupOperations {
     CompletionStage<List<Progress>> progress(Caller caller, String group);
 
     /**
-     * Like {@link #progress}, and also returns the partitions that are assigned to a member but have no committed offset. Their offset is -1, and
-     * their lag is unknown unless they are empty.
+     * Like {@link #progress}, and also returns the partitions that are assigned to a member but have no committed offset. For a group without
+     * members, these are the other partitions of its topics. Their offset is -1, and their lag is unknown unless they are empty.
      */
     default CompletionStage<List<Progress>> progressOfAllPartitions(Caller caller, String group) {
         return progress(caller, group);
@@ -139,8 +139,8 @@ public interface GroupOperations {
      * @param members the number of members
      * @param topics the number of topics for which it has committed offsets
      * @param lag the total lag of all its partitions
-     * @param uncommitted the records in the partitions that its members consume without a committed offset; any of them may be unread
-     * @param complete false if there are such records, if a partition is unavailable, or if no partition of the group is known
+     * @param uncommitted the records in the partitions that it consumes without a committed offset; any of them may be unread
+     * @param complete false if there are such records, if a partition is unavailable or ends before its offset, or if the group has no partition
      */
     record GroupOverview(String name, String type, String state, int members, int topics, long lag, long uncommitted, boolean complete) {
 

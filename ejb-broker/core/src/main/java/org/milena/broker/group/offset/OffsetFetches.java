@@ -31,6 +31,9 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 /** Reads committed offsets. */
 public final class OffsetFetches {
 
+    /** The end offsets of other brokers are cached, so a more recent commit may be beyond them although it is within the log. */
+    private static final long MAX_END_AGE_MS = 30_000;
+
     /**
      * A tagged field of ours, far from Kafka's numbers. A client that puts it into the group of its request is told in the same field whose transaction an
      * unstable partition waits for: its producer id (int64).
@@ -154,6 +157,9 @@ public final class OffsetFetches {
                 if (now.start() - 1 > offset.offset()) { // a consumer that has read everything may stop at the last transaction marker
                     missed.merge(tp.topic(), now.start() - offset.offset(), Long::sum);
                 }
+                if (offset.offset() > now.end() && context.clock().monotonicMillis() - store.committedMs(groupId, tp) > MAX_END_AGE_MS) {
+                    unavailable.add(tp.topic());
+                }
                 if (left > 0) {
                     standing[0] = Math.min(standing[0], store.committedMs(groupId, tp));
                 }
@@ -174,10 +180,14 @@ public final class OffsetFetches {
                 uncommitted, unavailable);
     }
 
-    /** The partitions that the group's members consume without a committed offset. */
+    /** The partitions that the group consumes without a committed offset. Without members, its topics are those in which it has one. */
     public Set<TopicPartition> uncommitted(Group group) {
+        Set<String> topics = new HashSet<>(group.subscribedTopics());
+        if (group.isEmpty()) {
+            committed(group.groupId()).keySet().forEach(partition -> topics.add(partition.topic()));
+        }
         Set<TopicPartition> partitions = new HashSet<>(0);
-        for (String name : group.subscribedTopics()) {
+        for (String name : topics) {
             TopicImage topic = context.metadata().get().topic(name);
             for (int index = 0; topic != null && index < topic.partitions().size(); index++) {
                 TopicPartition partition = new TopicPartition(name, index);

@@ -63,7 +63,7 @@ final class GroupMetrics implements MultiCollector {
         group.uncommitted().entrySet().stream().filter(each -> each.getValue() >= 0)
                 .collect(Collectors.toMap(each -> each.getKey().topic(), Map.Entry::getValue, Long::sum))
                 .forEach((topic, records) -> out.gauge("milena_consumer_group_uncommitted_records",
-                        "Records in the partitions that the members consume without a committed offset, which the lag does not cover", records,
+                        "Records in the partitions that the group consumes without a committed offset, which the lag does not cover", records,
                         "consumergroup", group.groupId(), "group", group.groupId(), "topic", topic));
     }
 

@@ -41,7 +41,8 @@ final class FinishAudit {
         }
         String records = offsets.size() == 1 ? "offset " + offsets.get(0)
                 : offsets.size() + " records" + (offsets.isEmpty() ? "" : " at offsets " + ranges(offsets));
-        String change = records + (request.target() == null ? "" : " to " + request.target());
+        String change = records + (request.target() == null ? "" : " to " + request.target())
+                + (FinishMessages.isUndecided(error) && !offsets.isEmpty() ? " (outcome unknown)" : "");
         RequestedChange described =
                 RequestedChange.withinGroup(request.group(), request.source().topic(), " of group " + request.group() + ": " + change, change);
         return List.of(Outcome.of(request.source().toString(), described, error.code()));

@@ -120,6 +120,11 @@ public final class FinishMessages {
         return response;
     }
 
+    /** Whether the records may have been finished in spite of this error. */
+    static boolean isUndecided(Errors error) {
+        return error == Errors.REQUEST_TIMED_OUT || error == Errors.BROKER_NOT_AVAILABLE;
+    }
+
     public static Errors error(StructMessage response) {
         return Errors.forCode(response.struct().getShort(ERROR.name));
     }

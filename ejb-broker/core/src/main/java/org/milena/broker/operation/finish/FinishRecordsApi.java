@@ -17,6 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.operation.DeadLetterBatch;
 import org.milena.broker.api.operation.DeadLetterBatch.Letter;
+import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.handler.AccessCheck;
@@ -121,6 +122,11 @@ public final class FinishRecordsApi {
         TopicImage target = environment.router().topic(request.target());
         if (request.action() == Action.MOVE) {
             requireOtherQueue(environment.router().topic(request.source().topic()), target);
+            Map<String, String> configs = environment.router().image().groupConfigs().getOrDefault(request.group(), Map.of());
+            if (target.name().equals(configs.getOrDefault(ShareGroupOperations.DEAD_LETTER_TOPIC, "").trim())) {
+                throw new InvalidRequestException(target.name() + " is the group's dead-letter topic. Move the record to the dead letters "
+                        + "instead, so that it can be replayed");
+            }
         }
         int partitions = target.partitions().size();
         int partition = request.targetPartition();

@@ -9,6 +9,7 @@ import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.DeadLetterBatch;
 import org.milena.broker.api.operation.DeadLetterBatch.Letter;
@@ -41,7 +42,10 @@ public record FinishRequests(RequestRouter router, RecordOperations records) {
 
     public CompletableFuture<Void> move(Caller caller, String group, TopicPartition source, long offset, String target) {
         String topic = router.image().topic(target) != null ? target : JmsNames.topic(true, target);
-        return read(caller, source, offset).thenCompose(record -> sendToLeader(caller, new Request(Action.MOVE, group, source, topic, -1),
+        Request request = new Request(Action.MOVE, group, source, topic, -1);
+        // A request without records has the caller's rights checked and a refusal audited, before a read can fail for a lesser right.
+        return sendToLeader(caller, request, List.of()).thenCompose(authorized -> read(caller, source, offset))
+                .thenCompose(record -> sendToLeader(caller, request,
                 List.of(new Letter(offset, offset, offset + 1, MovedRecords.copy(router.topic(source.topic()), source.partition(), record)))))
                 .thenApply(finished -> null);
     }
@@ -96,6 +100,12 @@ public record FinishRequests(RequestRouter router, RecordOperations records) {
     }
 
     private static CompletableFuture<Claim> send(RequestTarget broker, Caller caller, Request request, List<Letter> letters) {
-        return broker.send(caller, FinishMessages.request(request, letters), StructMessage.class).thenApply(FinishMessages::finished);
+        return broker.send(caller, FinishMessages.request(request, letters), StructMessage.class).thenApply(FinishMessages::finished)
+                .exceptionallyCompose(failure -> {
+                    Errors error = Errors.forException(failure);
+                    return failedFuture(letters.isEmpty() || !FinishMessages.isUndecided(error) ? failure
+                            : error.exception("The outcome is unknown, and repeating the request is safe. "
+                                    + Errors.maybeUnwrapException(failure).getMessage()));
+                });
     }
 }

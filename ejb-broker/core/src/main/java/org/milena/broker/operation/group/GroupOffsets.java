@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -74,14 +75,14 @@ final class GroupOffsets {
 
     /** Returns the group's offset and lag in each partition in which it has an offset, sorted by topic and partition. */
     CompletionStage<List<Progress>> progress(Caller caller, String group) {
-        return progress(caller, group, Set.of());
+        return progress(caller, group, withOffset -> Set.of());
     }
 
-    /** @param assigned these are included even without an offset */
-    CompletionStage<List<Progress>> progress(Caller caller, String group, Set<TopicPartition> assigned) {
+    /** @param others given the partitions with an offset, returns those that are included even without one */
+    CompletionStage<List<Progress>> progress(Caller caller, String group, UnaryOperator<Set<TopicPartition>> others) {
         return Failures.wrap("The lag of group " + group + " can't be read", () -> positions(caller, group).thenApply(stored -> {
             Map<TopicPartition, StartOffset> positions = new HashMap<>(stored);
-            assigned.forEach(partition -> positions.putIfAbsent(partition, new StartOffset(BacklogMessages.NO_OFFSET, UNKNOWN)));
+            others.apply(stored.keySet()).forEach(partition -> positions.putIfAbsent(partition, new StartOffset(BacklogMessages.NO_OFFSET, UNKNOWN)));
             return positions;
         }).thenCompose(positions ->
                 backlogs.describe(caller, offsets(positions)).thenApply(partitionBacklogs -> positions.entrySet().stream()

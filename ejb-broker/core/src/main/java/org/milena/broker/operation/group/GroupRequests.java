@@ -3,6 +3,7 @@ package org.milena.broker.operation.group;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -191,10 +192,20 @@ public final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<List<Progress>> progressOfAllPartitions(Caller caller, String group) {
-        return describe(caller, group).thenCompose(description -> offsets.progress(caller, group, description.members().stream()
-                .flatMap(member -> member.assigned().stream()).map(GroupRequests::partitionOf)
+        return describe(caller, group).thenCompose(description -> offsets.progress(caller, group, withOffset ->
+                description.members().isEmpty() ? partitionsOfTheSameTopics(withOffset) : assignedPartitions(caller, description)));
+    }
+
+    private Set<TopicPartition> assignedPartitions(Caller caller, GroupDescription group) {
+        return group.members().stream().flatMap(member -> member.assigned().stream()).map(GroupRequests::partitionOf)
                 .filter(partition -> router.limits(caller).topics().test(partition.topic()) && router.image().topic(partition.topic()) != null)
-                .collect(Collectors.toSet())));
+                .collect(Collectors.toSet());
+    }
+
+    private Set<TopicPartition> partitionsOfTheSameTopics(Set<TopicPartition> partitions) {
+        return partitions.stream().map(TopicPartition::topic).distinct().map(router.image()::topic).filter(Objects::nonNull)
+                .flatMap(topic -> topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.index())))
+                .collect(Collectors.toSet());
     }
 
     /** @param name as in {@link Member#assigned} */

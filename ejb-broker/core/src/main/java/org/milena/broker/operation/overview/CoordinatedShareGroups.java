@@ -92,9 +92,10 @@ public final class CoordinatedShareGroups {
                 new UnreadRecords(lag, missed, -1, unstarted, unavailable));
     }
 
-    /** The other partitions of the subscribed topics in which the group has a start offset. */
+    /** The other partitions of the topics in which the group has a start offset, unless its members do not subscribe to them. */
     private List<TopicPartition> withoutStartOffset(ShareProgress group) {
-        Set<TopicPartition> started = group.positions().stream().filter(Position::subscribed).map(Position::partition).collect(Collectors.toSet());
+        Set<TopicPartition> started = group.positions().stream().filter(position -> position.subscribed() || group.members() == 0)
+                .map(Position::partition).collect(Collectors.toSet());
         return started.stream().map(TopicPartition::topic).distinct().map(metadata.get()::topic).filter(Objects::nonNull)
                 .flatMap(topic -> topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.index())))
                 .filter(partition -> !started.contains(partition)).toList();

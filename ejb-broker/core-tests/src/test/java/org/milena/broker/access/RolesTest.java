@@ -31,6 +31,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.Caller.Origin;
+import org.milena.broker.api.operation.DeadLetterBatch;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.CommittedOffset;
 import org.milena.broker.api.operation.GroupOperations.Members;
@@ -174,6 +175,8 @@ class RolesTest {
         all.add(new Operation(subject, "readLarge", Role.READER, caller -> records.readLarge(caller, TOPIC, 0, 0)));
         all.add(new Operation(subject, "sendCompressed", Role.OPERATOR,
                 caller -> records.sendCompressed(caller, TOPIC, new NewRecord(0, null, null, new byte[1], List.of()))));
+        all.add(new Operation(subject, "closeDeadLetters", Role.OPERATOR,
+                caller -> records.closeDeadLetters(caller, new DeadLetterBatch(TOPIC, 0, List.of(), null))));
         all.add(new Operation(subject, "deleteBefore", Role.OPERATOR, caller -> records.deleteBefore(caller, TOPIC, 0, 0)));
     }
 

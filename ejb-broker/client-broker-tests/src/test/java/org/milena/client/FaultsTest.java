@@ -96,6 +96,9 @@ class FaultsTest {
         Dialer dialer = way == Way.SOCKET ? way.to(first) : new InVm(() -> running.get().broker().inVmAccess(), Way.NO_SOCKETS);
         ClientConfig impatient = new ClientConfig("c", 30_000, 5_000, 10, 300_000, 1_000_000);
         try (Cluster cluster = new Cluster(dialer, impatient)) {
+            try (Cluster patient = new Cluster(way.to(first), ClientConfig.DEFAULT)) {
+                patient.partitions("t"); // creates the topic
+            }
             Producer producer = new Producer(cluster);
             producer.send(List.of(OutboundRecord.to("t").partition(0).value("one")));
             first.close();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.CordonedLogDirs;
 import org.milena.broker.config.Endpoint;
@@ -16,6 +17,7 @@ import org.milena.broker.handler.group.ReportListenerHandler;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metrics.BrokerMonitoring;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.Authentication;
@@ -128,7 +130,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
                 new ProcessProblems(logs.descriptors(), JavaProcess::gcMillis),
                 new PartitionProblems(partitions.replicas(), () -> context.config().get().intValue("transaction.max.timeout.ms"), context.clock()),
                 new UploadProblems(remoteLogs, logs.manager()),
-                new DeliveryProblems(shares.partitions()::statistics),
+                new DeliveryProblems(shares.partitions()::statistics, partition -> isLedElsewhere(context, partition)),
                 new GroupProblems(groups.coordinator(), groupListeners));
         housekeeping.tasks().everySecond(problems::tick);
         return new ListenerStage(apis, operations, server, self, monitoring, shares, services, problems);
@@ -151,5 +153,11 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         context.metrics().observe(quotas);
         housekeeping.tasks().everySecond(quotas::removeExpired);
         return quotas;
+    }
+
+    private static boolean isLedElsewhere(BrokerContext context, TopicPartition partition) {
+        TopicImage topic = context.metadata().image().topic(partition.topic());
+        return topic != null && partition.partition() < topic.partitions().size()
+                && topic.partitions().get(partition.partition()).leader() != context.nodeId();
     }
 }

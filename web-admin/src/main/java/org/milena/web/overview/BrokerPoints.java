@@ -57,7 +57,10 @@ record BrokerPoints(int localBroker) {
         List<Integer> ids = reports.stream().map(Report::broker).toList();
         String brokers = BrokerNames.of(ids);
         String subjects = ProblemList.abbreviate(reports.stream().map(report -> report.problem().subject()).distinct().sorted().toList());
-        String amount = Format.count(reports.stream().mapToLong(report -> report.problem().amount()).sum());
+        // After a leader change, both leaders report a partition for a while.
+        String amount = Format.count(reports.stream().collect(Collectors.toMap(
+                report -> kind == Kind.INVALID_DELIVERY_TIME ? report.problem().subject() : report, report -> report.problem().amount(), Math::max))
+                .values().stream().mapToLong(Long::longValue).sum());
         String health = ids.contains(localBroker) ? Pages.health() : Pages.brokers();
         String largestTopics = CurrentUrl.of("topics", "sort", "-size");
         String topic = Pages.topic(first.topic());

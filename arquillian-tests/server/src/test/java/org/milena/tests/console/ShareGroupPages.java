@@ -260,7 +260,8 @@ final class ShareGroupPages {
         rest.call("POST", records + "/2/dead-letter", null, 204);
         rest.call("POST", records + "/2/dead-letter", null, 409);
         rest.call("POST", records + "/1/move", "{\"target\": \"" + topic + "\"}", 400);
-        rest.call("POST", records + "/1/move", "{\"target\": \"" + topic + FAILED + "\"}", 204);
+        rest.call("POST", records + "/1/move", "{\"target\": \"" + topic + FAILED + "\"}", 400);
+        rest.call("POST", records + "/1/move", "{\"target\": \"" + createTopics(console) + "\"}", 204);
         rest.call("DELETE", records + "/1", null, 409);
         rest.call("DELETE", records + "/0", null, 204);
         rest.call("GET", records.replace("/topics/" + topic, "/topics/" + topic + FAILED), null, 404);

@@ -1,10 +1,12 @@
 package org.milena.broker.share;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.JmsKeys;
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.time.Timer;
 import org.milena.protocol.jms.SubscriptionDefinition;
 
 /** The current config of one share group, parsed again only after a change. Thread-safe. */
@@ -43,6 +45,28 @@ public final class GroupConfigCache {
     /** Whether this is the group of a JMS queue or subscription, whose records expire. */
     boolean isJms() {
         return JmsKeys.topicOfGroup(groupId, environment.metadata().get().groupConfigs().getOrDefault(groupId, Map.of())) != null;
+    }
+
+    /**
+     * Waits until the configs that were set before a member's first fetch apply here too. A JMS group gets its dead-letter topic from its first
+     * receiver, and would drop the records that fail without one. So it delivers only with that topic or with current configs. Any other group also
+     * delivers while the metadata database is unavailable.
+     *
+     * @return whether the member may get records; never fails
+     */
+    public CompletableFuture<Boolean> awaitCurrent() {
+        if (isJms() && get().deadLetterTopic() != null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        CompletableFuture<Boolean> ready = new CompletableFuture<>();
+        Timer.Task late = environment.timer().schedule(StateLoader.CATCH_UP_WAIT_MS, () -> ready.complete(!isJms()));
+        environment.catchUp().get().whenComplete((done, error) -> {
+            if (error == null || !isJms()) {
+                late.cancel();
+                ready.complete(true);
+            }
+        });
+        return ready;
     }
 
     public ShareGroupConfig get() {

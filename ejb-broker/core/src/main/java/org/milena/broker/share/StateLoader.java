@@ -25,7 +25,7 @@ import org.milena.protocol.jms.SubscriptionId;
  */
 record StateLoader(ShareEnvironment environment, ShareKey key, Partition partition, GroupConfigCache config) {
 
-    private static final long CATCH_UP_WAIT_MS = 2_000;
+    static final long CATCH_UP_WAIT_MS = 2_000;
 
     /** One attempt. */
     CompletableFuture<ShareState> load() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.ShareSessionLimitReachedException;
@@ -120,12 +121,17 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
         boolean closes = epoch == ShareSessions.FINAL_EPOCH;
         List<SessionPartition> wanted = closes ? List.of() : session.update(named, forgotten(request), lookup::exists);
         ShareFetchResponse response = new ShareFetchResponse(session, lookup, named, acknowledgements);
+        CompletableFuture<Boolean> configured = request.maxRecords() > 0 && !closes ? session.awaitConfigs()
+                : CompletableFuture.completedFuture(true);
         ShareFetchOperation fetch = new ShareFetchOperation(parts, context, request, session, fetcher, lookup,
                 request.maxRecords() > 0 ? wanted : List.of(), response);
-        if (acknowledgements.isEmpty() && !closes) {
-            fetch.start();
+        if (!acknowledgements.isEmpty() || closes) {
+            acknowledgements.apply(parts.partitions(), lookup, session, closes)
+                    .thenAcceptBothAsync(configured, (done, current) -> fetch.start(current), context.executor());
+        } else if (configured.isDone()) {
+            fetch.start(configured.join());
         } else {
-            acknowledgements.apply(parts.partitions(), lookup, session, closes).thenRunAsync(fetch::start, context.executor());
+            configured.thenAcceptAsync(fetch::start, context.executor());
         }
     }
 

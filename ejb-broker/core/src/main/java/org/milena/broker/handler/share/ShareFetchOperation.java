@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.FencedStateEpochException;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.handler.RequestContext;
@@ -99,9 +100,16 @@ final class ShareFetchOperation {
         this.expired = request.maxWaitMs() <= 0 || wanted.isEmpty();
     }
 
-    void start() {
+    /** @param hasCurrentConfigs if false, the partitions get an error that clients retry */
+    void start(boolean hasCurrentConfigs) {
         session.fetchBegins(this::expire);
         context.onClose(this::abandon);
+        if (!hasCurrentConfigs) {
+            wanted.forEach(each -> response.fail(each.id(),
+                    new OffsetNotAvailableException("The group's dead-letter topic is unknown while the metadata database is unavailable")));
+            respond();
+            return;
+        }
         pass(0);
     }
 

@@ -37,6 +37,7 @@ final class ShareSession {
     private volatile boolean closed;
     /** That of the latest fetch, so that it is parsed once. */
     private volatile Selector selector;
+    private volatile boolean hasCurrentConfigs;
     /** Changed by {@link ShareSessions} under its lock. */
     private volatile String connectionId;
 
@@ -75,6 +76,14 @@ final class ShareSession {
 
     void setSelector(Selector selector) {
         this.selector = selector;
+    }
+
+    /** Whether its fetches may acquire records. The future is complete unless it is the session's first. */
+    CompletableFuture<Boolean> awaitConfigs() {
+        return hasCurrentConfigs ? CompletableFuture.completedFuture(true) : config.awaitCurrent().thenApply(current -> {
+            hasCurrentConfigs = current;
+            return current;
+        });
     }
 
     boolean isClosed() {

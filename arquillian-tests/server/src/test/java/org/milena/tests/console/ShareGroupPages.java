@@ -137,7 +137,7 @@ final class ShareGroupPages {
         page.selectOption("#to", "earliest");
         page.click("[id$=set]");
         assertThat(page.locator(".notice")).containsText("The offsets of share group");
-        assertThat(page.locator("#partitions tbody td").nth(3)).hasText("4");
+        assertThat(page.locator("#partitions tbody td").nth(3)).hasText("5");
         page.click(".tabs a:has-text('Delete')");
         page.fill("[id$=confirmation]", topic + GROUP);
         page.click("[id='group:delete']");

@@ -1,7 +1,5 @@
 package org.milena.testing.alerts;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +47,9 @@ public record Promtool(Path ruleFile) {
         Path directory = ruleFile.toAbsolutePath().resolve("..").normalize();
         Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).withFailMessage("%s failed:%n%s", command, output).isZero();
+        if (process.waitFor() != 0) {
+            throw new AssertionError(command + " failed:\n" + output);
+        }
     }
 
     /** Asserts that each alert has fired in the last phase if that is the second, and otherwise that none is left at its end. */

@@ -1,7 +1,5 @@
 package org.milena.testing.alerts;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.milena.testing.Wait;
 
 /** Follows Connect or SQL through the states of its alert rules. The overview turns each entry of the service's report into a line. */
@@ -55,14 +54,17 @@ public final class ServiceAlerts {
         phases.add(null);
         Wait.untilAsserted(alert.rule() + ", phase " + phase, () -> {
             Map<String, Object> now = status.call();
-            assertThat(now).containsKey("prometheus");
-            assertThat((String) now.get("json")).matches(report -> report.matches(".*(" + reported + ").*") == holds);
+            if (!now.containsKey("prometheus") || Pattern.compile(reported).matcher((String) now.get("json")).find() != holds) {
+                throw new AssertionError("The report is " + now.get("json"));
+            }
             phases.set(phase, Scrape.of(System.currentTimeMillis(), Map.of(1, Optional.of((String) now.get("prometheus")))));
             promtool.verify(List.of(alert), phases, directory);
         });
     }
 
     public void assertEveryRuleWasVerified() throws IOException {
-        assertThat(covered).containsExactlyInAnyOrderElementsOf(promtool.rules());
+        if (!covered.equals(Set.copyOf(promtool.rules()))) {
+            throw new AssertionError("The rules are " + promtool.rules() + ", but only these have a state: " + covered);
+        }
     }
 }

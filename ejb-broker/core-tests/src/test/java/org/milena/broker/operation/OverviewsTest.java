@@ -69,7 +69,7 @@ class OverviewsTest extends OperationsFixture {
         TopicOverview orders = topics(new ListQuery("ORD", 0, 10), TopicQuery.Order.NAME, false, false, NameLimits.NONE).entries().get(0);
         assertThat(orders.id()).isEqualTo(get(operations().topics().describe(ANNA, "orders")).id());
         assertThat(List.of(orders.partitions(), orders.withoutLeader(), orders.readerCount())).containsExactly(3, 0, 2);
-        assertThat(orders.readers()).containsExactly(new Reader("billing", 3), new Reader("shop", 2));
+        assertThat(orders.readers()).containsExactly(new Reader("billing", 3, false), new Reader("shop", 2, false));
         assertThat(orders.lag()).isEqualTo(3);
         assertThat(orders).extracting(TopicOverview::messages, TopicOverview::replicationFactor, TopicOverview::underReplicated)
                 .containsExactly(9L, 1, 0);
@@ -149,7 +149,7 @@ class OverviewsTest extends OperationsFixture {
                 .entries()).extracting(GroupOverview::name).containsExactly("idle", "shop");
         assertThat(get(operations().groups().overview(ANNA, new GroupQuery(new ListQuery("billing", 0, 1), "", GroupQuery.Order.NAME, false),
                 new NameLimits(name -> !name.equals("bills"), name -> true))).entries())
-                        .containsExactly(new GroupOverview("billing", "classic", "Empty", 0, 1, 3));
+                        .containsExactly(new GroupOverview("billing", "classic", "Empty", 0, 1, 3, 6, false));
     }
 
     @Test
@@ -163,7 +163,7 @@ class OverviewsTest extends OperationsFixture {
         }
         assertThat(get(operations().groups()
                 .overview(ANNA, new GroupQuery(new ListQuery("BILL", 0, 1), "", GroupQuery.Order.NAME, false), NameLimits.NONE)))
-                .isEqualTo(new Page<>(List.of(new GroupOverview("billing", "classic", "Empty", 0, 2, 4)), 1));
+                .isEqualTo(new Page<>(List.of(new GroupOverview("billing", "classic", "Empty", 0, 2, 4, 6, false)), 1));
         assertThat(get(operations().groups().overview(ANNA, new GroupQuery(ALL, "Stable", GroupQuery.Order.NAME, false), NameLimits.NONE)).total())
                 .isZero();
     }

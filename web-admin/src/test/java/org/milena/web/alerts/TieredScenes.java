@@ -50,6 +50,7 @@ final class TieredScenes {
         return state("MilenaTieredStorageDamaged", "", "have missing or damaged objects in the bucket: damaged-0").prepare(stage -> {
             stage.clients.create("damaged");
             offload(stage, "damaged");
+            stage.clients.send("damaged", 10, 1); // The overview reads the latest records, and would cache the object while it is intact.
         }).enter(stage -> {
             String id = stage.console().metadata().image().topic("damaged").id().toString();
             Path object = Tiering.segmentObjects(stage.directory().resolve("bucket")).stream().filter(file -> file.toString().contains(id))

@@ -134,8 +134,7 @@ class DisplacedRecordsTest {
              TieredTopic topic = new TieredTopic(broker.properties(), TOPIC)) {
             Wait.until("the failure", () -> broker.broker().remoteLogs().partitionProblems().containsKey(topic.partition));
             clock.skip(HistoryCheck.PATIENCE_MS);
-            topic.produce(50, 51, 1); // Alone, because the next batch would overtake one that is refused just before the partition serves.
-            topic.produce(51, 60, 1);
+            topic.produce(50, 60, 1);
             Files.move(dir.resolve("unmounted"), bucket);
             TopicOperations topics = broker.broker().operations().topics();
             Range range = Wait.forValue("the displacement", () -> join(topics.displaced(ANNA, TOPIC)).ranges(), found -> !found.isEmpty()).get(0);

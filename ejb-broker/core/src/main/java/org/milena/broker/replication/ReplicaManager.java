@@ -31,6 +31,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.StalledReplicas.Obstacle;
+import org.milena.broker.time.BrokerClock;
 
 /**
  * Owns the replicas of this broker: a {@link Partition} for each one that it leads, and a {@link FollowedPartition} for each one that it follows. A
@@ -407,6 +408,10 @@ public final class ReplicaManager implements PartitionLifecycle {
     /** This one; -1 where it is alone. */
     public int broker() {
         return context.broker();
+    }
+
+    public BrokerClock clock() {
+        return context.clock();
     }
 
     /** By which a partition that is not led here is looked for. */

@@ -62,6 +62,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     private final TransactionAdmission admission;
     private final SchemaValidation schemas;
     private final Turns turns = new Turns();
+    private final DeferredFirstBatches firstBatches;
 
     /** A handler without schema validation. */
     public ProduceHandler(ReplicaManager replicas, TopicMetrics metrics, TransactionAdmission admission) {
@@ -73,6 +74,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         this.replicas = replicas;
         this.metrics = metrics;
         this.admission = admission;
+        this.firstBatches = new DeferredFirstBatches(replicas.clock()::nanoTime);
     }
 
     @Override
@@ -226,6 +228,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         try {
             partition = find(operation, topic, data.index());
         } catch (ApiException e) {
+            firstBatches.refused(topic, data, e);
             operation.failed(answer, e);
             return;
         }
@@ -235,34 +238,36 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             refusal = schemas.refusal(operation.validation(), partition.topicPartition().topic(), data);
         }
         if (refusal != null) {
+            firstBatches.refused(topic, data, refusal);
             operation.failed(answer, refusal);
             metrics.appendFailed(partition.counters(), refusal);
             return;
         }
-        append(operation, partition, data, transaction == null ? null : transaction.guard(), answer);
+        append(operation, partition, topic, data, transaction == null ? null : transaction.guard(), answer);
     }
 
-    private void append(ProduceOperation operation, Partition partition, PartitionProduceData data, TransactionGuard guard,
-                        PartitionProduceResponse answer) {
+    private void append(ProduceOperation operation, Partition partition, TopicProduceData topic, PartitionProduceData data,
+                        TransactionGuard guard, PartitionProduceResponse answer) {
         operation.begin();
         if (partition.inContext()) {
-            appendHere(operation, partition, data, guard, answer);
+            appendHere(operation, partition, topic, data, guard, answer);
         } else {
             operation.begin(); // the answer is not complete before append returns, and the listener may be called before that
             partition.execute(() -> {
-                appendHere(operation, partition, data, guard, answer);
+                appendHere(operation, partition, topic, data, guard, answer);
                 operation.done();
             });
         }
     }
 
-    private void appendHere(ProduceOperation operation, Partition partition, PartitionProduceData data, TransactionGuard guard,
-                            PartitionProduceResponse answer) {
+    private void appendHere(ProduceOperation operation, Partition partition, TopicProduceData topic, PartitionProduceData data,
+                            TransactionGuard guard, PartitionProduceResponse answer) {
         operation.begin(); // the records may be committed before the answer says where they are
         try {
             ByteBuffer records = records(data, operation.version());
             int bytes = records.remaining();
             answer.setLogStartOffset(partition.log().logStartOffset());
+            firstBatches.requireOrder(topic, data, partition.log());
             PendingAppend pending = new PendingAppend(operation, answer);
             CheckedBatch checked = operation.validation() == null ? null : operation.validation().checked(data);
             LogAppendInfo info = checked != null ? partition.append(checked, operation.acks(), guard, pending)
@@ -271,6 +276,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             metrics.appended(partition.counters(), bytes, info);
             pending.startTimer(partition);
         } catch (ApiException e) {
+            firstBatches.refused(topic, data, e);
             metrics.appendFailed(partition.counters(), e);
             operation.failed(answer, e);
             operation.done();

@@ -18,7 +18,6 @@ public final class SchemaValidation {
     private final Supplier<MetadataImage> metadata;
     private final InstalledValidator validator;
     private final CatchUps catchUps;
-    private final DeferredFirstBatches firstBatches;
     private final Executor workers;
     private final BrokerClock clock;
     private final RecordValidators validators = new RecordValidators(2 * Runtime.getRuntime().availableProcessors());
@@ -38,7 +37,6 @@ public final class SchemaValidation {
         this.metadata = metadata;
         this.validator = validator;
         this.catchUps = new CatchUps(catchUpThread, clock::nanoTime);
-        this.firstBatches = new DeferredFirstBatches(clock::nanoTime);
         this.workers = workers;
         this.clock = clock;
     }
@@ -71,10 +69,9 @@ public final class SchemaValidation {
      */
     public ApiException refusal(RequestValidation validation, String topic, PartitionProduceData data) {
         boolean validated = validation != null && validation.covers(data);
-        if (!validated && ValidationRules.of(metadata.get().topic(topic)) == null || !(data.records() instanceof MemoryRecords records)) {
+        if (!validated && ValidationRules.of(metadata.get().topic(topic)) == null || !(data.records() instanceof MemoryRecords)) {
             return null;
         }
-        return firstBatches.apply(topic, data.index(), records.buffer(),
-                validated ? validation.refusal(data) : RequestValidation.retriable("the topic changed while the request was being served"));
+        return validated ? validation.refusal(data) : RequestValidation.retriable("the topic changed while the request was being served");
     }
 }

@@ -272,16 +272,22 @@ final class SimQueue {
             return;
         }
         for (Job job : jobs) {
-            if (!waiting.contains(job.offset()) && of(partition).model().isUnfinished(job.offset())) {
+            // A job of a low priority waits for all others, so each finished job restarts the timeout.
+            while (!waiting.contains(job.offset()) && of(partition).model().isUnfinished(job.offset())) {
+                long before = unfinished(partition, jobs);
                 await.accept("the delivery of " + job + " of " + partition + " with " + options, () -> {
                     step();
-                    return !of(partition).model().isUnfinished(job.offset());
+                    return unfinished(partition, jobs) < before;
                 });
             }
         }
         if (!waiting.isEmpty()) {
             count("queues drained past waiting records");
         }
+    }
+
+    private long unfinished(TopicPartition partition, List<Job> jobs) {
+        return jobs.stream().filter(job -> of(partition).model().isUnfinished(job.offset())).count();
     }
 
     /** For each offset of a partition that has a committed dead letter, the offset of that. */

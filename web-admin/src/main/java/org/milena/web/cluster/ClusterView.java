@@ -6,10 +6,14 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.milena.broker.api.Monitoring.Sample;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.BrokerSummary;
 import org.milena.broker.api.operation.ByBroker;
+import org.milena.broker.api.operation.GroupOperations;
+import org.milena.broker.api.operation.GroupQuery;
+import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.MissingBroker;
 import org.milena.broker.api.operation.MissingBroker.Reason;
 import org.milena.web.login.CurrentUser;
@@ -22,6 +26,8 @@ public class ClusterView {
 
     @EJB
     private ClusterMonitoring monitoring;
+    @EJB
+    private GroupOperations groups;
     @Inject
     private CurrentUser me;
 
@@ -46,6 +52,16 @@ public class ClusterView {
     /** Returns the brokers that are missing from a topic's size and throughput. Earlier releases do report these. */
     public List<MissingBroker> getUnreachable() {
         return getMissing().stream().filter(broker -> broker.reason() != Reason.EARLIER_RELEASE).toList();
+    }
+
+    /** Like {@link #getUnreachable}, with the brokers whose group coordinator is loading or offline. */
+    public List<MissingBroker> getWithoutGroups() {
+        preload();
+        GroupQuery none = new GroupQuery(new ListQuery("", 0, 0), "", GroupQuery.Order.NAME, false, GroupQuery.Kind.ALL);
+        List<MissingBroker> coordinators = Await.result(groups.clusterOverview(me.caller(), none, me.limits())).missing();
+        List<MissingBroker> unreachable = getUnreachable();
+        return Stream.concat(unreachable.stream(),
+                coordinators.stream().filter(each -> unreachable.stream().noneMatch(named -> named.id() == each.id()))).toList();
     }
 
     /** Returns a broker's latest sample; null if the broker is missing or has only just started. */

@@ -13,7 +13,7 @@ import org.milena.web.page.Await;
 
 /**
  * Keeps a {@link LetterIndex} for each topic that was counted recently, and refreshes it on an executor, so that an unavailable broker cannot hold
- * up a page. Nothing runs while nobody asks. Thread-safe.
+ * up a page. It works only on request. Thread-safe.
  */
 final class LetterIndexes {
 

@@ -27,7 +27,7 @@ import org.milena.web.page.Await;
 /**
  * Finds the dead-letter topics to which beans, connectors and queries have given any name, by the headers of their latest record. No broker knows
  * those names. A topic is examined when it first has records. If it changes, it is examined again after a minute for each record that it had, and
- * at the latest after a day. Nothing runs while nobody asks. Thread-safe.
+ * at the latest after a day. It works only on request. Thread-safe.
  */
 final class LetterTopicFinder {
 

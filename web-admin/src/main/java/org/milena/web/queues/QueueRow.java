@@ -53,7 +53,7 @@ public record QueueRow(Queue queue, LetterCount letters) {
         return (isExact || number <= 0 ? "" : "≤ ") + Format.count(number);
     }
 
-    /** Whether messages are ready and nobody consumes them. */
+    /** Whether messages are ready and the queue has no consumer. */
     public boolean isUnattended() {
         return queue.consumers() == 0 && queue.messages().ready() > 0;
     }

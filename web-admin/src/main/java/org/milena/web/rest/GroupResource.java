@@ -33,6 +33,7 @@ import org.milena.web.groups.ShareTotals;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.InternalNames;
 import org.milena.web.rest.json.EnumNames;
+import org.milena.web.rest.view.GroupListView;
 import org.milena.web.rest.view.GroupListenerView;
 import org.milena.web.rest.view.GroupSummary;
 import org.milena.web.rest.view.GroupView;
@@ -66,15 +67,16 @@ public class GroupResource {
     private Replies replies;
 
     @GET
-    public CompletionStage<Listed<GroupSummary>> list(@QueryParam("q") String search, @QueryParam("state") String state,
-                                                      @QueryParam("type") String type, @QueryParam("sort") String sort,
-                                                      @BeanParam Paging paging) {
+    public CompletionStage<GroupListView> list(@QueryParam("q") String search, @QueryParam("state") String state, @QueryParam("type") String type,
+                                               @QueryParam("sort") String sort, @BeanParam Paging paging) {
         Parameters.Sort<Order> order = Parameters.sort(sort, COLUMNS, Order.NAME);
         GroupQuery query = new GroupQuery(paging.query(search), state == null ? "" : state, order.column(), order.descending(),
                 Parameters.enumValue("type", type, GroupQuery.Kind.class, GroupQuery.Kind.ALL));
         Caller caller = me.caller();
-        return replies.respond(groups.overview(caller, query, me.limits()).thenCompose(page -> GroupRow.of(groups, caller, page)
-                .thenCombine(ShareTotals.of(shares, caller, page), GroupResource::summaries)), paging.toResponse(Function.identity()));
+        Function<Page<GroupSummary>, Listed<GroupSummary>> listed = paging.toResponse(Function.identity());
+        return replies.respond(groups.clusterOverview(caller, query, me.limits()).thenCompose(found -> GroupRow.of(groups, caller, found.page())
+                .thenCombine(ShareTotals.of(shares, caller, found.page()), GroupResource::summaries)
+                .thenApply(page -> GroupListView.of(listed.apply(page), found.missing()))), Function.identity());
     }
 
     private static Page<GroupSummary> summaries(Page<GroupRow> rows, Map<String, Deliveries> deliveries) {

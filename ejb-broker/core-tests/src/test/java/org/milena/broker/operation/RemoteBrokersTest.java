@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.BrokerOperations.Move;
+import org.milena.broker.api.operation.ClusterGroups;
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupOperations.Members;
 import org.milena.broker.api.operation.GroupOperations.NewOffset;
@@ -31,6 +32,8 @@ import org.milena.broker.api.operation.GroupOperations.PlannedOffset;
 import org.milena.broker.api.operation.GroupOperations.Remark;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.MissingBroker;
+import org.milena.broker.api.operation.MissingBroker.Reason;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
@@ -122,10 +125,23 @@ class RemoteBrokersTest extends OperationsFixture {
         CompletableFuture<Page<GroupOverview>> overview = groupOverview();
         time.advance(2_001);
         response.complete(StatisticsMessages.groupsResponse(GROUPS_REQUEST,
-                List.of(new GroupLag("shop", Group.Type.CLASSIC, "Stable", 1, 0, new UnreadRecords(Map.of(), Map.of(), -1, Map.of(), Set.of())))));
+                List.of(new GroupLag("shop", Group.Type.CLASSIC, "Stable", 1, 0, new UnreadRecords(Map.of(), Map.of(), -1, Map.of(), Set.of()))),
+                true));
         time.advance(1_000);
         assertThat(get(overview).entries()).extracting(GroupOverview::name).containsExactly("shop");
         assertThat(groupOverview()).as("the snapshot is reused although its load was slow").isCompleted();
+    }
+
+    @Test
+    void theListOfGroupsNamesTheBrokersWhoseGroupsItLacks() throws Exception {
+        Struct loading = StatisticsMessages.groupsResponse(new Struct(StatisticsSchemas.GROUPS_REQUEST_V1), List.of(), false);
+        responses.put(PrivateApiKey.GROUP_STATISTICS, CompletableFuture.completedFuture(loading));
+        CompletableFuture<ClusterGroups> groups = clustered.groups()
+                .clusterOverview(ANNA, new GroupQuery(new ListQuery("", 0, 10), "", GroupQuery.Order.NAME, false), NameLimits.NONE)
+                .toCompletableFuture();
+        time.advance(3_001);
+        assertThat(get(groups).missing())
+                .containsExactly(new MissingBroker(2, Reason.COORDINATOR_UNAVAILABLE), new MissingBroker(3, Reason.NO_RESPONSE));
     }
 
     private void simulateTopic(String name, Uuid id, PartitionImage... partitions) {
@@ -178,7 +194,7 @@ class RemoteBrokersTest extends OperationsFixture {
                 new TopicPartition("bills", 0), new TargetOffset(id, 7), new TopicPartition("bills", 1), new TargetOffset(Uuid.randomUuid(), 1)))));
         simulatedBrokers.removeIf(each -> each.id() == 3);
         responses.put(PrivateApiKey.GROUP_STATISTICS,
-                CompletableFuture.completedFuture(StatisticsMessages.groupsResponse(GROUPS_REQUEST, List.of())));
+                CompletableFuture.completedFuture(StatisticsMessages.groupsResponse(GROUPS_REQUEST, List.of(), true)));
         responses.put(PrivateApiKey.TOPIC_STATISTICS, CompletableFuture.completedFuture(StatisticsMessages.topicsResponse(Map.of("bills",
                 new TopicStatistics(0, TopicRates.Rate.ZERO, new Retention(true, false, -1, -1, false),
                         Map.of(0, new Readable(0, 10), 1, new Readable(0, 10)), List.of())))));

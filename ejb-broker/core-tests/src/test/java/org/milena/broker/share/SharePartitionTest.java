@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.InvalidRecordStateException;
@@ -20,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.Broker;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.cluster.TestGate;
+import org.milena.broker.config.JmsKeys;
 import org.milena.broker.group.share.state.ShareState;
 import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.log.AppendOrigin;
@@ -94,6 +98,20 @@ class SharePartitionTest {
         assertThat(writes).singleElement().extracting(Write::startOffset, Write::changes).containsExactly(2L, List.of(StateRange.finished(5, 5)));
         writes.poll().result().complete(null);
         later.forEach(each -> assertThat(each).isCompleted());
+    }
+
+    @Test
+    void withoutTheMetadataDatabaseOnlyAJmsGroupThatMayLackItsDeadLetterTopicGetsNoRecords() throws Exception {
+        ShareGroupOperations shares = embedded.broker().operations().shareGroups();
+        Caller caller = new Caller("anna", Caller.Origin.APPLICATION, null);
+        shares.alterSettings(caller, "t", Map.of(JmsKeys.QUEUE_TOPIC_ID, partition.topicId().toString())).toCompletableFuture().get();
+        Wait.until("the group is a JMS queue", () -> partitions.configOf("t").isJms());
+        caughtUp.completeExceptionally(new IllegalStateException("The database is down"));
+
+        CompletableFuture<Boolean> queue = partitions.configOf("t").awaitCurrent();
+        time.advance(StateLoader.CATCH_UP_WAIT_MS);
+        assertThat(queue).isCompletedWithValue(false);
+        assertThat(partitions.configOf("g").awaitCurrent()).isCompletedWithValue(true);
     }
 
     @Test

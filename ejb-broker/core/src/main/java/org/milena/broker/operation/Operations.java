@@ -170,7 +170,7 @@ public final class Operations implements AutoCloseable {
         this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics, new FinishRequests(router, records));
         this.finishing = browsers -> new FinishEnvironment(router, CoordinatorClient.forIdempotentRequests(router, localBroker::delay), records,
                 groups, browsers, config, clock, responseExecutor);
-        this.waitingLoader = new WaitingRecordLoader(metadata, shareGroups);
+        this.waitingLoader = new WaitingRecordLoader(metadata, coordinatedShares, shareGroups);
         this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
         this.jms = new JmsRequests(router, overviews, shareStatistics, topics, groups, shareGroups, records, authorizer, localBroker::delay,
                 config);
@@ -198,7 +198,7 @@ public final class Operations implements AutoCloseable {
         registry.register(api(PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
                 StatisticsMessages.topicsResponse(TopicStatistics.collectLocal(sources.replicas(), sources.rates())), responseExecutor)));
         registry.register(api(PrivateApiKey.GROUP_STATISTICS, request ->
-                lagCache.localGroups().thenApply(local -> StatisticsMessages.groupsResponse(request, local))));
+                lagCache.localGroups().thenApply(local -> StatisticsMessages.groupsResponse(request, local.values(), local.complete()))));
         registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
                 CompletableFuture.completedFuture(CacheMessages.response(nodeId, sources.cache().get()))));
         registry.register(api(PrivateApiKey.LIST_DENIALS, () ->
@@ -237,8 +237,9 @@ public final class Operations implements AutoCloseable {
         }));
     }
 
-    /** Samples the lag of this broker's groups when a sample is due. Must be called about once a second; does not block. */
+    /** Samples the lag of this broker's groups, and has their waiting records loaded. Must be called about once a second; does not block. */
     public void tick() {
+        waitingLoader.tick();
         lagSampler.tick();
     }
 

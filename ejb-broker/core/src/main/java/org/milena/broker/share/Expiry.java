@@ -62,6 +62,10 @@ final class Expiry {
         }
     }
 
+    boolean isEnabled() {
+        return policy != null;
+    }
+
     boolean isEmpty() {
         return timed.size() == 0 && expired.size() == 0;
     }

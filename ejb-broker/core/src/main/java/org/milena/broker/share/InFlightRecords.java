@@ -149,6 +149,9 @@ final class InFlightRecords {
 
     /** Whether nothing would be lost, delayed or missing from the statistics if the state were dropped. */
     boolean isIdle() {
+        if (records.mode.delayed() && !records.expiry.isEnabled()) {
+            return false; // A new record may have an invalid time, and the expiry sweep loads only the share-partitions of JMS again.
+        }
         return runs.unfinished() == runs.count(AVAILABLE) && records.waiting.size() == 0 && awaitingRedelivery() == 0 && !hasChanges()
                 && records.expiry.isEmpty() && !records.lookAhead.isAhead();
     }

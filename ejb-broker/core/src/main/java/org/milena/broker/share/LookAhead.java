@@ -3,11 +3,12 @@ package org.milena.broker.share;
 import static org.milena.broker.share.OffsetTable.NONE;
 import static org.milena.protocol.jms.JmsFields.DEFAULT_PRIORITY;
 
+import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.share.WaitingRecords.Stage;
 
 /**
- * Decides what the leader reads of a backlog before a fetch reaches it: to find higher priorities, expired records, and the keys behind a busy one.
- * Not thread-safe.
+ * Decides what the leader reads of a backlog before a fetch reaches it: to find higher priorities, expired records, invalid delivery times, and the
+ * keys behind a busy one. Not thread-safe.
  *
  * <p>Admitting a record takes heap, and most backlogs have neither priorities nor expiration times. A long backlog is therefore first
  * <em>scanned</em>, which keeps only the last offset of each kind, and is admitted only that far.
@@ -27,6 +28,7 @@ final class LookAhead {
     private long scannedEnd;
     private long lastWithPriority = -1;
     private long lastWithExpiration = -1;
+    private long lastWithInvalidTime = -1;
     /** The next fetch begins here, so that a busy key below does not hide the other keys; {@link OffsetTable#NONE} to begin at the lowest record. */
     private long otherKeysFrom = NONE;
 
@@ -71,6 +73,12 @@ final class LookAhead {
         return step(unread, bound, unread <= lastWithExpiration);
     }
 
+    /** What to read so that all invalid delivery times are known; null for nothing. */
+    Step forInvalidTimes(long bound) {
+        long unread = records.firstUnread();
+        return records.mode.delayed() ? step(unread, bound, unread <= lastWithInvalidTime) : null;
+    }
+
     /**
      * What to read after the state was loaded, to know what its records wait for; null for nothing. Records that wait for their keys are not
      * stored, so it goes on as a fetch would, until a record is ready.
@@ -99,6 +107,9 @@ final class LookAhead {
             }
             if (inspected.expirationMs(index) != 0) {
                 lastWithExpiration = inspected.offset(index);
+            }
+            if (inspected.dueMs(index) == StateRange.NEVER) {
+                lastWithInvalidTime = inspected.offset(index);
             }
         }
         scannedUpTo(inspected.lastOffset() + 1);

@@ -75,8 +75,8 @@ public final class SharePartitions implements AutoCloseable {
         return new ShareKey(groupId, partition.topicId(), partition.topicPartition().partition());
     }
 
-    /** Called once a second, so that the statistics of a new leader are complete without a fetch. */
-    public void readWaitingRecords() {
+    /** Called once a second, so that the statistics do not depend on a fetch. */
+    public synchronized void readWaitingRecords() {
         loaded.values().forEach(partition -> partition.reader.readWaitingRecords());
     }
 

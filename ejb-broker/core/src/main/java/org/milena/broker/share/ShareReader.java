@@ -41,6 +41,7 @@ final class ShareReader {
     /** Of the latest read from remote storage. */
     private long remoteBytesPerOffset;
     private volatile boolean hasReadWaiting;
+    private CompletableFuture<Void> waitingRead = CompletableFuture.completedFuture(null);
 
     ShareReader(SharePartition share) {
         this.share = share;
@@ -84,13 +85,21 @@ final class ShareReader {
                 .thenApply(done -> share.inspect(records -> records.unfinished().lookAhead.knowsExpirations(share.partition().highWatermark())));
     }
 
-    /** Reads what the records of a newly loaded state wait for, once. Does not block. */
+    /**
+     * Reads what the records of a newly loaded state wait for, and from then on looks for new records with an invalid delivery time. Does not block.
+     * Calls must not overlap.
+     */
     void readWaitingRecords() {
-        if (!hasReadWaiting && share.inspect(Objects::nonNull) && share.partition().knowsCommitted()) {
-            hasReadWaiting = true;
-            if (share.inspect(records -> records.unfinished().waiting.size() > 0)) {
-                readWithoutFetch(LookAhead::forStatistics).whenComplete((done, error) -> hasReadWaiting = error == null);
-            }
+        if (!waitingRead.isDone() || share.inspect(Objects::isNull) || !share.partition().knowsCommitted()) {
+            return;
+        }
+        if (!hasReadWaiting && share.inspect(records -> records.unfinished().waiting.size() > 0)) {
+            waitingRead = readWithoutFetch(LookAhead::forStatistics).thenRun(() -> hasReadWaiting = true);
+            return;
+        }
+        hasReadWaiting = true;
+        if (share.inspect(records -> records.unfinished().lookAhead.forInvalidTimes(share.partition().highWatermark()) != null)) {
+            waitingRead = readWithoutFetch(LookAhead::forInvalidTimes);
         }
     }
 

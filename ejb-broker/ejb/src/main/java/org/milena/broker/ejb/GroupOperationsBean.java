@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.ClusterGroups;
 import org.milena.broker.api.operation.GroupListener;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupQuery;
@@ -51,6 +52,11 @@ public class GroupOperationsBean implements GroupOperations {
     @Override
     public CompletionStage<Page<GroupOverview>> overview(Caller caller, GroupQuery query, NameLimits limits) {
         return operations.overview(caller, query, limits);
+    }
+
+    @Override
+    public CompletionStage<ClusterGroups> clusterOverview(Caller caller, GroupQuery query, NameLimits limits) {
+        return operations.clusterOverview(caller, query, limits);
     }
 
     @Override

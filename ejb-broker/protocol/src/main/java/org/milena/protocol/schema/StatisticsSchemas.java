@@ -39,12 +39,13 @@ public final class StatisticsSchemas {
     public static final Field UNAVAILABLE = new Field("unavailable", new ArrayOf(Type.STRING), "The topics with a partition of unknown offsets");
     public static final Field ALL_GROUPS_V1 = new Field(ALL_GROUPS.name,
             new ArrayOf(new Schema(NAME, TYPE, STATE, MEMBERS, ABSENT, STANDING, LAGS, MISSED, UNCOMMITTED, UNAVAILABLE)));
+    public static final Field COMPLETE = new Field("complete", Type.BOOLEAN, "False while the coordinator loads some of its groups");
 
     public static final Schema REQUEST = new Schema();
     public static final Schema TOPICS_RESPONSE = new Schema(ALL_TOPICS);
     public static final Schema GROUPS_RESPONSE = new Schema(ALL_GROUPS);
     public static final Schema GROUPS_REQUEST_V1 = new Schema();
-    public static final Schema GROUPS_RESPONSE_V1 = new Schema(ALL_GROUPS_V1);
+    public static final Schema GROUPS_RESPONSE_V1 = new Schema(ALL_GROUPS_V1, COMPLETE);
 
     private StatisticsSchemas() {
     }

@@ -22,10 +22,11 @@ import org.milena.web.rest.view.GroupView.GroupMember;
  * @param lag     the sum over the partitions whose lag is known
  * @param skipped the sum over the partitions for which it is known
  * @param lagComplete false if the lag and the other sums lack a partition
+ * @param waitingComplete false if the leader of a partition with unfinished records has not reported which of them wait
  */
 public record ShareGroupView(String name, String state, long lag, ShareDeliveries deliveries, List<GroupMember> members,
                              List<SharePartition> partitions, List<ShareAcknowledgement> pendingAcknowledgements, ShareWaiting waiting,
-                             long skipped, boolean lagComplete) {
+                             long skipped, boolean lagComplete, boolean waitingComplete) {
 
     /** Numbers of records, as described by {@link Waiting}. */
     public record ShareWaiting(long forTime, long forKey, long forMember, long withoutValidTime, Instant nextDue, long selectorFailures) {
@@ -73,14 +74,20 @@ public record ShareGroupView(String name, String state, long lag, ShareDeliverie
                 .collect(Collectors.toMap(each -> new PartitionName(each.topic(), each.partition()), Function.identity()));
         Map<PartitionName, Deliveries> deliveries = status.partitions().stream()
                 .collect(Collectors.toMap(each -> new PartitionName(each.topic(), each.partition()), PartitionDeliveries::deliveries));
+        List<SharePartition> partitions = progress.stream().map(each -> SharePartition.of(each,
+                deliveries.getOrDefault(new PartitionName(each.topic(), each.partition()), Deliveries.NONE),
+                queues.getOrDefault(new PartitionName(each.topic(), each.partition()),
+                        new PartitionQueue(each.topic(), each.partition(), Waiting.NONE, -1, false, -1)))).toList();
+        boolean lagComplete = !all.isEmpty() && all.stream().allMatch(each -> each.lag() >= 0);
         return new ShareGroupView(group.name(), group.state(), progress.stream().mapToLong(each -> Math.max(0, each.lag())).sum(),
-                ShareDeliveries.of(status.total()), group.members().stream().map(GroupMember::of).toList(),
-                progress.stream().map(each -> SharePartition.of(each,
-                        deliveries.getOrDefault(new PartitionName(each.topic(), each.partition()), Deliveries.NONE),
-                        queues.getOrDefault(new PartitionName(each.topic(), each.partition()),
-                                new PartitionQueue(each.topic(), each.partition(), Waiting.NONE, -1, false, -1)))).toList(),
+                ShareDeliveries.of(status.total()), group.members().stream().map(GroupMember::of).toList(), partitions,
                 status.pending().stream().map(each -> new ShareAcknowledgement(each.topic(), each.partition(), each.producerId(), each.firstOffset(),
                         each.lastOffset(), each.records())).toList(),
-                ShareWaiting.of(queue.waiting()), queue.skipped(), !all.isEmpty() && all.stream().allMatch(each -> each.lag() >= 0));
+                ShareWaiting.of(queue.waiting()), queue.skipped(), lagComplete, partitions.stream().allMatch(ShareGroupView::knowsWaiting));
+    }
+
+    private static boolean knowsWaiting(SharePartition partition) {
+        boolean isFinished = partition.lag() != null && partition.lag() == 0;
+        return isFinished || partition.waitingLimit() != null;
     }
 }

@@ -17,6 +17,11 @@ public interface GroupOperations {
     /** Lists groups with their lag. The result may be cached for two seconds. Groups that their coordinator is still loading are omitted. */
     CompletionStage<Page<GroupOverview>> overview(Caller caller, GroupQuery query, NameLimits limits);
 
+    /** Like {@link #overview}, and names the brokers whose groups are omitted. */
+    default CompletionStage<ClusterGroups> clusterOverview(Caller caller, GroupQuery query, NameLimits limits) {
+        return overview(caller, query, limits).thenApply(page -> new ClusterGroups(page, List.of()));
+    }
+
     /** Returns the groups that need an operator's attention. The result may be cached for two seconds. */
     CompletionStage<Troubles> troubles(Caller caller, NameLimits limits);
 

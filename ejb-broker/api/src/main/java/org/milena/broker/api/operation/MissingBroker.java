@@ -15,7 +15,7 @@ public record MissingBroker(int id, Reason reason) {
         EARLIER_RELEASE,
         /** The broker has more entries than fit in a response, and has reported only some. */
         TRUNCATED,
-        /** A transaction coordinator on the broker is loading or offline, so its transactions are unknown. */
+        /** A coordinator on the broker is loading or offline, so its groups or transactions are unknown. */
         COORDINATOR_UNAVAILABLE
     }
 }

@@ -27,7 +27,7 @@ public record QueueStatus(List<PartitionQueue> partitions) {
     }
 
     /**
-     * Numbers of records that a leader has read and passed over. Records that no fetch has reached are not among them.
+     * Numbers of records that a leader has read and passed over. Records that no fetch has reached may be missing.
      *
      * @param forTime          for their delivery time or the end of a backoff
      * @param forKey           for an earlier record of their key, and perhaps for a time too

@@ -28,7 +28,6 @@ class WaitingFiguresTest {
 
     private static void awaitFigures(EmbeddedBroker broker, ShareQueue queue) {
         Wait.untilAsserted("the figures", () -> {
-            broker.broker().operations().lagSampler().sample().join();
             assertThat(broker.broker().sharePartitions().statistics()).isNotEmpty();
             assertThat(new QueueOperator(broker, queue).status().partitions()).extracting(PartitionQueue::waiting).containsExactly(EXPECTED);
         });
@@ -54,6 +53,25 @@ class WaitingFiguresTest {
 
             assertThat(new QueueOperator(broker, queue).scrape()).contains("milena_share_group_invalid_time_records{group=q,topic=q} 1");
             Wait.until("the warning", () -> logged.messages().stream().anyMatch(line -> line.contains("They wait until an operator")));
+        }
+    }
+
+    @Test
+    void anInvalidTimeIsFoundWithoutAFetch(@TempDir Path dir) throws Exception {
+        try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), CONFIG);
+             Admin admin = Admin.create(broker.properties())) {
+            ShareQueue queue = new ShareQueue(broker, admin, DELAYED_DELIVERY, "true");
+            QueueOperator operator = new QueueOperator(broker, queue);
+            queue.append(100, 10);
+            broker.broker().operations().lagSampler().sample().join();
+            for (long invalid = 1; invalid <= 2; invalid++) {
+                queue.append(Compression.NONE, record("a", "soon"));
+                long expected = invalid;
+                Wait.until("the invalid time is counted", () -> operator.status().waiting().withoutValidTime() == expected);
+            }
+            try (ShareWire member = queue.member()) {
+                assertThat(member.take(1)).as("looking ahead has delivered nothing").startsWith("0-").endsWith("x1");
+            }
         }
     }
 }

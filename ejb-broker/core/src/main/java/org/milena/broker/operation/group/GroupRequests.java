@@ -30,6 +30,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteReque
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.ClusterGroups;
 import org.milena.broker.api.operation.GroupListener;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupQuery;
@@ -89,6 +90,11 @@ public final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<Page<GroupOverview>> overview(Caller caller, GroupQuery query, NameLimits limits) {
+        return clusterOverview(caller, query, limits).thenApply(ClusterGroups::page);
+    }
+
+    @Override
+    public CompletionStage<ClusterGroups> clusterOverview(Caller caller, GroupQuery query, NameLimits limits) {
         return overviews.groups(query, router.limits(caller).and(limits));
     }
 

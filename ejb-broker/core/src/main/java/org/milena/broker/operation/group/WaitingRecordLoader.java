@@ -6,21 +6,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.broker.api.operation.ShareGroupOperations;
+import org.milena.broker.config.JmsKeys;
+import org.milena.broker.config.QueueOptions;
 import org.milena.broker.group.ShareProgress;
 import org.milena.broker.group.ShareProgress.Position;
 import org.milena.broker.group.share.state.ShareState;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.operation.overview.CoordinatedShareGroups;
 
 /**
  * Has each new leader load the share-partitions in which records wait, so that their figures, warnings and dead letters do not depend on a member.
- * Only the coordinator knows which those are. The leader keeps them loaded. Thread-safe; no method blocks.
+ * With delayed delivery, any new record may have to wait. Only the coordinator knows which share-partitions there are. The leader keeps them loaded.
+ * Thread-safe; no method blocks.
  */
 public final class WaitingRecordLoader {
 
@@ -35,13 +40,40 @@ public final class WaitingRecordLoader {
     private record Load(String group, TopicPartition partition, int leaderEpoch, long stateEpoch, Map<String, String> groupConfigs) {
     }
 
+    /** Who leads and who coordinates. */
+    private record Leadership(MetadataImage image, List<Integer> shards) {
+
+        boolean isSameAs(Leadership other) {
+            return other != null && image == other.image && shards.equals(other.shards);
+        }
+    }
+
     private final Supplier<MetadataImage> metadata;
+    private final CoordinatedShareGroups coordinated;
     private final ShareGroupOperations shares;
     private final Set<Load> requested = ConcurrentHashMap.newKeySet();
+    private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
+    /** What the latest round began with; null if it has left something to do. */
+    private volatile Leadership handled;
 
-    public WaitingRecordLoader(Supplier<MetadataImage> metadata, ShareGroupOperations shares) {
+    public WaitingRecordLoader(Supplier<MetadataImage> metadata, CoordinatedShareGroups coordinated, ShareGroupOperations shares) {
         this.metadata = metadata;
+        this.coordinated = coordinated;
         this.shares = shares;
+    }
+
+    /** Called once a second, so that a new leader need not wait for the next sample of the lag. */
+    public synchronized void tick() {
+        Leadership current = new Leadership(metadata.get(), coordinated.shards());
+        if (round.isDone() && !current.shards.isEmpty() && !current.isSameAs(handled)) {
+            handled = current;
+            round = coordinated.results().thenAccept(groups -> {
+                load(groups.values());
+                if (!groups.complete()) {
+                    handled = null;
+                }
+            });
+        }
     }
 
     /** @param groups those that this broker coordinates */
@@ -49,17 +81,25 @@ public final class WaitingRecordLoader {
         MetadataImage image = metadata.get();
         Set<Load> wanted = new HashSet<>();
         for (ShareProgress group : groups) {
+            Map<String, String> configs = image.groupConfigs().get(group.groupId());
+            boolean isSwept = configs != null && JmsKeys.topicOfGroup(group.groupId(), configs) != null;
+            boolean readsNewRecords = QueueOptions.isDelayed(configs) && !isSwept;
             for (Position position : group.positions()) {
                 TopicPartition partition = position.partition();
                 TopicImage topic = image.topic(partition.topic());
-                if (topic != null && partition.partition() < topic.partitions().size() && hasWaitingRecords(position.state())) {
+                boolean exists = topic != null && partition.partition() < topic.partitions().size();
+                if (exists && position.state().isInitialized() && (readsNewRecords || hasWaitingRecords(position.state()))) {
                     wanted.add(new Load(group.groupId(), partition, topic.partitions().get(partition.partition()).leaderEpoch(),
-                            position.state().stateEpoch(), image.groupConfigs().get(group.groupId())));
+                            position.state().stateEpoch(), configs));
                 }
             }
         }
         requested.retainAll(wanted);
-        wanted.stream().filter(load -> !requested.contains(load)).limit(MAX_REQUESTS).toList().forEach(this::request);
+        wanted.removeAll(requested);
+        wanted.stream().limit(MAX_REQUESTS).forEach(this::request);
+        if (wanted.size() > MAX_REQUESTS) {
+            handled = null;
+        }
     }
 
     private static boolean hasWaitingRecords(ShareState state) {
@@ -73,6 +113,7 @@ public final class WaitingRecordLoader {
                 .whenComplete((listing, error) -> {
                     if (error != null) {
                         requested.remove(load);
+                        handled = null;
                         LOG.log(Level.DEBUG, () -> "The leader has not loaded " + load + ", and will be asked again", error);
                     }
                 });

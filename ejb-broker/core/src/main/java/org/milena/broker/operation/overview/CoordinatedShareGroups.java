@@ -30,7 +30,6 @@ import org.milena.broker.time.BrokerClock;
 /** The share groups that this broker coordinates, in the forms that the group list and the lag history use for consumer groups. */
 public final class CoordinatedShareGroups {
 
-    private static final long TIMEOUT_MS = 1_000;
     /** The coordinator does not record when the last member left a share group, so one without members counts as stopped. */
     private static final long STOPPED_MS = GroupLag.NEVER - 1;
 
@@ -52,15 +51,23 @@ public final class CoordinatedShareGroups {
 
     /** Omits the groups of a shard that is loading, or does not respond within a second. */
     public CompletableFuture<List<ShareProgress>> all() {
-        List<CompletableFuture<List<ShareProgress>>> shards = coordinator.partitions().stream().map(coordinator::shareProgress).toList();
-        CompletableFuture<Void> complete = CompletableFuture.allOf(shards.toArray(CompletableFuture[]::new));
-        return (complete.isDone() ? complete : CompletableFuture.anyOf(complete, pauses.apply(TIMEOUT_MS))).thenApplyAsync(done ->
-                shards.stream().map(shard -> shard.getNow(null)).filter(Objects::nonNull).flatMap(List::stream).toList(), threads);
+        return results().thenApply(ShardResults::values);
+    }
+
+    /** Like {@link #all}, and tells whether a shard is omitted. */
+    public CompletableFuture<ShardResults<ShareProgress>> results() {
+        return ShardResults.collect(shards().stream().map(coordinator::shareProgress).toList(), pauses, threads);
+    }
+
+    /** The partitions of {@code __consumer_offsets} whose groups this broker coordinates or is loading. */
+    public List<Integer> shards() {
+        return coordinator.partitions();
     }
 
     /** @param readable returns null for a partition whose offsets are unknown, which then does not count */
-    CompletableFuture<List<GroupLag>> lags(Function<TopicPartition, Readable> readable) {
-        return all().thenApply(groups -> groups.stream().map(group -> lag(group, readable)).toList());
+    CompletableFuture<ShardResults<GroupLag>> lags(Function<TopicPartition, Readable> readable) {
+        return results().thenApply(groups ->
+                new ShardResults<>(groups.values().stream().map(group -> lag(group, readable)).toList(), groups.complete()));
     }
 
     private GroupLag lag(ShareProgress group, Function<TopicPartition, Readable> readable) {

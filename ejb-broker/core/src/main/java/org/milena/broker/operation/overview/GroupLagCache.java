@@ -10,14 +10,19 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.api.operation.ByBroker;
+import org.milena.broker.api.operation.MissingBroker;
+import org.milena.broker.api.operation.MissingBroker.Reason;
 import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.group.GroupSummary.Readable;
+import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.operation.routing.FutureUtils;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.operation.statistics.Cached;
 import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.statistics.TopicStatistics;
@@ -29,25 +34,23 @@ import org.milena.broker.time.BrokerClock;
  * Caches the lag of all groups in the cluster, and the topic statistics of the other brokers. A snapshot is read from the coordinators' memory in one
  * pass and reused for two seconds, so the load on the broker does not depend on how many console pages are open or how often they refresh.
  *
- * <p>A broker or coordinator shard that does not respond in time is omitted from the snapshot. A shard is the group coordinator's state for one
- * partition of {@code __consumer_offsets}. Thread-safe.
+ * <p>A broker or coordinator shard that does not respond in time is omitted from the snapshot, which names the broker. Thread-safe.
  */
 public final class GroupLagCache {
-
-    /** Limits the wait for each shard, so that one stuck coordinator thread does not hide the groups of the others. */
-    private static final long SHARD_TIMEOUT_MS = 1_000;
 
     /**
      * The groups of the cluster at one moment.
      *
      * @param readersByTopic the groups that consume each topic, largest lag first; a topic without groups has no entry
      * @param remoteTopics   the statistics of the partitions that other brokers lead, by topic name
+     * @param missing        the brokers whose groups are absent, entirely or in part
      */
-    record Snapshot(List<GroupLag> groups, Map<String, List<Reader>> readersByTopic, Map<String, TopicStatistics> remoteTopics) {
+    record Snapshot(List<GroupLag> groups, Map<String, List<Reader>> readersByTopic, Map<String, TopicStatistics> remoteTopics,
+                    List<MissingBroker> missing) {
     }
 
     /** The groups that this broker coordinates, and the statistics of other brokers from which their lag was computed. */
-    private record LocalGroups(List<GroupLag> groups, Map<String, TopicStatistics> remoteTopics) {
+    private record LocalGroups(ShardResults<GroupLag> groups, Map<String, TopicStatistics> remoteTopics) {
     }
 
     private final Supplier<MetadataImage> metadata;
@@ -83,43 +86,36 @@ public final class GroupLagCache {
     }
 
     /** Returns the groups that this broker coordinates. */
-    public CompletableFuture<List<GroupLag>> localGroups() {
+    public CompletableFuture<ShardResults<GroupLag>> localGroups() {
         return cachedLocal.get().thenApply(LocalGroups::groups);
     }
 
     private CompletableFuture<Snapshot> loadSnapshot() {
         return cachedLocal.get().thenCombine(peerStatistics.groups(), (local, remote) -> {
-            List<GroupLag> groups = new ArrayList<>(local.groups);
-            groups.addAll(remote);
-            return new Snapshot(List.copyOf(groups), readersByTopic(groups), local.remoteTopics);
+            List<GroupLag> groups = Stream.concat(local.groups.values().stream(), remote.rows((broker, rows) -> rows.stream()).stream()).toList();
+            return new Snapshot(groups, readersByTopic(groups), local.remoteTopics, missing(local.groups.complete(), remote));
         });
     }
 
-    private CompletableFuture<LocalGroups> loadLocalGroups() {
-        return peerStatistics.topics().thenCompose(remoteTopics -> FutureUtils.concat(
-                consumerGroupLags((partition, topicId) -> offsetRange(partition, topicId, remoteTopics)),
-                shareGroups.lags(partition -> offsetRange(partition, Uuid.ZERO_UUID, remoteTopics)))
-                .thenApply(lags -> new LocalGroups(lags, remoteTopics)));
+    /** Adds this broker if it is loading, and the replicas of the partitions of {@code __consumer_offsets} that have no leader. */
+    private List<MissingBroker> missing(boolean isLocalComplete, ByBroker<List<GroupLag>> remote) {
+        TopicImage topic = metadata.get().topic(OffsetsTopic.NAME);
+        Stream<Integer> leaderless = topic == null ? Stream.of()
+                : topic.partitions().stream().filter(partition -> partition.leader() < 0).flatMap(partition -> partition.replicas().stream());
+        return remote.and(ByBroker.without(Stream.concat(leaderless, isLocalComplete ? Stream.of() : Stream.of(peerStatistics.localId()))
+                .map(id -> new MissingBroker(id, Reason.COORDINATOR_UNAVAILABLE)).toList())).missing();
     }
 
-    /**
-     * Collects the lag of the consumer groups from this broker's coordinator shards, omitting those that do not respond in time.
-     *
-     * @param offsetRanges returns the {@link #offsetRange} for a partition and a topic id
-     */
-    private CompletableFuture<List<GroupLag>> consumerGroupLags(BiFunction<TopicPartition, Uuid, Readable> offsetRanges) {
-        List<CompletableFuture<List<GroupLag>>> shards = groups.partitions().stream().map(partition -> groups.lags(partition, offsetRanges)).toList();
-        CompletableFuture<Void> allDone = CompletableFuture.allOf(shards.toArray(CompletableFuture[]::new));
-        return CompletableFuture.anyOf(allDone, delay.apply(SHARD_TIMEOUT_MS)).thenApplyAsync(done -> {
-            List<GroupLag> lags = new ArrayList<>();
-            for (CompletableFuture<List<GroupLag>> shard : shards) {
-                List<GroupLag> shardLags = shard.getNow(null); // also null while the shard is loading
-                if (shardLags != null) {
-                    lags.addAll(shardLags);
-                }
-            }
-            return List.copyOf(lags);
-        }, executor);
+    private CompletableFuture<LocalGroups> loadLocalGroups() {
+        return peerStatistics.topics().thenCompose(remoteTopics ->
+                consumerGroupLags((partition, topicId) -> offsetRange(partition, topicId, remoteTopics))
+                        .thenCombine(shareGroups.lags(partition -> offsetRange(partition, Uuid.ZERO_UUID, remoteTopics)), ShardResults::and)
+                        .thenApply(lags -> new LocalGroups(lags, remoteTopics)));
+    }
+
+    /** @param offsetRanges returns the {@link #offsetRange} for a partition and a topic id */
+    private CompletableFuture<ShardResults<GroupLag>> consumerGroupLags(BiFunction<TopicPartition, Uuid, Readable> offsetRanges) {
+        return ShardResults.collect(groups.partitions().stream().map(partition -> groups.lags(partition, offsetRanges)).toList(), delay, executor);
     }
 
     /**

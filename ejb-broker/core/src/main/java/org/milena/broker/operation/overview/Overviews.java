@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.milena.broker.api.operation.GroupOperations.GroupOverview;
+import org.milena.broker.api.operation.ClusterGroups;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
@@ -76,9 +76,9 @@ public final class Overviews {
         });
     }
 
-    public CompletionStage<Page<GroupOverview>> groups(GroupQuery query, NameLimits limits) {
+    public CompletionStage<ClusterGroups> groups(GroupQuery query, NameLimits limits) {
         return Failures.wrap("Groups can't be listed", () -> lagCache.snapshot()
-                .thenApply(snapshot -> GroupTable.page(snapshot.groups(), query, limits)));
+                .thenApply(snapshot -> new ClusterGroups(GroupTable.page(snapshot.groups(), query, limits), snapshot.missing())));
     }
 
     /** Returns all groups with their lag. The result is cached for two seconds. */

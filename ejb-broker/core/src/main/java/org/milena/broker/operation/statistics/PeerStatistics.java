@@ -78,10 +78,15 @@ public final class PeerStatistics {
     }
 
     /** Returns the groups that other brokers coordinate. */
-    public CompletableFuture<List<GroupLag>> groups() {
-        return gather(otherBrokers(), LONGER_TIMEOUTS_MS.get(PrivateApiKey.GROUP_STATISTICS),
-                id -> groupStatistics(id).thenApply(response -> ByBroker.of(id, response))).thenApply(responses ->
-                responses.values().values().stream().flatMap(response -> StatisticsMessages.readGroups(response).stream()).toList());
+    public CompletableFuture<ByBroker<List<GroupLag>>> groups() {
+        return gather(otherBrokers(), LONGER_TIMEOUTS_MS.get(PrivateApiKey.GROUP_STATISTICS), id -> groupStatistics(id).thenApplyAsync(response -> {
+            ByBroker<List<GroupLag>> groups = ByBroker.of(id, StatisticsMessages.readGroups(response));
+            return StatisticsMessages.hasAllGroups(response) ? groups : groups.and(missing(id, Reason.COORDINATOR_UNAVAILABLE));
+        }, executor));
+    }
+
+    public int localId() {
+        return localId;
     }
 
     /** Release 0.4 knows only version 0. */

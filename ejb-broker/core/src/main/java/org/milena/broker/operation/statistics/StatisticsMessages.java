@@ -8,6 +8,7 @@ import static org.milena.protocol.schema.StatisticsSchemas.BROKER;
 import static org.milena.protocol.schema.StatisticsSchemas.BYTES;
 import static org.milena.protocol.schema.StatisticsSchemas.BYTE_RATE;
 import static org.milena.protocol.schema.StatisticsSchemas.COMPACT;
+import static org.milena.protocol.schema.StatisticsSchemas.COMPLETE;
 import static org.milena.protocol.schema.StatisticsSchemas.DELETE;
 import static org.milena.protocol.schema.StatisticsSchemas.END;
 import static org.milena.protocol.schema.StatisticsSchemas.GROUPS_REQUEST_V1;
@@ -95,8 +96,9 @@ public final class StatisticsMessages {
     }
 
     /** Writes a GroupStatistics response. */
-    public static Struct groupsResponse(Struct request, Collection<GroupLag> groups) {
-        Struct response = new Struct(request.schema() == GROUPS_REQUEST_V1 ? GROUPS_RESPONSE_V1 : GROUPS_RESPONSE);
+    public static Struct groupsResponse(Struct request, Collection<GroupLag> groups, boolean complete) {
+        Struct response = request.schema() == GROUPS_REQUEST_V1 ? new Struct(GROUPS_RESPONSE_V1).set(COMPLETE.name, complete)
+                : new Struct(GROUPS_RESPONSE);
         return response.set(ALL_GROUPS.name, groups.stream().map(group -> {
             Struct groupStruct = response.instance(ALL_GROUPS.name).set(NAME.name, group.groupId()).set(TYPE.name, group.type().name())
                     .set(STATE.name, group.state()).set(MEMBERS.name, group.members()).set(ABSENT.name, group.absentMs())
@@ -119,6 +121,11 @@ public final class StatisticsMessages {
     static List<GroupLag> readGroups(Struct response) {
         return array(response, ALL_GROUPS).map(group -> new GroupLag(group.getString(NAME.name), Group.Type.valueOf(group.getString(TYPE.name)),
                 group.getString(STATE.name), group.getInt(MEMBERS.name), group.getLong(ABSENT.name), readUnread(group))).toList();
+    }
+
+    /** Release 0.4 does not tell. */
+    static boolean hasAllGroups(Struct response) {
+        return !response.hasField(COMPLETE.name) || (Boolean) response.get(COMPLETE.name);
     }
 
     private static UnreadRecords readUnread(Struct group) {

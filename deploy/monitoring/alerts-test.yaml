@@ -18,7 +18,7 @@ tests:
           - exp_labels: {severity: warning, job: milena, instance: b1, topic: orders}
             exp_annotations:
               summary: orders on b1 has displaced records. Export them if you need them, then discard them.
-              runbook: docs/operate/monitoring-tiered-storage.md#displaced-records
+              runbook: docs/operate/tiered-storage.md#displaced-records
       - {alertname: MilenaTieredPartitionsFailing, eval_time: 15m, exp_alerts: []}
       - {alertname: MilenaRecordsDisplaced, eval_time: 17m, exp_alerts: []}
 
@@ -37,11 +37,11 @@ tests:
           - exp_labels: {severity: critical, job: milena, instance: b1, kind: untiered}
             exp_annotations:
               summary: The bucket has records of 3 partitions whose topics are not tiered. Decide on them before producers write.
-              runbook: docs/operate/monitoring-tiered-storage.md#problems
+              runbook: docs/operate/tiered-storage.md#problems
       - alertname: MilenaTieredPartitionsFailing
         eval_time: 15m
         exp_alerts:
           - exp_labels: {severity: warning, job: milena, instance: b1, kind: bucket}
             exp_annotations:
               summary: Tiered storage fails for 2 partitions on b1 (bucket).
-              runbook: docs/operate/monitoring-tiered-storage.md#problems
+              runbook: docs/operate/tiered-storage.md#problems

@@ -120,7 +120,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot use the bucket of tiered storage ({{ $labels.kind }}). Its disks fill up."
-          runbook: docs/operate/monitoring-tiered-storage.md#problems
+          runbook: docs/operate/tiered-storage.md#problems
       - alert: MilenaTieredStorageDamaged
         expr: milena_remote_log_partition_problems{job=~"milena.*", kind="damage"} > 0
         for: 1m
@@ -128,7 +128,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $value }} partitions on {{ $labels.instance }} have missing or damaged objects in the bucket."
-          runbook: docs/operate/monitoring-tiered-storage.md#problems
+          runbook: docs/operate/tiered-storage.md#problems
       - alert: MilenaTieredPartitionsFailing
         expr: milena_remote_log_partition_problems{job=~"milena.*", kind!~"damage|displaced|untiered"} > 0
         for: 10m
@@ -136,7 +136,7 @@ groups:
           severity: warning
         annotations:
           summary: "Tiered storage fails for {{ $value }} partitions on {{ $labels.instance }} ({{ $labels.kind }})."
-          runbook: docs/operate/monitoring-tiered-storage.md#problems
+          runbook: docs/operate/tiered-storage.md#problems
       - alert: MilenaRecordsDisplaced
         expr: milena_remote_log_displaced_bytes{job=~"milena.*", topic!=""} > 0
         for: 1m
@@ -144,7 +144,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.topic }} on {{ $labels.instance }} has displaced records. Export them if you need them, then discard them."
-          runbook: docs/operate/monitoring-tiered-storage.md#displaced-records
+          runbook: docs/operate/tiered-storage.md#displaced-records
       - alert: MilenaUntieredHistory
         expr: milena_remote_log_partition_problems{job=~"milena.*", kind="untiered"} > 0
         for: 1m
@@ -152,7 +152,7 @@ groups:
           severity: critical
         annotations:
           summary: "The bucket has records of {{ $value }} partitions whose topics are not tiered. Decide on them before producers write."
-          runbook: docs/operate/monitoring-tiered-storage.md#problems
+          runbook: docs/operate/tiered-storage.md#problems
       - alert: MilenaUploadsStalled
         expr: |-
           kafka_server_brokertopicmetrics_remotecopylagsegments{job=~"milena.*", topic!=""} > 0
@@ -162,7 +162,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} segments of {{ $labels.topic }} on {{ $labels.instance }} wait, but nothing is uploaded."
-          runbook: docs/operate/monitoring-tiered-storage.md#the-upload-lag-grows
+          runbook: docs/operate/tiered-storage.md#the-upload-lag-grows
 
   - name: milena-clients
     rules:

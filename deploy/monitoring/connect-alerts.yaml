@@ -10,7 +10,7 @@ groups:
           severity: critical
         annotations:
           summary: "The Connect worker on {{ $labels.instance }} is not running."
-          runbook: docs/operate/connect/console.md#the-worker-is-not-running
+          runbook: docs/operate/connect/README.md#the-worker-is-not-running
       - alert: MilenaConnectTaskFailed
         expr: max by (job, connector) (milena_connect_tasks{job=~"milena.*", state="failed"}) > 0
         for: 1m
@@ -18,7 +18,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $value }} tasks of connector {{ $labels.connector }} have failed. Connect does not restart them."
-          runbook: docs/operate/connect/console.md#a-connector-or-task-has-failed
+          runbook: docs/operate/connect/README.md#a-connector-or-task-has-failed
       - alert: MilenaConnectorFailed
         expr: max by (job) (milena_connect_connectors{job=~"milena.*", state="failed"}) > 0
         for: 1m
@@ -26,7 +26,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $value }} connectors of {{ $labels.job }} have failed."
-          runbook: docs/operate/connect/console.md#a-connector-or-task-has-failed
+          runbook: docs/operate/connect/README.md#a-connector-or-task-has-failed
       - alert: MilenaConnectTaskUnassigned
         expr: max by (job, connector) (milena_connect_tasks{job=~"milena.*", state="unassigned"}) > 0
         for: 10m
@@ -34,14 +34,14 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} tasks of connector {{ $labels.connector }} run on no worker."
-          runbook: docs/operate/connect/console.md#the-worker-is-not-running
+          runbook: docs/operate/connect/README.md#the-worker-is-not-running
       - alert: MilenaConnectRecordsFailing
         expr: sum by (job, connector) (increase(milena_connect_task_errors_total{job=~"milena.*"}[15m])) > 0
         labels:
           severity: warning
         annotations:
           summary: "Records of connector {{ $labels.connector }} have failed in the last 15 minutes."
-          runbook: docs/operate/connect/console.md#records-are-failing
+          runbook: docs/operate/connect/README.md#records-are-failing
       - alert: MilenaConnectPluginBroken
         expr: milena_connect_broken_plugins{job=~"milena.*"} > 0
         for: 5m
@@ -49,4 +49,4 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} Connect plugins on {{ $labels.instance }} cannot be loaded."
-          runbook: docs/operate/connect/console.md#a-plugin-is-missing
+          runbook: docs/operate/connect/README.md#a-plugin-is-missing

@@ -10,7 +10,7 @@ groups:
           severity: critical
         annotations:
           summary: "The SQL service on {{ $labels.instance }} is not running. The console's overview names the cause."
-          runbook: docs/operate/troubleshooting-services.md#connect-or-sql-is-not-running
+          runbook: docs/operate/troubleshooting.md#connect-or-sql-is-not-running
       - alert: MilenaSqlQueryFailed
         expr: max by (job) (milena_sql_queries{job=~"milena.*", state="failed"}) > 0
         for: 1m

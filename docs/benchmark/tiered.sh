@@ -1,6 +1,6 @@
 #!/bin/bash
 # tiered.sh [history] [latency] [upload] [replace]: tiered storage; all four parts by default. Each starts its own servers.
-# docs/reference/performance-tiered.md has the method. Exits with 1 if a target is missed, or if a round did not measure what it should.
+# docs/reference/performance.md has the method. Exits with 1 if a target is missed, or if a round did not measure what it should.
 #
 # ROUNDS (5), WARM_SECONDS (25, for each side of a comparison), SEGMENT_MB (32), HISTORY_SEGMENTS (36, a multiple of 6), DELAY_MS (50),
 # RATE (20000 records/s), ROUND_SECONDS (8), PRODUCER_CONFIG (such as linger.ms=0), REPLACE_SEGMENTS (2, in each partition of the short history),

@@ -2,7 +2,7 @@
 <connector xmlns="https://jakarta.ee/xml/ns/jakartaee" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
            xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/connector_2_1.xsd"
            version="2.1" metadata-complete="true">
-  <description>docs/develop/jms-beans.md describes the properties.</description>
+  <description>docs/develop/jms.md describes the properties.</description>
   <display-name>Milena Jakarta Messaging</display-name>
   <vendor-name>Milena</vendor-name>
   <eis-type>Jakarta Messaging 3.1 provider</eis-type>

@@ -23,7 +23,7 @@ class OperationsManualTest {
     @Test
     void everyQuotedMessageIsInTheSources() throws IOException {
         assertQuotes(TROUBLESHOOTING, sources("ejb-broker/core") + sources("ejb-broker/ejb") + sources("persistence"));
-        assertQuotes("docs/operate/troubleshooting-services.md",
+        assertQuotes("docs/operate/troubleshooting.md",
                 sources("ecosystem/schema-registry") + sources("ecosystem/connect") + sources("ecosystem/sql") + sources("ecosystem/sql-engine"));
     }
 
@@ -38,7 +38,7 @@ class OperationsManualTest {
     void everyAlertLinksToASectionOnTroubleshooting() throws IOException {
         String rules = read("deploy/monitoring/alerts.yaml");
         List<String> sections = new ArrayList<>();
-        for (String page : List.of(TROUBLESHOOTING, "docs/operate/retention-that-waits.md", "docs/operate/monitoring-tiered-storage.md")) {
+        for (String page : List.of(TROUBLESHOOTING, "docs/operate/retention-that-waits.md", "docs/operate/tiered-storage.md")) {
             groups("(?m)^## (.*)", read(page)).forEach(title -> sections.add(page + "#" + title.toLowerCase(Locale.ROOT).replace(' ', '-')));
         }
         assertThat(groups("runbook: (.*)", rules)).isNotEmpty().hasSameSizeAs(groups("alert: (.*)", rules)).isSubsetOf(sections);

@@ -14,7 +14,7 @@ class ConnectAlertsTest {
 
     private static final Path ROOT = Path.of("..");
     private static final String RULES = "deploy/monitoring/connect-alerts.yaml";
-    private static final String MANUAL = "docs/operate/connect/console.md";
+    private static final String MANUAL = "docs/operate/connect/README.md";
 
     @Test
     void theManualListsEveryAlertAndHasItsRunbook() throws IOException {

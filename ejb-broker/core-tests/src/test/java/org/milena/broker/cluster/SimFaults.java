@@ -15,7 +15,7 @@ import org.milena.broker.metadata.MetadataImages;
 /**
  * Injects random faults into a simulated cluster, and repairs them. A fault that loses data is skipped if the cluster does not guarantee to survive
  * it in its current state, so a violated {@link Invariant} points to a bug. The exception is the known limit of metadata rollbacks that
- * {@code docs/internals/rules-metadata.md} describes.
+ * {@code docs/internals/protocol-rules.md} describes.
  *
  * <p>The test calls {@link #step} between the steps of its workload, and {@link #repairAll} before it checks that the cluster recovers.
  */

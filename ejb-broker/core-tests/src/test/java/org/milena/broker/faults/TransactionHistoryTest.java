@@ -25,7 +25,7 @@ import org.milena.testing.Wait;
 /**
  * In the manner of Jepsen's Kafka workload: clients write and read in transactions over several partitions, while the broker is killed,
  * the group rebalances and EndTxn requests come late. {@link Checker} says what must not be seen. {@code -Dkills=} for as long as you
- * like; docs/internals/fault-tests.md has the commands.
+ * like; docs/internals/testing.md has the commands.
  */
 @SecondTier
 class TransactionHistoryTest {

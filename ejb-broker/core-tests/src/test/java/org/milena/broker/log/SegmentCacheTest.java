@@ -25,7 +25,7 @@ import org.milena.testing.Seeds;
 
 /**
  * Tests the segment cache with a real log: which reads avoid the segment files, and rules 5 (the cache never delays an append) and 6 (cached records
- * are checked like records from the log) of {@code docs/internals/rules-replication.md}.
+ * are checked like records from the log) of {@code docs/internals/protocol-rules.md}.
  */
 class SegmentCacheTest {
 

@@ -26,7 +26,7 @@ record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBu
 
     /**
      * Parses and validates a received chunk. Returns empty unless every batch is valid and matches {@code log} in its offsets and leader epoch
-     * (rule 6 in docs/internals/rules-replication.md). Batches that compaction has modified are rejected, because replicas compact independently.
+     * (rule 6 in docs/internals/protocol-rules.md). Batches that compaction has modified are rejected, because replicas compact independently.
      */
     static Optional<ForeignChunk> of(ChunkKey key, byte[] value, PartitionLog log) {
         if (value == null || key.length() <= 0 || value.length < key.length()) {

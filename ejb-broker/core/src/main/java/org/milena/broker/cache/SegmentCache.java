@@ -28,7 +28,7 @@ import org.milena.broker.log.PartitionLog;
 /**
  * Caches the tails of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it immediately. A chunk is
  * sealed when it takes no more batches. A single worker thread moves sealed chunks into {@linkplain ChunkStore stores} and evicts the oldest. An
- * append never waits for the worker: if the worker is behind, batches are not cached (rule 5 in docs/internals/rules-replication.md).
+ * append never waits for the worker: if the worker is behind, batches are not cached (rule 5 in docs/internals/protocol-rules.md).
  *
  * <p>A store copies a whole chunk for each read, so a file in the page cache is cheaper. The cache is therefore filled and read only while the page
  * cache is {@linkplain PageCacheWatch cold}, unless an operator has enabled the segment cache permanently.

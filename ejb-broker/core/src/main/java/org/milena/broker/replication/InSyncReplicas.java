@@ -16,7 +16,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
  * when to propose shrinking or expanding the ISR.
  *
  * <p>The high watermark is the minimum over the <em>maximal</em> ISR: the last known ISR plus the members of a pending proposal, because the
- * controller may already have stored that proposal (rule 3 in {@code docs/internals/rules-replication.md}).
+ * controller may already have stored that proposal (rule 3 in {@code docs/internals/protocol-rules.md}).
  *
  * <p>Not thread-safe: {@link ReplicatedCommits} guards it with its lock.
  */

@@ -24,7 +24,7 @@ import org.milena.testing.process.S3Server;
 @LongRun
 class MinioStoreTest extends S3ServerContract {
 
-    private static final Path MANUAL = Path.of("../../docs/operate/tiered-storage-stores.md");
+    private static final Path MANUAL = Path.of("../../docs/operate/tiered-storage.md");
     private static final Pattern JSON_BLOCK = Pattern.compile("```json(.*?)```", Pattern.DOTALL);
     private static final String KMS_STATEMENT = ",\\s*\\{[^{}]*kms:[^{}]*}";
     private static final String USER = "the-broker";

@@ -14,7 +14,7 @@ import org.milena.protocol.selector.Selector;
 
 /**
  * The activation properties of a {@link MessageListener} bean: those of the specification, and the common ones of Artemis and OpenMQ.
- * {@code docs/develop/jms-beans.md} describes them. An empty value counts as not set.
+ * {@code docs/develop/jms.md} describes them. An empty value counts as not set.
  */
 public class JmsActivationSpec extends ForeignProperties {
 

@@ -51,7 +51,7 @@ import org.milena.testing.Wait;
 
 /**
  * Keys move, schemas evolve and columns are renamed under a running query. Every way to read the table has PostgreSQL's rows, or reports the
- * problem. See {@code docs/internals/sql-oracle.md}.
+ * problem. See {@code docs/internals/sql.md}.
  */
 @SecondTier
 class ChangingDataTest {

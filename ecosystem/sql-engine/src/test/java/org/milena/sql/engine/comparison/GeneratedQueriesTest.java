@@ -25,7 +25,7 @@ import org.milena.sql.engine.catalog.TestTopics;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 
-/** Generated queries return what PostgreSQL returns, interactively and in their result topics. See {@code docs/internals/sql-oracle.md}. */
+/** Generated queries return what PostgreSQL returns, interactively and in their result topics. See {@code docs/internals/sql.md}. */
 @SecondTier
 class GeneratedQueriesTest {
 

@@ -33,7 +33,7 @@ import org.milena.testing.Seeds;
 
 /**
  * Runs a sample of SQLite's sqllogictest, drawn from the suites in turn. A query may be refused, or fail at a value such as a divisor of 0. Other
- * rows than the recorded ones, and any other failure of its job, are wrong. See {@code docs/internals/long-tests.md}.
+ * rows than the recorded ones, and any other failure of its job, are wrong. See {@code docs/internals/testing.md}.
  */
 @LongRun
 @SecondTier

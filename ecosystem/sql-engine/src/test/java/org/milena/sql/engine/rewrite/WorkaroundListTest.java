@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the lists of corrections and of private fields in {@code sql-plans.md} with the engine's sources and with Flink's classes. */
 class WorkaroundListTest {
-    private static final Path PAGE = Path.of("../../docs/internals/sql-plans.md");
+    private static final Path PAGE = Path.of("../../docs/internals/sql.md");
     private static final Pattern NAME = Pattern.compile("`([\\w.$]+)`");
     private static final Pattern PHASE = Pattern.compile("optimizer\\.add(?:First|Last|Before)\\([^\"]*\"(\\w+)\"");
     private static final Pattern SYNTAX_CHECK = Pattern.compile("(?s)(?:class|record) (\\w+)[^{]* implements PlanStep.*void checkParsed");

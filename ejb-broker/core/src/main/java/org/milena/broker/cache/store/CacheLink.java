@@ -46,7 +46,7 @@ public final class CacheLink {
 
     /**
      * @param deliveries a single thread that passes received packets to JGroups. JGroups code must not run on the network event loops, where it
-     *                   would delay replication (rule 5 in docs/internals/rules-replication.md)
+     *                   would delay replication (rule 5 in docs/internals/protocol-rules.md)
      */
     public CacheLink(int brokerId, InterBrokerSender peers, Supplier<MetadataImage> metadata, Executor deliveries) {
         this.deliveries = deliveries;

@@ -49,4 +49,4 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} Connect plugins on {{ $labels.instance }} cannot be loaded."
-          runbook: docs/operate/connect/README.md#a-plugin-is-missing
+          runbook: docs/operate/connect/README.md#if-a-plugin-is-not-listed

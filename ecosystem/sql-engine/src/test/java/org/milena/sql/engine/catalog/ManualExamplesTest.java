@@ -48,7 +48,7 @@ class ManualExamplesTest {
     static Stream<String> examples() throws IOException {
         Path pages = Path.of("../../docs/develop");
         StringBuilder text = new StringBuilder();
-        for (String page : List.of("sql-reference.md", "sql-results.md", "sql-time.md", "sql-from-ksqldb.md")) {
+        for (String page : List.of("sql-reference.md", "sql-differences.md")) {
             text.append(Files.readString(pages.resolve(page)));
         }
         return Stream.concat(EXAMPLE.matcher(text).results().map(match -> match.group(1)), WINDOW.matcher(text).results()

@@ -29,7 +29,8 @@ record Differences(List<Row> rows) {
 
     static Differences read() {
         try {
-            return new Differences(Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("| `")).map(Differences::row).toList());
+            String section = Files.readString(PAGE).split("\n## Differences\n")[1].split("\n## ")[0];
+            return new Differences(section.lines().filter(line -> line.startsWith("| `")).map(Differences::row).toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

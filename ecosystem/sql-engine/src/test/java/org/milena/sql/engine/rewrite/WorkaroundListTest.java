@@ -22,7 +22,7 @@ import org.apache.flink.table.planner.delegation.PlannerBase;
 import org.apache.flink.table.runtime.operators.rank.AbstractTopNFunction;
 import org.junit.jupiter.api.Test;
 
-/** Compares the lists of corrections and of private fields in {@code sql-plans.md} with the engine's sources and with Flink's classes. */
+/** Compares the lists of corrections and of private fields in the manual with the engine's sources and with Flink's classes. */
 class WorkaroundListTest {
     private static final Path PAGE = Path.of("../../docs/internals/sql.md");
     private static final Pattern NAME = Pattern.compile("`([\\w.$]+)`");
@@ -84,7 +84,7 @@ class WorkaroundListTest {
 
     /** Returns the cells of the table under a heading. The first cell of a row has the index 1. */
     private static List<String[]> rows(String heading) throws IOException {
-        return Files.readAllLines(PAGE).stream().dropWhile(line -> !line.equals("## " + heading)).skip(1).takeWhile(line -> !line.startsWith("## "))
+        return Files.readAllLines(PAGE).stream().dropWhile(line -> !line.equals("### " + heading)).skip(1).takeWhile(line -> !line.startsWith("#"))
                 .filter(line -> line.startsWith("| `")).map(line -> line.split("\\|")).toList();
     }
 

@@ -22,14 +22,16 @@ class OperationsManualTest {
 
     @Test
     void everyQuotedMessageIsInTheSources() throws IOException {
-        assertQuotes(TROUBLESHOOTING, sources("ejb-broker/core") + sources("ejb-broker/ejb") + sources("persistence"));
-        assertQuotes("docs/operate/troubleshooting.md",
+        String[] brokerAndServices = read(TROUBLESHOOTING).split("(?m)^## The registry, Connect and SQL$");
+        assertThat(brokerAndServices).hasSize(2);
+        assertQuotes(brokerAndServices[0], sources("ejb-broker/core") + sources("ejb-broker/ejb") + sources("persistence"));
+        assertQuotes(brokerAndServices[1],
                 sources("ecosystem/schema-registry") + sources("ecosystem/connect") + sources("ecosystem/sql") + sources("ecosystem/sql-engine"));
     }
 
     /** Each line of a {@code log} block is part of one message, with an ellipsis for its variable parts. */
-    private static void assertQuotes(String page, String sources) throws IOException {
-        List<String> fragments = groups("(?s)```log\n(.*?)```", read(page)).stream().flatMap(Pattern.compile("[\n…]")::splitAsStream)
+    private static void assertQuotes(String text, String sources) {
+        List<String> fragments = groups("(?s)```log\n(.*?)```", text).stream().flatMap(Pattern.compile("[\n…]")::splitAsStream)
                 .map(String::strip).toList();
         assertThat(fragments).isNotEmpty().filteredOn(fragment -> !sources.contains(fragment)).isEmpty();
     }
@@ -39,7 +41,7 @@ class OperationsManualTest {
         String rules = read("deploy/monitoring/alerts.yaml");
         List<String> sections = new ArrayList<>();
         for (String page : List.of(TROUBLESHOOTING, "docs/operate/retention-that-waits.md", "docs/operate/tiered-storage.md")) {
-            groups("(?m)^## (.*)", read(page)).forEach(title -> sections.add(page + "#" + title.toLowerCase(Locale.ROOT).replace(' ', '-')));
+            groups("(?m)^###? (.*)", read(page)).forEach(title -> sections.add(page + "#" + title.toLowerCase(Locale.ROOT).replace(' ', '-')));
         }
         assertThat(groups("runbook: (.*)", rules)).isNotEmpty().hasSameSizeAs(groups("alert: (.*)", rules)).isSubsetOf(sections);
     }

@@ -2,7 +2,7 @@
 # compare.sh BOOTSTRAP [WORKLOADS=bars] [ROUNDS=3]: this broker against Apache Kafka, on one machine, in one run.
 #
 # Needs a running broker of ours at BOOTSTRAP on this machine, with group.initial.rebalance.delay.ms=0 as Kafka gets it here: with the
-# default, each of our consumers waits three seconds, which counts against its rate. What every column means: peer/README.md.
+# default, each of our consumers waits three seconds, which counts against its rate. README.md explains the columns.
 # Starts a fresh Kafka beside it, runs each workload on both, interleaved, and stops Kafka again. Afterwards
 # every bar is judged: medians of rate and of broker CPU per record, ours by Kafka's.
 #

@@ -6,7 +6,7 @@
 #   group       one session drains one message group in transactions of 100. The target: Artemis' rate
 #   backlog     16 listeners drain five million messages from disk. The target: twice Artemis' rate
 #
-# Exits with 1 if a target is missed or a check fails. jms.md has the method and the variables. Needs Maven, and ports 19091 and 19616.
+# Exits with 1 if a target is missed or a check fails. README.md has the variables. Needs Maven, and ports 19091 and 19616.
 set -o pipefail
 WORKLOADS=${*:-throughput reply group backlog}
 for w in $WORKLOADS; do [[ $w =~ ^(throughput|reply|group|backlog)$ ]] || { sed -n '2,9p' "$0" >&2; exit 2; }; done

@@ -16,7 +16,6 @@
     <module>persistence</module>
     <module>ejb-broker</module>
     <module>jca-connector</module>
-    <module>jms</module>
     <module>ecosystem</module>
     <module>web-admin</module>
     <module>ear</module>

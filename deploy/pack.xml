@@ -79,8 +79,8 @@
     </copy>
     <ship module="ear" archive="milena.ear"/>
     <ship module="jca-connector/rar" archive="milena-connector.rar"/>
-    <ship module="jms/rar" archive="milena-jms.rar"/>
-    <ship module="jms/jar" archive="milena-jms.jar"/>
+    <ship module="jca-connector/jms/rar" archive="milena-jms.rar"/>
+    <ship module="jca-connector/jms/jar" archive="milena-jms.jar"/>
     <ship module="jca-connector/jdbc" archive="milena-postgresql.jar"/>
     <copy file="${stage}/archives/milena-postgresql.jar" todir="${stage}/wildfly/modules/org/milena/postgresql/main"/>
     <copy file="${deploy}/distribution/postgresql-module.xml" tofile="${stage}/wildfly/modules/org/milena/postgresql/main/module.xml"/>

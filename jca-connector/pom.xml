@@ -13,6 +13,9 @@
     <module>jdbc</module>
     <module>ra</module>
     <module>rar</module>
+    <module>jms</module>
+    <module>test-runtime</module>
+    <module>test</module>
     <module>bom</module>
   </modules>
 </project>

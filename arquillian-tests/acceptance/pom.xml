@@ -57,7 +57,7 @@
           </systemPropertyVariables>
           <!-- JmsStep is compiled against the provider's module, and runs on the jar that ships. -->
           <classpathDependencyExcludes><exclude>org.milena:milena-jms-provider</exclude></classpathDependencyExcludes>
-          <additionalClasspathElements><element>${project.basedir}/../../jms/jar/target/milena-jms.jar</element></additionalClasspathElements>
+          <additionalClasspathElements><element>${project.basedir}/../../jca-connector/jms/jar/target/milena-jms.jar</element></additionalClasspathElements>
           <!-- The reports name each step, instead of numbering them. -->
           <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
             <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>

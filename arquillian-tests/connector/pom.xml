@@ -92,7 +92,7 @@
             <milena.test.rar>${project.basedir}/../../jca-connector/rar/target/milena-connector.rar</milena.test.rar>
             <milena.test.postgresql.driver>${project.basedir}/../../jca-connector/jdbc/target/milena-postgresql.jar</milena.test.postgresql.driver>
             <milena.test.jdbc>${project.basedir}/../../jca-connector/jdbc/target/milena-jdbc-${project.version}.jar</milena.test.jdbc>
-            <milena.test.jms.rar>${project.basedir}/../../jms/rar/target/milena-jms.rar</milena.test.jms.rar>
+            <milena.test.jms.rar>${project.basedir}/../../jca-connector/jms/rar/target/milena-jms.rar</milena.test.jms.rar>
             <milena.test.jms.setup>${project.basedir}/../../deploy/jms-setup/target/milena-jms-setup.jar</milena.test.jms.setup>
             <milena.test.cdi>${project.basedir}/../../jca-connector/cdi/target/milena-cdi-${project.version}.jar,
               ${project.basedir}/../../jca-connector/spi/target/milena-connector-spi-${project.version}.jar</milena.test.cdi>

@@ -16,7 +16,7 @@ repo=$(cd "$here/../.." && pwd)
 export HEAP=${HEAP:-2g}
 PEER_GC=${PEER_GC:--XX:+UseG1GC -XX:+UseStringDeduplication -XX:AutoBoxCacheMax=20000 --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED}
 PEER_TIMEOUT=${PEER_TIMEOUT:-1800}
-SIDES=${SIDES:-milena artemis} JMS_CLASSPATH=${JMS_CLASSPATH:-$repo/jms/jar/target/milena-jms.jar}
+SIDES=${SIDES:-milena artemis} JMS_CLASSPATH=${JMS_CLASSPATH:-$repo/jca-connector/jms/jar/target/milena-jms.jar}
 ROUNDS=${ROUNDS:-5} SENDERS=${SENDERS:-16} RECEIVERS=${RECEIVERS:-16} SIZE=${SIZE:-1024}
 BACKLOG=${BACKLOG:-5000000} BACKLOG_SIZE=${BACKLOG_SIZE:-256} BACKLOG_ROUNDS=${BACKLOG_ROUNDS:-1} BACKLOG_WARM_UP=${BACKLOG_WARM_UP:-200000}
 . "$here/judge.sh"

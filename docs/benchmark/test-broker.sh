@@ -16,11 +16,11 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 RESULTS=$work/results
 
-[ -n "${BUILT:-}" ] || mvn -B -q -Dmaven.test.skip -pl ejb-broker/junit -am package
+[ -n "${BUILT:-}" ] || mvn -B -q -Dmaven.test.skip -pl jca-connector/test -am package
 mvn -B -q -f $sources/pom.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath -Dmdep.outputFile="$work/libraries"
 clients=$(tr : '\n' < "$work/libraries" | grep -E '/(kafka-clients-[0-9.]+|(slf4j-(api|nop)|lz4-java|snappy-java|zstd-jni)-[^/]+)\.jar$' | paste -sd:)
 declare -A class_path=(
-  [Milena]=$work/classes:$clients:ejb-broker/junit/target/milena-test.jar:jca-connector/cdi/target/classes:jca-connector/spi/target/classes
+  [Milena]=$work/classes:$clients:jca-connector/test/target/milena-test.jar:jca-connector/cdi/target/classes:jca-connector/spi/target/classes
   [Spring]=$work/classes:$(cat "$work/libraries")
 )
 "${bin}javac" -proc:none -d "$work/classes" -cp "${class_path[Milena]}:${class_path[Spring]}" $sources/*.java

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DependencyRulesIT {
 
     private static final Path CHECKOUT = Path.of(System.getProperty("milena.test.checkout", "../.."));
-    private static final Set<String> EXCLUDED = Set.of("arquillian-tests", "deploy", "ejb-broker/embedded", "ejb-broker/in-memory",
+    private static final Set<String> EXCLUDED = Set.of("arquillian-tests", "deploy", "ejb-broker/test-fixtures", "ejb-broker/in-memory",
             "ejb-broker/benchmarks");
 
     private static JavaClasses product;

@@ -37,15 +37,15 @@ class LegalFilesIT {
     enum Shipped {
         EAR("ear/target/milena.ear"),
         RAR("jca-connector/rar/target/milena-connector.rar", "LoggerFactory"),
-        JMS_RAR("jms/rar/target/milena-jms.rar"),
-        JMS_JAR("jms/jar/target/milena-jms.jar"),
+        JMS_RAR("jca-connector/jms/rar/target/milena-jms.rar"),
+        JMS_JAR("jca-connector/jms/jar/target/milena-jms.jar"),
         POSTGRESQL("jca-connector/jdbc/target/milena-postgresql.jar"),
         CONNECT("ecosystem/connect/target/milena-connect.war", "AppInfoParser", "DeadLetterQueueReporter", "RestServer", "LocalRestClient"),
         SQL("ecosystem/sql/target/milena-sql.war"),
         TOOLS("ejb-broker/tools/target/milena-transactions.jar"),
         SECURE("deploy/setup/target/milena-secure.jar"),
         JMS_SETUP("deploy/jms-setup/target/milena-jms-setup.jar"),
-        TEST("ejb-broker/junit/target/milena-test.jar");
+        TEST("jca-connector/test/target/milena-test.jar");
 
         private final Path file;
         private final List<String> changed;
@@ -109,7 +109,7 @@ class LegalFilesIT {
 
     /** Relocation changes every class, so packages are compared instead of checksums. */
     @ParameterizedTest
-    @CsvSource({"JMS_RAR, jms/ra/target/milena-jms-adapter.jar", "JMS_JAR, jms/jar/target/milena-jms.jar"})
+    @CsvSource({"JMS_RAR, jca-connector/jms/ra/target/milena-jms-adapter.jar", "JMS_JAR, jca-connector/jms/jar/target/milena-jms.jar"})
     void sbomListsTheRelocatedLibraries(Shipped archive, String classes) throws Exception {
         assertThat(Contents.of(archive.file, scratch).jars()).isSubsetOf("milena-jms-adapter");
         assertThat(archive.thirdParty()).map(Component::getName)

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LinkageIT {
 
     private static final Path CHECKOUT = Path.of(System.getProperty("milena.test.checkout", "../.."));
-    private static final String JMS_RAR = "jms/rar/target/milena-jms.rar";
+    private static final String JMS_RAR = "jca-connector/jms/rar/target/milena-jms.rar";
     private static final String CONNECT = "ecosystem/connect/target/milena-connect.war";
 
     @TempDir
@@ -30,12 +30,12 @@ class LinkageIT {
         "ear,     true,  .*,                    ear/target/milena.ear",
         "rar,     true,  .*,                    jca-connector/rar/target/milena-connector.rar",
         "jms-rar, true,  .*,                    " + JMS_RAR,
-        "jms-jar, true,  .*,                    jms/jar/target/milena-jms.jar",
+        "jms-jar, true,  .*,                    jca-connector/jms/jar/target/milena-jms.jar",
         "jdbc,    false, .*,                    jca-connector/jdbc/target/milena-postgresql.jar",
         "connect, true,  .*,                    " + CONNECT,
         "sql,     true,  (?!WEB-INF/engine/).*, ecosystem/sql/target/milena-sql.war",
         "engine,  false, WEB-INF/(engine|lib)/(?!milena-service-support).*, ecosystem/sql/target/milena-sql.war",
-        "test,    false, META-INF/milena-test/.*, ejb-broker/junit/target/milena-test.jar",
+        "test,    false, META-INF/milena-test/.*, jca-connector/test/target/milena-test.jar",
         "secure,  false, .*,                    deploy/setup/target/milena-secure.jar",
         "tool,    false, .*,                    ejb-broker/tools/target/milena-transactions.jar"})
     void everyReferenceResolves(String name, boolean deployed, String entries, String file) throws IOException {
@@ -48,7 +48,7 @@ class LinkageIT {
 
     /** Payara shows the classes of a resource adapter to every application, and the plain jar is on an application's class path. */
     @ParameterizedTest
-    @CsvSource({"jms/ra/target/milena-jms-adapter.jar", "jms/jar/target/milena-jms.jar"})
+    @CsvSource({"jca-connector/jms/ra/target/milena-jms-adapter.jar", "jca-connector/jms/jar/target/milena-jms.jar"})
     void theJmsProviderShadowsNoOtherClasses(String file) throws IOException {
         try (JarFile jar = new JarFile(CHECKOUT.resolve(file).toFile())) {
             assertThat(jar.stream().filter(entry -> !entry.isDirectory()).map(JarEntry::getName))

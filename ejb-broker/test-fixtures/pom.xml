@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>org.milena</groupId><artifactId>milena-ejb-broker-parent</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-embedded-broker</artifactId>
-  <name>Milena: broker, embedded for tests</name>
+  <name>Milena: broker, fixtures for tests</name>
   <description>EmbeddedBroker, and the clusters, loads and checks that the tests of several modules share.</description>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId></dependency>

@@ -19,10 +19,10 @@ import org.milena.testing.process.ExternalProcess;
 /** The application of docs/develop/spring-boot.md, built from the page's text with this build's jars. */
 final class SpringBootShop {
 
-    private static final Path PAGE = Path.of("../../docs/develop/spring-boot.md");
+    private static final Path PAGE = Path.of("../../../docs/develop/spring-boot.md");
     private static final String VERSION = System.getProperty("milena.version");
     private static final Map<String, String> JARS = Map.of("milena-jms", "../jar/target/milena-jms.jar",
-            "milena-jdbc", "../../jca-connector/jdbc/target/milena-jdbc-" + VERSION + ".jar");
+            "milena-jdbc", "../../jdbc/target/milena-jdbc-" + VERSION + ".jar");
 
     private final Path directory;
     private final String classPath;

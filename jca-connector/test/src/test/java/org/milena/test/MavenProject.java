@@ -27,7 +27,7 @@ final class MavenProject implements AutoCloseable {
 
     private static final Path CHECKOUT = Path.of("../..");
     private static final Map<String, String> INSTALLED = Map.of("milena-bom", "jca-connector/bom", "milena-cdi", "jca-connector/cdi",
-            "milena-connector-spi", "jca-connector/spi", "milena-connector-api", "jca-connector/api", "milena-test", "ejb-broker/junit");
+            "milena-connector-spi", "jca-connector/spi", "milena-connector-api", "jca-connector/api", "milena-test", "jca-connector/test");
     private static final Pattern TYPE = Pattern.compile("(?m)^(?:public )?(?:class|record) (\\w+)");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ([\\w.]+);");
 

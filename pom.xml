@@ -32,6 +32,10 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>${maven.install.skip}</maven.deploy.skip>
 
+    <!-- What a module's tests build on. A module whose tests need a broker says milena-embedded-broker, which includes the default. -->
+    <milena.test.module>milena-test-support</milena.test.module>
+    <milena.test.group>org.milena</milena.test.group>
+    <milena.test.version>${project.version}</milena.test.version>
     <!-- true: random tests and faults in full counts -->
     <milena.long>false</milena.long>
     <!-- JUnit tags, read by Surefire and Failsafe. By default the first tier runs: see docs/internals/testing.md. -->
@@ -482,10 +486,20 @@
       </build>
     </profile>
     <profile>
-      <!--
-        The README's start command builds no test modules, because product modules depend on them only in their profile test-modules.
-        Test modules still resolve each other's test jars, so empty ones are built.
-      -->
+      <!-- The README's start command builds no test modules, because product modules depend on them only through this profile. -->
+      <id>test-modules</id>
+      <activation>
+        <property><name>!maven.test.skip</name></property>
+        <file><exists>${basedir}/src/test/java</exists></file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>${milena.test.group}</groupId><artifactId>${milena.test.module}</artifactId><version>${milena.test.version}</version><scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Without tests, modules still resolve each other's test jars, so empty ones are built. -->
       <id>no-tests</id>
       <activation><property><name>maven.test.skip</name></property></activation>
       <properties><milena.test.compile.skip>true</milena.test.compile.skip></properties>

@@ -39,13 +39,4 @@
       <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals></execution></executions></plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

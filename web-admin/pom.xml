@@ -6,6 +6,7 @@
   <artifactId>milena-web-admin</artifactId>
   <packaging>war</packaging>
   <name>Milena: web console</name>
+  <properties><milena.test.module>milena-embedded-broker</milena.test.module></properties>
   <dependencies>
     <!-- Tests evaluate expressions as Jakarta EE 11 does. These come before the API of Jakarta EE 10, against which the console is compiled. -->
     <dependency><groupId>jakarta.el</groupId><artifactId>jakarta.el-api</artifactId><version>6.0.1</version><scope>test</scope></dependency>
@@ -50,16 +51,14 @@
   </build>
   <profiles>
     <profile>
-      <id>test-modules</id>
+      <id>apache-kafka</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
         <!-- Only for the build order: a test runs Kafka's tools from that module's files. -->
         <dependency>
           <groupId>org.milena</groupId><artifactId>milena-kafka-libs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
       </dependencies>
     </profile>
   </profiles>

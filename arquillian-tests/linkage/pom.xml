@@ -62,7 +62,6 @@
     <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>${version.cyclonedx}</version><scope>test</scope></dependency>
     <dependency><groupId>com.github.spotbugs</groupId><artifactId>spotbugs</artifactId><version>${version.spotbugs}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.ant</groupId><artifactId>ant</artifactId><version>1.10.12</version><scope>test</scope></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.9.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId></dependency>

@@ -6,12 +6,17 @@
   <artifactId>milena-test-support</artifactId>
   <name>Milena :: tests :: support</name>
   <description>The server launcher, port allocator and wait helper of all tests. It depends on no other module, so every module can use it.</description>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <properties>
+    <milena.first-tier-only>true</milena.first-tier-only>
+    <!-- The default is this module. -->
+    <milena.test.group>org.junit.jupiter</milena.test.group>
+    <milena.test.module>junit-jupiter</milena.test.module>
+    <milena.test.version>${version.junit}</milena.test.version>
+  </properties>
   <dependencies>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
   </dependencies>
   <build>

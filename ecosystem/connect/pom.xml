@@ -7,6 +7,7 @@
   <packaging>war</packaging>
   <name>Milena: Kafka Connect</name>
   <properties>
+    <milena.test.module>milena-embedded-broker</milena.test.module>
     <version.kafka.previous>4.3.1</version.kafka.previous>
     <version.jetty>12.0.39</version.jetty>
     <version.jersey>3.1.10</version.jersey>
@@ -144,16 +145,14 @@
   </build>
   <profiles>
     <profile>
-      <id>test-modules</id>
+      <id>apache-kafka</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
         <!-- Only for the build order: the migration's test starts Apache Kafka from that module's files. -->
         <dependency>
           <groupId>org.milena</groupId><artifactId>milena-kafka-libs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -5,6 +5,7 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-ecosystem</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-schema-registry</artifactId>
   <name>Milena: schema registry</name>
+  <properties><milena.test.module>milena-embedded-broker</milena.test.module></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-formats</artifactId></dependency>
@@ -23,14 +24,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

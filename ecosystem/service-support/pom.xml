@@ -5,7 +5,10 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-ecosystem</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-service-support</artifactId>
   <name>Milena: what Connect and SQL share</name>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <properties>
+    <milena.first-tier-only>true</milena.first-tier-only>
+    <milena.test.module>milena-embedded-broker</milena.test.module>
+  </properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
@@ -18,14 +21,4 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
   </dependencies>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -5,6 +5,7 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-ecosystem</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-sql-engine</artifactId>
   <name>Milena: SQL, the process that runs Flink</name>
+  <properties><milena.test.module>milena-embedded-broker</milena.test.module></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-formats</artifactId></dependency>
@@ -58,6 +59,7 @@
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -91,15 +93,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

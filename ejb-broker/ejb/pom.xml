@@ -6,6 +6,7 @@
   <artifactId>milena-ejb-broker</artifactId>
   <packaging>ejb</packaging>
   <name>Milena: broker, the EJB shell</name>
+  <properties><milena.test.module>milena-embedded-broker</milena.test.module></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId></dependency>
@@ -14,6 +15,8 @@
     <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-jms-provider</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -23,16 +26,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-jms-provider</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -24,13 +24,4 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -6,6 +6,7 @@
   <artifactId>milena-broker-s3</artifactId>
   <name>Milena: broker, the S3 store</name>
   <description>The object store on the AWS SDK, which only the EAR ships, and the tests of all object stores.</description>
+  <properties><milena.test.module>milena-embedded-broker</milena.test.module></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId></dependency>
     <dependency>
@@ -29,14 +30,4 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
   </dependencies>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

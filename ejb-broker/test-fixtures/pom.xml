@@ -9,7 +9,7 @@
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-in-memory</artifactId></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>provided</scope></dependency>
   </dependencies>

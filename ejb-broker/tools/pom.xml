@@ -6,7 +6,10 @@
   <artifactId>milena-tools</artifactId>
   <name>Milena: command line</name>
   <description>What Kafka's tools cannot ask a broker. One jar to run with plain java, from anywhere; nothing of the broker's inside is in it.</description>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <properties>
+    <milena.first-tier-only>true</milena.first-tier-only>
+    <milena.test.module>milena-embedded-broker</milena.test.module>
+  </properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId></dependency>
@@ -63,14 +66,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

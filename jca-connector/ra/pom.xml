@@ -6,7 +6,10 @@
   <artifactId>milena-connector-ra</artifactId>
   <name>Milena: JCA connector, implementation</name>
   <description>The resource adapter around milena-client.</description>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <properties>
+    <milena.first-tier-only>true</milena.first-tier-only>
+    <milena.test.module>milena-embedded-broker</milena.test.module>
+  </properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-spi</artifactId></dependency>
@@ -52,14 +55,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -25,6 +25,8 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
+    <!-- Only for the build order. -->
+    <dependency><groupId>org.milena</groupId><artifactId>milena-bom</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
   </dependencies>
   <build>
     <finalName>milena-test</finalName>
@@ -77,15 +79,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-        <!-- Only for the build order. -->
-        <dependency><groupId>org.milena</groupId><artifactId>milena-bom</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

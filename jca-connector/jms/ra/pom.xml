@@ -6,7 +6,10 @@
   <artifactId>milena-jms-ra</artifactId>
   <name>Milena: Jakarta Messaging, resource adapter</name>
   <description>The provider in an application server, on the connector's pools, XA and deliveries.</description>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <properties>
+    <milena.first-tier-only>true</milena.first-tier-only>
+    <milena.test.module>milena-embedded-broker</milena.test.module>
+  </properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-jms-provider</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-ra</artifactId></dependency>
@@ -89,14 +92,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** Mistakes in a module's POM that would keep its tests from running in CI, or from being reported. */
 class TiersTest {
     private static final Path ROOT = MachineSharing.checkout(Path.of("").toAbsolutePath());
-    private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
     private static final Pattern TAG = Pattern.compile("^ *(@\\w+ +)*@SecondTier\\b", Pattern.MULTILINE);
     private static final String SECOND_TIER_ONLY = "<milena.second-tier-only>true<";
 
@@ -39,21 +37,17 @@ class TiersTest {
     }
 
     @Test
-    void everyModuleWritesToTheJournal() throws IOException {
-        assertThat(modulesWithTests(ROOT)).allMatch(module -> module.pom.contains(">milena-test-support<"), "depends on milena-test-support");
-    }
-
-    @Test
     void theReportWaitsForEveryModule() throws IOException {
         String report = Files.readString(ROOT.resolve("arquillian-tests/report/pom.xml"));
         assertThat(modulesWithTests(ROOT)).allMatch(module -> report.contains(">" + module.artifactId() + "<"), "is in the report's POM");
     }
 
     private static List<TestedModule> modulesWithTests(Path directory) throws IOException {
-        TestedModule module = new TestedModule(directory.resolve("src/test/java"), Files.readString(directory.resolve("pom.xml")));
-        List<TestedModule> modules = new ArrayList<>(Files.exists(module.tests) ? List.of(module) : List.of());
-        for (MatchResult child : MODULE.matcher(module.pom).results().toList()) {
-            modules.addAll(modulesWithTests(directory.resolve(child.group(1))));
+        List<TestedModule> modules = new ArrayList<>();
+        for (Path module : Modules.below(directory)) {
+            if (Files.exists(module.resolve("src/test/java"))) {
+                modules.add(new TestedModule(module.resolve("src/test/java"), Files.readString(module.resolve("pom.xml"))));
+            }
         }
         return modules;
     }

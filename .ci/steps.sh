@@ -21,7 +21,7 @@ step() {
 # maven ARGUMENT...
 maven() {
   # In a module that runs no test, Failsafe would report the failures of an earlier run.
-  rm -f ./*/*/target/failsafe-reports/failsafe-summary.xml
+  find . -name target -prune -exec rm -f {}/failsafe-reports/failsafe-summary.xml \;
   mvn -B -ntp --fail-at-end -Dmaven.test.failure.ignore -Dmilena.clients.required=true \
     -Dmilena.test.journal="$results/journal" -Dmilena.test.starts="$results/server-starts" "$@"
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.milena.testing.Modules;
 
 /** Checks the rules of docs/architecture.md on the compiled classes of every module of the archives. */
 class DependencyRulesIT {
@@ -27,12 +28,11 @@ class DependencyRulesIT {
 
     @BeforeAll
     static void importAllModules() throws IOException {
-        try (Stream<Path> modules = Files.find(CHECKOUT, 2, (path, attributes) -> Files.isDirectory(path.resolve("src/main/java")))) {
-            List<Path> classes = modules.filter(module -> EXCLUDED.stream().noneMatch(CHECKOUT.relativize(module)::startsWith))
-                    .map(module -> module.resolve("target/classes")).toList();
-            assertThat(classes).allSatisfy(directory -> assertThat(directory).isNotEmptyDirectory());
-            product = new ClassFileImporter().importPaths(classes);
-        }
+        List<Path> classes = Modules.below(CHECKOUT).stream().filter(module -> Files.isDirectory(module.resolve("src/main/java")))
+                .filter(module -> EXCLUDED.stream().noneMatch(CHECKOUT.relativize(module)::startsWith))
+                .map(module -> module.resolve("target/classes")).toList();
+        assertThat(classes).allSatisfy(directory -> assertThat(directory).isNotEmptyDirectory());
+        product = new ClassFileImporter().importPaths(classes);
     }
 
     @AfterAll

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.AddedSources;
 import org.milena.testing.CheapJvm;
+import org.milena.testing.Modules;
 
 /** Runs SpotBugs once over the main sources of all modules that were added after release 0.3, together with a class that has a known bug. */
 class SpotBugsIT {
@@ -87,8 +88,10 @@ class SpotBugsIT {
     /** The build lists the jars of each archive when it writes the SBOM. */
     private static List<String> shippedLibraries() throws IOException {
         List<String> jars = new ArrayList<>();
-        try (Stream<Path> lists = Files.find(CHECKOUT, 4, (file, attributes) -> file.endsWith("target/libraries.tsv"))) {
-            for (Path list : lists.sorted().toList()) {
+        for (Path module : Modules.below(CHECKOUT)) {
+            if (Files.exists(module.resolve("src/build/archive.properties"))) {
+                Path list = module.resolve("target/libraries.tsv");
+                assertThat(list).as("SpotBugs needs the libraries of every archive").exists();
                 Files.readAllLines(list).stream().map(line -> line.split("\t")[4]).filter(file -> file.endsWith(".jar")).forEach(jars::add);
             }
         }

@@ -12,6 +12,8 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.milena.broker.group.ClassicProtocol;
+import org.milena.broker.group.MemberEpochs;
+import org.milena.broker.group.MemberTimers;
 import org.milena.broker.group.ShardContext;
 import org.milena.broker.group.record.GroupRecord;
 import org.milena.broker.coordinator.Result;
@@ -30,17 +32,17 @@ final class Membership {
     private final Settings settings;
     private final Migration migration;
     private final ClassicProtocol classic;
-    private final Timeouts timeouts;
+    private final MemberTimers timeouts;
 
     Membership(ShardContext context, Settings settings, Migration migration, ClassicProtocol classic) {
         this.context = context;
         this.settings = settings;
         this.migration = migration;
         this.classic = classic;
-        this.timeouts = new Timeouts(context.timer(), this::expire);
+        this.timeouts = new MemberTimers(context.timer(), "consumer", this::expire);
     }
 
-    Timeouts timeouts() {
+    MemberTimers timeouts() {
         return timeouts;
     }
 
@@ -131,8 +133,7 @@ final class Membership {
         if (epoch == 0) {
             return;
         }
-        boolean answerLost = epoch == member.current().previousEpoch() && within(owned, member);
-        if (epoch > expected || epoch < expected && !answerLost) {
+        if (MemberEpochs.isFenced(epoch, expected, member.current().previousEpoch(), () -> within(owned, member))) {
             throw new FencedMemberEpochException("The consumer group member has a " + (epoch > expected ? "greater" : "smaller")
                     + " member epoch (" + epoch + ") than the one known by the group coordinator (" + expected
                     + "). The member must abandon all its partitions and rejoin.");
@@ -183,7 +184,8 @@ final class Membership {
     /** Watches a member's session: a classic member's own timeout, else the group's. */
     void watch(String groupId, ConsumerMember member) {
         timeouts.session(groupId, member.memberId(),
-                member.classic() ? member.classicMetadata().sessionTimeoutMs() : settings.sessionTimeoutMs(groupId));
+                member.classic() ? member.classicMetadata().sessionTimeoutMs() : settings.sessionTimeoutMs(groupId),
+                () -> "its session expired");
     }
 
     /** Sets or ends the deadline for giving up partitions. Classic members have the deadlines of join and sync instead. */
@@ -196,7 +198,8 @@ final class Membership {
             return;
         }
         int epoch = member.current().epoch();
-        timeouts.revocation(groupId, member.memberId(), member.metadata().rebalanceTimeoutMs(), () ->
+        int timeoutMs = member.metadata().rebalanceTimeoutMs();
+        timeouts.revocation(groupId, member.memberId(), timeoutMs, "it did not give up its partitions within " + timeoutMs + " ms", () ->
                 context.groups().get(groupId) instanceof ConsumerGroup group && group.member(member.memberId()) != null
                         && group.member(member.memberId()).current().epoch() == epoch
                         && group.member(member.memberId()).current().state() == MemberState.UNREVOKED_PARTITIONS);

@@ -24,6 +24,8 @@ import org.milena.broker.config.QueueOptions;
 import org.milena.broker.coordinator.CoordinatorRecord;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.group.GroupConfig;
+import org.milena.broker.group.MemberEpochs;
+import org.milena.broker.group.MemberTimers;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.group.ShardContext;
 import org.milena.broker.group.TopicsHash;
@@ -46,10 +48,12 @@ final class ShareHeartbeats {
 
     private final ShardContext context;
     private final ShareOffsets offsets;
+    private final MemberTimers timers;
 
     ShareHeartbeats(ShardContext context, ShareOffsets offsets) {
         this.context = context;
         this.offsets = offsets;
+        this.timers = new MemberTimers(context.timer(), "share", this::expire);
     }
 
     Result<ShareGroupHeartbeatResponseData> handle(RequestInfo info, ShareGroupHeartbeatRequestData request) {
@@ -89,9 +93,9 @@ final class ShareHeartbeats {
         }
     }
 
-    /** The previous epoch is accepted, because the response that carried the current one may have been lost. */
+    /** Members share their partitions, so a member that has missed a response owns nothing that another one waits for. */
     private static void checkEpoch(ShareMember member, int epoch) {
-        if (epoch != member.current().memberEpoch() && epoch != member.current().previousMemberEpoch()) {
+        if (MemberEpochs.isFenced(epoch, member.current().memberEpoch(), member.current().previousMemberEpoch(), () -> true)) {
             throw new FencedMemberEpochException("Member " + member.memberId() + " sent epoch " + epoch + ", but its epoch is "
                     + member.current().memberEpoch() + ". The member must rejoin.");
         }
@@ -204,29 +208,27 @@ final class ShareHeartbeats {
     /** Starts the member's session timeout again. */
     void watchSession(String groupId, String memberId) {
         int timeoutMs = sessionTimeoutMs(groupId);
-        context.timer().schedule(sessionKey(groupId, memberId), timeoutMs,
-                () -> context.groups().get(groupId) instanceof ShareGroup group && group.member(memberId) != null
-                        ? remove(group, memberId, "it has sent no heartbeat for " + timeoutMs + " ms") : Result.of(null));
+        timers.session(groupId, memberId, timeoutMs, () -> "it has sent no heartbeat for " + timeoutMs + " ms");
+    }
+
+    private Result<Void> expire(String groupId, String memberId, String reason) {
+        return context.groups().get(groupId) instanceof ShareGroup group && group.member(memberId) != null
+                ? remove(group, memberId, reason) : Result.of(null);
     }
 
     Result<Void> evict(ShareGroup group, Predicate<String> selected) {
         List<String> members = group.members().stream().map(ShareMember::memberId).filter(selected).toList();
         return Result.<Void>of(null, members.stream().flatMap(member -> group.removal(member).stream()).toList()).whenReplayed(() -> {
-            members.forEach(member -> context.timer().cancel(sessionKey(group.groupId(), member)));
+            members.forEach(member -> timers.cancelAll(group.groupId(), member));
             LOG.log(INFO, "Members {0} are removed from share group {1}: its JMS subscription has a new consumer", members, group.groupId());
         });
     }
 
     private Result<Void> remove(ShareGroup group, String memberId, String reason) {
         return Result.<Void>of(null, group.removal(memberId)).whenReplayed(() -> {
-            context.timer().cancel(sessionKey(group.groupId(), memberId));
+            timers.cancelAll(group.groupId(), memberId);
             LOG.log(INFO, "Member {0} is removed from share group {1}: {2}", memberId, group.groupId(), reason);
         });
-    }
-
-    /** The length keeps apart ids that contain the separator. */
-    private static String sessionKey(String groupId, String memberId) {
-        return "share-session:" + groupId.length() + ":" + groupId + ":" + memberId;
     }
 
     private int sessionTimeoutMs(String groupId) {

@@ -5,6 +5,7 @@ import static java.lang.System.Logger.Level.INFO;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.FencedMemberEpochException;
 import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
@@ -12,6 +13,8 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.milena.broker.coordinator.Result;
+import org.milena.broker.group.MemberEpochs;
+import org.milena.broker.group.MemberTimers;
 import org.milena.broker.group.ShardContext;
 import org.milena.broker.group.record.GroupRecord;
 import org.milena.broker.group.record.StreamsGroupValue.Current;
@@ -24,9 +27,11 @@ final class StreamsMembership {
     private static final System.Logger LOG = System.getLogger(StreamsMembership.class.getName());
 
     private final ShardContext context;
+    private final MemberTimers timers;
 
     StreamsMembership(ShardContext context) {
         this.context = context;
+        this.timers = new MemberTimers(context.timer(), "streams", this::expire);
     }
 
     /** Returns the member whose place the sender takes: itself, the stopped instance of a static member, or a blank one. */
@@ -59,12 +64,11 @@ final class StreamsMembership {
         return group.existingMember(memberId);
     }
 
-    /** The previous epoch is accepted from a member that runs only its own tasks, because the response with the current one may have been lost. */
+    /** @param owned the tasks that the member runs; null if it has not reported them */
     static void checkEpoch(StreamsMember member, int epoch, Tasks owned) {
         Current current = member.current();
-        boolean missedResponse = epoch == current.previousMemberEpoch() && current.memberEpoch() > 0 && owned != null
-                && owned.minus(current.assigned()).minus(current.revoking()).isEmpty();
-        if (epoch != current.memberEpoch() && !missedResponse) {
+        BooleanSupplier runsOnlyItsTasks = () -> owned != null && owned.minus(current.assigned()).minus(current.revoking()).isEmpty();
+        if (MemberEpochs.isFenced(epoch, current.memberEpoch(), current.previousMemberEpoch(), runsOnlyItsTasks)) {
             throw new FencedMemberEpochException("Member " + member.memberId() + " sent epoch " + epoch + ", but its epoch is "
                     + current.memberEpoch() + ". The member must give up its tasks and rejoin.");
         }
@@ -87,34 +91,26 @@ final class StreamsMembership {
     /** Starts the member's session timeout again. */
     void watchSession(String groupId, String memberId) {
         int timeoutMs = StreamsSettings.of(context, groupId).sessionTimeoutMs();
-        context.timer().schedule(key("session", groupId, memberId), timeoutMs,
-                () -> expire(groupId, memberId, "it has sent no heartbeat for " + timeoutMs + " ms"));
+        timers.session(groupId, memberId, timeoutMs, () -> "it has sent no heartbeat for " + timeoutMs + " ms");
     }
 
     /** Starts or cancels the time in which the member must close the tasks that are being revoked. */
     void watchRevocation(String groupId, StreamsMember member) {
-        String key = key("revocation", groupId, member.memberId());
         int timeoutMs = member.metadata().rebalanceTimeoutMs();
         if (member.current().revoking().isEmpty()) {
-            context.timer().cancel(key);
+            timers.cancelRevocation(groupId, member.memberId());
         } else {
-            context.timer().schedule(key, timeoutMs,
-                    () -> expire(groupId, member.memberId(), "it has not closed its revoked tasks within " + timeoutMs + " ms"));
+            String reason = "it has not closed its revoked tasks within " + timeoutMs + " ms";
+            timers.revocation(groupId, member.memberId(), timeoutMs, reason, () -> true);
         }
     }
 
     void stopWatching(String groupId, String memberId) {
-        context.timer().cancel(key("session", groupId, memberId));
-        context.timer().cancel(key("revocation", groupId, memberId));
+        timers.cancelAll(groupId, memberId);
     }
 
     private Result<Void> expire(String groupId, String memberId, String reason) {
         return context.groups().get(groupId) instanceof StreamsGroup group && group.member(memberId) != null
                 ? remove(group, List.of(group.member(memberId)), reason) : Result.of(null);
-    }
-
-    /** The length keeps apart ids that contain the separator. */
-    private static String key(String timeout, String groupId, String memberId) {
-        return "streams-" + timeout + ":" + groupId.length() + ":" + groupId + ":" + memberId;
     }
 }

@@ -15,7 +15,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.milena.broker.api.access.LoginRefusedException;
 import org.milena.broker.api.access.OidcSettings;
@@ -23,6 +23,7 @@ import org.milena.broker.api.access.SecurityConfiguration;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.OperationException;
+import org.milena.common.LogThrottle;
 import org.milena.web.oidc.OidcClient;
 import org.milena.web.oidc.OidcClient.Identity;
 import org.milena.web.oidc.OidcException;
@@ -46,9 +47,7 @@ public class OidcServlet extends HttpServlet {
     private static final Logger LOG = System.getLogger(OidcServlet.class.getName());
     private static final String COOKIE = "milena-oidc";
     private static final Duration COOKIE_LIFETIME = Duration.ofMinutes(10);
-    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
-
-    private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
+    private static final LogThrottle WARNINGS = new LogThrottle(Duration.ofMinutes(1));
 
     @EJB
     private transient SecurityConfiguration configuration;
@@ -131,9 +130,7 @@ public class OidcServlet extends HttpServlet {
 
     /** Rate-limited, because unauthenticated requests cause it. */
     private void warn(String message) {
-        long next = nextWarning.get();
-        long now = System.nanoTime();
-        if (now - next >= 0 && nextWarning.compareAndSet(next, now + WARNING_INTERVAL.toNanos())) {
+        if (WARNINGS.tryAcquire(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             LOG.log(Level.WARNING, "A login to the console failed. {0}", message.replaceAll("\\p{Cntrl}", " "));
         }
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.milena.common.LogThrottle;
 
 /**
  * What the {@link RetentionGroups} hold in one log (decision 82). The periodic retention of such a log only requests a deletion. The partition's
@@ -23,7 +25,6 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 public final class RetentionHold {
 
     private static final Logger LOG = System.getLogger(RetentionHold.class.getName());
-    private static final long WARNING_INTERVAL_MS = 300_000;
 
     /** What is known about a group's offset. Only a committed one lets retention delete records. */
     public enum OffsetState {
@@ -72,8 +73,7 @@ public final class RetentionHold {
     private volatile List<Mark> marks = List.of();
     private volatile int measuredEpoch = -1;
     private final AtomicLong removedBytes = new AtomicLong();
-    /** Guarded by {@code lock}. */
-    private long nextWarningMs;
+    private final LogThrottle warnings = new LogThrottle(Duration.ofMinutes(5));
 
     RetentionHold(SegmentedLog log, Object lock) {
         this.log = log;
@@ -266,8 +266,7 @@ public final class RetentionHold {
                 + " bytes from offset " + mark.from() + " on, and milena.retention.max.held.bytes is " + limit
                 + ". The group must finish the record at that offset, which may be waiting for its delivery time. Otherwise raise the limit";
         refusedBatches.incrementAndGet();
-        if (log.nowMs() >= nextWarningMs) {
-            nextWarningMs = log.nowMs() + WARNING_INTERVAL_MS;
+        if (warnings.tryAcquire(log.nowMs())) {
             LOG.log(Level.WARNING, message);
         }
         return new PolicyViolationException(message);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import org.milena.broker.replication.Partition;
 import org.milena.broker.share.DeadLetterBatch.Format;
 import org.milena.broker.share.DeadLetterBatch.Target;
 import org.milena.broker.share.Run.Failure;
+import org.milena.common.LogThrottle;
 
 /**
  * Copies the archiving records of one share-partition to the group's dead-letter topic or the expiry topic, one batch at a time. Each batch is
@@ -47,7 +49,6 @@ final class DeadLetterWriter {
 
     private static final Logger LOG = System.getLogger(DeadLetterWriter.class.getName());
     private static final int MAX_LETTERS = 500;
-    private static final long WARNING_INTERVAL_MS = 60_000;
 
     /**
      * Records to copy.
@@ -73,9 +74,9 @@ final class DeadLetterWriter {
     private final PacedCall pace = new PacedCall(20, 5_000);
     /** By topic. */
     private final Map<String, Producer> producers = new HashMap<>(0);
+    private final LogThrottle warnings = new LogThrottle(Duration.ofMinutes(1));
     private long attempts;
     private long nextOffset;
-    private long nextWarningMs = Long.MIN_VALUE;
     private int maxLetters = MAX_LETTERS;
 
     /** @param store makes an attempt durable, with all earlier changes */
@@ -234,8 +235,7 @@ final class DeadLetterWriter {
             nextOffset = maxLetters == 1 ? first + 1 : first;
             maxLetters = 1;
         }
-        if (pace.backOff(nowMs) >= 5 && nowMs >= nextWarningMs) {
-            nextWarningMs = nowMs + WARNING_INTERVAL_MS;
+        if (pace.backOff(nowMs) >= 5 && warnings.tryAcquire(nowMs)) {
             boolean expired = job.failure == Failure.EXPIRED;
             String remedy = expired ? "Check the topic that " + JmsKeys.EXPIRY_TOPIC + " names, or remove that topic config to discard them."
                     : "Check the topic that " + ShareKeys.DEAD_LETTER_TOPIC + " names, or remove that group config to discard them.";

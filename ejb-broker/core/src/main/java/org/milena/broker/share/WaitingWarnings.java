@@ -2,17 +2,18 @@ package org.milena.broker.share;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import org.milena.broker.config.QueueOptions;
+import org.milena.common.LogThrottle;
 import org.milena.protocol.DeliveryTime;
 
 /** Logs what an operator must know about the waiting records of one share-partition, at most once a minute. Not thread-safe. */
 final class WaitingWarnings {
 
     private static final Logger LOG = System.getLogger(WaitingWarnings.class.getName());
-    private static final long INTERVAL_MS = 60_000;
 
     private final Object sharePartition;
-    private long nextWarningMs = Long.MIN_VALUE;
+    private final LogThrottle throttle = new LogThrottle(Duration.ofMinutes(1));
     private long skipped;
     private long selectorFailures;
     private int withoutValidTime;
@@ -24,7 +25,7 @@ final class WaitingWarnings {
     }
 
     void check(WaitingStatistics now, QueueOptions options, long nowMs) {
-        if (nowMs < nextWarningMs) {
+        if (!throttle.isDue(nowMs)) {
             return;
         }
         if (now.skipped() > skipped) {
@@ -51,7 +52,7 @@ final class WaitingWarnings {
     }
 
     private void warn(long nowMs, String message) {
-        nextWarningMs = nowMs + INTERVAL_MS;
+        throttle.startInterval(nowMs);
         LOG.log(Level.WARNING, message);
     }
 }

@@ -2,6 +2,7 @@ package org.milena.broker.group.listener;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.GroupListener;
 import org.milena.broker.time.BrokerClock;
+import org.milena.common.LogThrottle;
 
 /**
  * The latest report of each listener in the groups that this broker coordinates. The group need not exist, and the listener need not be a member. A
@@ -30,7 +32,6 @@ public final class ListenerRegistry {
     public static final int MAX_GROUP_ID_LENGTH = 1_000;
 
     private static final Logger LOG = System.getLogger(ListenerRegistry.class.getName());
-    private static final long WARNING_INTERVAL_MS = 600_000;
     private static final Comparator<GroupListener> IDENTITY =
             Comparator.comparing(GroupListener::application).thenComparing(GroupListener::name).thenComparing(GroupListener::server);
 
@@ -39,13 +40,12 @@ public final class ListenerRegistry {
     /** By group id: each report with its expiry time on the monotonic clock. No inner map is empty. */
     private final Map<String, Map<GroupListener, Long>> groups = new HashMap<>();
     private int total;
-    private long nextWarningMs;
+    private final LogThrottle warnings = new LogThrottle(Duration.ofMinutes(10));
 
     /** @param isCoordinator whether this broker coordinates a group; must not block */
     public ListenerRegistry(Predicate<String> isCoordinator, BrokerClock clock) {
         this.isCoordinator = isCoordinator;
         this.clock = clock;
-        this.nextWarningMs = clock.monotonicMillis();
     }
 
     /**
@@ -119,8 +119,7 @@ public final class ListenerRegistry {
 
     private ApiException limitReached(String groupId, String reason) {
         String message = "A listener of group " + groupId + " is missing from the console and the metrics, because " + reason;
-        if (clock.monotonicMillis() >= nextWarningMs) {
-            nextWarningMs = clock.monotonicMillis() + WARNING_INTERVAL_MS;
+        if (warnings.tryAcquire(clock.monotonicMillis())) {
             LOG.log(Level.WARNING, message + ". It still consumes. Look in milena_group_listener_state for an application that reports too many");
         }
         return Errors.POLICY_VIOLATION.exception(message);

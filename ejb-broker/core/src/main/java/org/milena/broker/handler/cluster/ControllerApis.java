@@ -1,10 +1,9 @@
 package org.milena.broker.handler.cluster;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.protocol.Errors;
@@ -14,6 +13,8 @@ import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.Routing;
+import org.milena.broker.time.BrokerClock;
+import org.milena.common.LogThrottle;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
@@ -25,12 +26,10 @@ public final class ControllerApis {
 
     private static final System.Logger LOG = System.getLogger(ControllerApis.class.getName());
 
-    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     /** Makes the sender retry. It is returned both if another broker is the controller and if this one cannot reach the metadata store. */
     private static final Struct RETRY_RESPONSE = ControllerMessages.response(List.of(Errors.NOT_CONTROLLER));
 
-    private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
+    private final LogThrottle warnings = new LogThrottle(Duration.ofMinutes(1));
     private final BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller;
 
     private ControllerApis(BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
@@ -64,9 +63,7 @@ public final class ControllerApis {
 
     /** Logs at most once a minute, because the other broker retries immediately. */
     private void logFailure(int brokerId, Throwable error) {
-        long now = System.nanoTime();
-        long due = nextWarningNanos.get();
-        if (now - due >= 0 && nextWarningNanos.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
+        if (warnings.tryAcquire(BrokerClock.SYSTEM.monotonicMillis())) {
             LOG.log(Level.WARNING, "The controller failed to process a request of broker " + brokerId + "; the broker will retry it", error);
         }
     }

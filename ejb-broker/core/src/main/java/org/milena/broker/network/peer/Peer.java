@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -14,6 +15,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.milena.broker.network.peer.Call.Lane;
 import org.milena.broker.network.peer.PeerConnection.EndReason;
+import org.milena.broker.time.BrokerClock;
+import org.milena.common.LogThrottle;
 import org.milena.common.retry.Backoff;
 
 /**
@@ -40,7 +43,6 @@ final class Peer {
     /** The longest delay before a reconnect, and so the longest that a recovered broker stays unnoticed. */
     private static final long MAX_BACKOFF_MS = 1_000;
     private static final Backoff BACKOFF = new Backoff(20, MAX_BACKOFF_MS);
-    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** Whether the connections to the broker are encrypted and, if not, why. Each change is logged. */
     enum Protection {
@@ -71,7 +73,7 @@ final class Peer {
     private long backoffUntilNanos = System.nanoTime();
     /** True after a connection has broken, while this peer keeps reconnecting to find out whether the other broker's process has ended. */
     private boolean isProbing;
-    private long nextWarningNanos = System.nanoTime();
+    private final LogThrottle warnings = new LogThrottle(Duration.ofMinutes(1));
 
     Peer(PeerClient client, int id, EventLoop loop) {
         this.client = client;
@@ -234,9 +236,7 @@ final class Peer {
     }
 
     private void warnAuthenticationFailed(Throwable cause) {
-        long now = System.nanoTime();
-        if (now - nextWarningNanos >= 0) {
-            nextWarningNanos = now + WARNING_INTERVAL_NANOS;
+        if (warnings.tryAcquire(BrokerClock.SYSTEM.monotonicMillis())) {
             LOG.log(Level.WARNING, "Broker {0} is unreachable: {1}. Requests to it wait and are retried", String.valueOf(id), cause.getMessage());
         }
     }

@@ -3,13 +3,14 @@ package org.milena.broker.network.tls;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.milena.broker.time.BrokerClock;
+import org.milena.common.LogThrottle;
 
 /** Counts the failed handshakes of one listener, and logs at most one a minute for each reason. Thread-safe. */
 final class HandshakeFailures {
@@ -18,15 +19,14 @@ final class HandshakeFailures {
     enum Reason { PLAINTEXT_CLIENT, TLS_CLIENT, CERTIFICATE, PRINCIPAL, PROTOCOL, TIMEOUT, DISCONNECTED }
 
     private static final Logger LOG = System.getLogger(HandshakeFailures.class.getName());
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_DETAIL_LENGTH = 500;
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     /** The failures for one reason. */
     private static final class Tally {
+        final LogThrottle throttle = new LogThrottle(Duration.ofMinutes(1));
         long count;
         long countWhenLogged;
-        long loggedNanos;
     }
 
     private final String listener;
@@ -52,13 +52,12 @@ final class HandshakeFailures {
     /** Returns how many failures were left out since the last line, or -1 if this one is left out too. */
     private synchronized long count(Reason reason) {
         Tally tally = tallies.computeIfAbsent(reason, first -> new Tally());
-        long now = clock.nanoTime();
-        if (++tally.count > 1 && now - tally.loggedNanos < LOG_INTERVAL_NANOS) {
+        tally.count++;
+        if (!tally.throttle.tryAcquire(clock.monotonicMillis())) {
             return -1;
         }
         long unlogged = tally.count - 1 - tally.countWhenLogged;
         tally.countWhenLogged = tally.count;
-        tally.loggedNanos = now;
         return unlogged;
     }
 

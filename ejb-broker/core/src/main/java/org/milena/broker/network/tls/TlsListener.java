@@ -26,6 +26,7 @@ import org.milena.broker.api.Monitoring.Certificate;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ListenerConfig;
 import org.milena.broker.time.BrokerClock;
+import org.milena.common.LogThrottle;
 
 /**
  * The current TLS context of one listener. A new keystore or truststore replaces the context only if it is valid, and each is reloaded whatever
@@ -36,7 +37,6 @@ import org.milena.broker.time.BrokerClock;
 final class TlsListener implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(TlsListener.class.getName());
-    private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
     private final ListenerConfig config;
     private final TlsSettings settings;
@@ -48,7 +48,7 @@ final class TlsListener implements AutoCloseable {
     /** The keystore that a dynamic config has selected and that could not be loaded yet; else null. */
     private StoreWatcher requested;
     private volatile TrustManagerFactory trust;
-    private Instant nextExpiryWarning = Instant.MIN;
+    private final LogThrottle expiryWarnings = new LogThrottle(Duration.ofDays(1));
     private volatile ServerKeys keys;
     private volatile boolean reloadFailed;
     /** Guarded by this, so that no engine is created from a released context. */
@@ -193,9 +193,8 @@ final class TlsListener implements AutoCloseable {
         Certificate certificate = certificate();
         Instant now = now();
         if (!certificate.needsRenewal(now)) {
-            nextExpiryWarning = Instant.MIN;
-        } else if (!now.isBefore(nextExpiryWarning)) {
-            nextExpiryWarning = now.plus(WARNING_INTERVAL);
+            expiryWarnings.reset();
+        } else if (expiryWarnings.tryAcquire(now.toEpochMilli())) {
             LOG.log(Level.WARNING, "The certificate {0} of listener {1} {2} at {3}, after which clients cannot connect. Renew it in {4}.",
                     certificate.subject(), config.name(), now.isAfter(certificate.notAfter()) ? "expired" : "expires", certificate.notAfter(),
                     keystore.source());

@@ -8,6 +8,7 @@ import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.common.DeadLetterHeaders;
 import org.milena.records.content.Content;
 import org.milena.records.content.PlainText;
 
@@ -27,19 +28,6 @@ import org.milena.records.content.PlainText;
  */
 public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat format, String topic, int origin, long originOffset, String consumer,
                          long attempts, String cause, String message, boolean closed) {
-
-    // These header names are copied from the resource adapter's own class DeadLetter, because the adapter is a separate library for applications.
-    static final String PREFIX = "milena.dead-letter.";
-    static final String TOPIC = PREFIX + "topic";
-    static final String PARTITION = PREFIX + "partition";
-    static final String OFFSET = PREFIX + "offset";
-    /** Present only if the dead letter stands for a whole record batch that could not be read. */
-    static final String LAST_OFFSET = PREFIX + "last-offset";
-    static final String TIMESTAMP = PREFIX + "timestamp";
-    static final String GROUP = PREFIX + "group";
-    static final String ATTEMPTS = PREFIX + "attempts";
-    static final String CAUSE = PREFIX + "cause";
-    static final String CAUSE_MESSAGE = PREFIX + "cause.message";
 
     /** The {@link #causeName} of a dead letter whose headers say nothing about the failure. */
     public static final String UNKNOWN_CAUSE = "unknown";
@@ -108,7 +96,7 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         if (format == DeadLetterFormat.SHARE_GROUP) {
             return Obstacle.NO_COPY;
         }
-        if (adapterHeader(LAST_OFFSET) != null) {
+        if (adapterHeader(DeadLetterHeaders.LAST_OFFSET) != null) {
             return Obstacle.UNREADABLE;
         }
         // The values of the framework's headers must not count as truncated, so they are emptied. The headers themselves stay in the list, because
@@ -132,16 +120,17 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
 
     /**
      * Returns the original record for a replay. The record gets the time of the replay as its timestamp, because with the old timestamp retention
-     * could delete it unread. For a dead letter from the resource adapter, the old timestamp is preserved in the header {@value #TIMESTAMP}.
+     * could delete it unread. For a dead letter from the resource adapter, the old timestamp is preserved in the header
+     * {@value DeadLetterHeaders#TIMESTAMP}.
      *
      * @param partitions the partition count of the original topic; if the original partition no longer exists, the partitioner chooses by key
      */
     NewRecord toReplayRecord(int partitions) {
         List<Header> headers = new ArrayList<>(record.headers());
         headers.removeIf(format::owns);
-        String time = adapterHeader(TIMESTAMP);
+        String time = adapterHeader(DeadLetterHeaders.TIMESTAMP);
         if (time != null) {
-            headers.add(new Header(TIMESTAMP, time.getBytes(StandardCharsets.UTF_8)));
+            headers.add(new Header(DeadLetterHeaders.TIMESTAMP, time.getBytes(StandardCharsets.UTF_8)));
         }
         return new NewRecord(origin < partitions ? origin : -1, null, record.key(), record.value(), headers);
     }

@@ -1,9 +1,14 @@
 package org.milena.web.deadletters;
 
+import static org.milena.common.DeadLetterHeaders.CONNECT_PREFIX;
+import static org.milena.common.DeadLetterHeaders.SHARE_GROUP_PREFIX;
+import static org.milena.common.DeadLetterHeaders.SQL_PREFIX;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.milena.broker.api.operation.RecordOperations.Header;
+import org.milena.common.DeadLetterHeaders;
 
 /**
  * The headers in which a framework records where a dead letter came from and why it failed. A record that has failed repeatedly may repeat them,
@@ -12,7 +17,7 @@ import org.milena.broker.api.operation.RecordOperations.Header;
 public enum DeadLetterFormat {
 
     /** Milena's connector; numbers are decimal text. */
-    CONNECTOR(DeadLetter.PREFIX, List.of(DeadLetter.CAUSE), List.of(DeadLetter.CAUSE_MESSAGE), DeadLetter.GROUP),
+    CONNECTOR(DeadLetterHeaders.PREFIX, List.of(DeadLetterHeaders.CAUSE), List.of(DeadLetterHeaders.CAUSE_MESSAGE), DeadLetterHeaders.GROUP),
     /** Spring Kafka's {@code DeadLetterPublishingRecoverer}; numbers are big-endian. The exception's cause, if any, follows its wrapper. */
     SPRING("kafka_dlt-original-", List.of("kafka_dlt-exception-fqcn", "kafka_dlt-key-exception-fqcn", "kafka_dlt-exception-cause-fqcn"),
             List.of("kafka_dlt-exception-message", "kafka_dlt-key-exception-message"), "kafka_dlt-original-consumer-group"),
@@ -20,19 +25,16 @@ public enum DeadLetterFormat {
     SPRING_RETRY("kafka_original-", List.of("kafka_exception-fqcn", "kafka_key-exception-fqcn", "kafka_exception-cause-fqcn"),
             List.of("kafka_exception-message", "kafka_key-exception-message"), "kafka_dlt-original-consumer-group"),
     /** Kafka Connect with {@code errors.deadletterqueue.context.headers.enable}; numbers are decimal text. */
-    CONNECT("__connect.errors.", List.of("__connect.errors.exception.class.name"), List.of("__connect.errors.exception.message"),
-            "__connect.errors.connector.name"),
+    CONNECT(CONNECT_PREFIX, List.of(CONNECT_PREFIX + "exception.class.name"), List.of(CONNECT_PREFIX + "exception.message"),
+            CONNECT_PREFIX + "connector.name"),
     /** A persistent SQL query, which names neither itself nor an exception. A row that has no source record has only the problem. */
-    SQL("milena.sql.", List.of(), List.of("milena.sql.error"), null),
+    SQL(SQL_PREFIX, List.of(), List.of(SQL_PREFIX + "error"), null),
     /** A share group with only Kafka's headers (KIP-1191), which are written without the record or without its own headers. */
-    SHARE_GROUP(DeadLetterFormat.SHARE_GROUP_PREFIX, List.of(), List.of("__dlq.errors.message"), "__dlq.errors.group");
+    SHARE_GROUP(SHARE_GROUP_PREFIX, List.of(), List.of(SHARE_GROUP_PREFIX + "message"), SHARE_GROUP_PREFIX + "group");
 
     /** With its {@code retry_topic-} headers, a replayed record would have no attempts left. */
     private static final List<String> SPRING_PREFIXES = List.of("kafka_dlt-", "kafka_original-", "kafka_exception-", "kafka_key-exception-",
             "retry_topic-");
-
-    /** Kafka's headers for share groups, which the broker may write beside the connector's. */
-    private static final String SHARE_GROUP_PREFIX = "__dlq.errors.";
 
     private final String originPrefix;
     private final List<String> exceptionNames;
@@ -78,7 +80,7 @@ public enum DeadLetterFormat {
     }
 
     long attempts(List<Header> headers) {
-        return this == CONNECTOR ? number(headers, DeadLetter.ATTEMPTS, Long.BYTES) : -1;
+        return this == CONNECTOR ? number(headers, DeadLetterHeaders.ATTEMPTS, Long.BYTES) : -1;
     }
 
     String exception(List<Header> headers) {

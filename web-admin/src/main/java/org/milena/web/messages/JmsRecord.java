@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.common.DeadLetterHeaders;
 import org.milena.common.ForeignJmsFeature;
 import org.milena.records.content.PlainText;
 import org.milena.web.page.Texts;
@@ -48,7 +49,7 @@ public final class JmsRecord {
         add(fields, "JMSDeliveryMode", headers.getOrDefault("JMSDeliveryMode", "PERSISTENT"));
         add(fields, "JMSPriority", headers.getOrDefault("JMSPriority", "4"));
         add(fields, "JMSDeliveryTime", time(headers.get("milena.deliver-at")));
-        boolean expires = !headers.containsKey("milena.dead-letter.timestamp") && !"0".equals(headers.get("JMSExpiration"));
+        boolean expires = !headers.containsKey(DeadLetterHeaders.TIMESTAMP) && !"0".equals(headers.get("JMSExpiration"));
         add(fields, "JMSExpiration", expires ? time(headers.get("JMSExpiration")) : null);
         add(fields, "JMSXGroupID", record.key() == null ? null : text(record.key()));
         return fields;

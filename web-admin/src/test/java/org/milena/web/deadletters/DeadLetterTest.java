@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.common.DeadLetterHeaders;
+import org.milena.protocol.jms.JmsHeaders;
 import org.milena.web.deadletters.DeadLetter.Obstacle;
 
 class DeadLetterTest {
@@ -25,18 +27,23 @@ class DeadLetterTest {
     }
 
     @Test
-    void headerNamesMatchThoseOfTheConnector() {
-        assertThat(List.of(DeadLetter.TOPIC, DeadLetter.PARTITION, DeadLetter.OFFSET, DeadLetter.LAST_OFFSET, DeadLetter.TIMESTAMP, DeadLetter.GROUP,
-                DeadLetter.ATTEMPTS, DeadLetter.CAUSE, DeadLetter.CAUSE_MESSAGE)).containsExactly(org.milena.connector.DeadLetter.TOPIC,
-                org.milena.connector.DeadLetter.PARTITION, org.milena.connector.DeadLetter.OFFSET, org.milena.connector.DeadLetter.LAST_OFFSET,
-                org.milena.connector.DeadLetter.TIMESTAMP, org.milena.connector.DeadLetter.GROUP, org.milena.connector.DeadLetter.ATTEMPTS,
-                org.milena.connector.DeadLetter.CAUSE, org.milena.connector.DeadLetter.CAUSE_MESSAGE);
+    void headerNamesMatchThoseOfTheConnectorAndTheProtocol() {
+        assertThat(org.milena.connector.DeadLetter.TOPIC).isEqualTo(DeadLetterHeaders.TOPIC);
+        assertThat(org.milena.connector.DeadLetter.PARTITION).isEqualTo(DeadLetterHeaders.PARTITION);
+        assertThat(org.milena.connector.DeadLetter.OFFSET).isEqualTo(DeadLetterHeaders.OFFSET);
+        assertThat(org.milena.connector.DeadLetter.LAST_OFFSET).isEqualTo(DeadLetterHeaders.LAST_OFFSET);
+        assertThat(org.milena.connector.DeadLetter.TIMESTAMP).isEqualTo(DeadLetterHeaders.TIMESTAMP);
+        assertThat(org.milena.connector.DeadLetter.GROUP).isEqualTo(DeadLetterHeaders.GROUP);
+        assertThat(org.milena.connector.DeadLetter.ATTEMPTS).isEqualTo(DeadLetterHeaders.ATTEMPTS);
+        assertThat(org.milena.connector.DeadLetter.CAUSE).isEqualTo(DeadLetterHeaders.CAUSE);
+        assertThat(org.milena.connector.DeadLetter.CAUSE_MESSAGE).isEqualTo(DeadLetterHeaders.CAUSE_MESSAGE);
+        assertThat(JmsHeaders.DEAD_LETTER_TIMESTAMP).isEqualTo(DeadLetterHeaders.TIMESTAMP);
     }
 
     @Test
     void aRecordDeadLetteredTwiceReportsTheLastFailure() {
-        DeadLetter letter = letter(1, header(DeadLetter.TOPIC, "orders"), header(DeadLetter.OFFSET, "7"), header(DeadLetter.CAUSE, "first"),
-                header(DeadLetter.OFFSET, "9"), header(DeadLetter.CAUSE, "second"));
+        DeadLetter letter = letter(1, header(DeadLetterHeaders.TOPIC, "orders"), header(DeadLetterHeaders.OFFSET, "7"),
+                header(DeadLetterHeaders.CAUSE, "first"), header(DeadLetterHeaders.OFFSET, "9"), header(DeadLetterHeaders.CAUSE, "second"));
         assertThat(letter.originOffset()).isEqualTo(9);
         assertThat(letter.cause()).isEqualTo("second");
         assertThat(letter.obstacle()).isNull();
@@ -75,7 +82,7 @@ class DeadLetterTest {
 
     @Test
     void parsesKafkaConnectHeaders() {
-        DeadLetter letter = letter(1, header(DeadLetter.TOPIC, "earlier"), header("__connect.errors.topic", "orders"),
+        DeadLetter letter = letter(1, header(DeadLetterHeaders.TOPIC, "earlier"), header("__connect.errors.topic", "orders"),
                 header("__connect.errors.partition", "1000"), header("__connect.errors.offset", "42"),
                 header("__connect.errors.connector.name", "s3"),
                 header("__connect.errors.exception.class.name", "DataException"), new Header("__connect.errors.exception.message", null));
@@ -116,7 +123,7 @@ class DeadLetterTest {
         List<Header> message = List.of(header("JMS_MilenaBody", "map"), header("JMSMessageID", "ID:1"), header("JMS_MilenaTypes", "n=int"),
                 header("n", "7"), new Header("absent", null));
         List<Header> headers = new ArrayList<>(message);
-        headers.addAll(List.of(header(DeadLetter.TOPIC, "jms--u002Forders"), header("__dlq.errors.offset", "7")));
+        headers.addAll(List.of(header(DeadLetterHeaders.TOPIC, "jms--u002Forders"), header("__dlq.errors.offset", "7")));
         assertThat(letter(1, headers.toArray(Header[]::new)).toReplayRecord(1).headers()).isEqualTo(message);
         headers.add(0, header("large", "x".repeat(1 << 14)));
         assertThat(letter(1, headers.toArray(Header[]::new)).obstacle()).isEqualTo(Obstacle.TOO_LARGE);
@@ -124,22 +131,23 @@ class DeadLetterTest {
 
     @Test
     void aReplayRestoresTheOriginalRecord() {
-        NewRecord replayed = letter(1, header("trace", "x"), header(DeadLetter.TOPIC, "orders"), header(DeadLetter.PARTITION, "2"),
-                header(DeadLetter.TIMESTAMP, "1000"), header(DeadLetter.CAUSE, "c"), header("__dlq.errors.offset", "7")).toReplayRecord(3);
+        NewRecord replayed = letter(1, header("trace", "x"), header(DeadLetterHeaders.TOPIC, "orders"),
+                header(DeadLetterHeaders.PARTITION, "2"), header(DeadLetterHeaders.TIMESTAMP, "1000"),
+                header(DeadLetterHeaders.CAUSE, "c"), header("__dlq.errors.offset", "7")).toReplayRecord(3);
         assertThat(replayed.partition()).isEqualTo(2);
         assertThat(replayed.timestamp()).as("gets the time of the replay").isNull();
         assertThat(replayed.key()).containsExactly(1);
         assertThat(replayed.value()).containsExactly(2);
-        assertThat(replayed.headers()).extracting(Header::name).containsExactly("trace", DeadLetter.TIMESTAMP);
-        assertThat(letter(1, header(DeadLetter.PARTITION, "2")).toReplayRecord(2).partition()).as("the topic was recreated with fewer partitions")
-                .isEqualTo(-1);
+        assertThat(replayed.headers()).extracting(Header::name).containsExactly("trace", DeadLetterHeaders.TIMESTAMP);
+        assertThat(letter(1, header(DeadLetterHeaders.PARTITION, "2")).toReplayRecord(2).partition())
+                .as("the topic was recreated with fewer partitions").isEqualTo(-1);
     }
 
     @Test
     void anIncompleteDeadLetterCannotBeReplayed() {
-        Header origin = header(DeadLetter.TOPIC, "orders");
+        Header origin = header(DeadLetterHeaders.TOPIC, "orders");
         assertThat(letter(1).obstacle()).isEqualTo(Obstacle.NO_ORIGIN);
-        assertThat(letter(1, origin, header(DeadLetter.LAST_OFFSET, "12")).obstacle()).isEqualTo(Obstacle.UNREADABLE);
+        assertThat(letter(1, origin, header(DeadLetterHeaders.LAST_OFFSET, "12")).obstacle()).isEqualTo(Obstacle.UNREADABLE);
         assertThat(letter((16 << 20) + 1, origin).obstacle()).isEqualTo(Obstacle.TOO_LARGE);
         assertThat(letter(1, origin, header("long", "x".repeat(1 << 14))).obstacle()).isEqualTo(Obstacle.TOO_LARGE);
         List<Header> many = new ArrayList<>(Collections.nCopies(99, header("h", "v")));

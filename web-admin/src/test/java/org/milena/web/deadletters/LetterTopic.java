@@ -20,6 +20,7 @@ import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.common.DeadLetterHeaders;
 import org.milena.records.content.ContentReader;
 import org.milena.testing.Wait;
 import org.milena.web.deadletters.DeadLetterReader.LetterPage;
@@ -78,7 +79,7 @@ final class LetterTopic {
         ProducerRecord<String, String> letter = new ProducerRecord<>(name, partition, value, value);
         List<String> all = Stream.concat(Stream.of("topic", original, "partition", "1"), Stream.of(headers)).toList();
         for (int i = 0; i < all.size(); i += 2) {
-            letter.headers().add(DeadLetter.PREFIX + all.get(i), all.get(i + 1).getBytes(UTF_8));
+            letter.headers().add(DeadLetterHeaders.PREFIX + all.get(i), all.get(i + 1).getBytes(UTF_8));
         }
         return letter;
     }

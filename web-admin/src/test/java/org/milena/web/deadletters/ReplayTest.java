@@ -41,6 +41,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.common.DeadLetterHeaders;
 import org.milena.testing.Wait;
 import org.milena.web.deadletters.LetterJob.Report;
 import org.milena.web.deadletters.LetterJob.State;
@@ -204,8 +205,8 @@ class ReplayTest {
         byte[] largest = new byte[1_048_588 - 72];
         new Random(1).nextBytes(largest);
         List<byte[]> values = List.of("order ".repeat(400_000).getBytes(UTF_8), largest);
-        List<Header> headers = List.of(new Header(DeadLetter.TOPIC, topic.original.getBytes(UTF_8)),
-                new Header(DeadLetter.PARTITION, new byte[] {'1'}), new Header(DeadLetter.TIMESTAMP, new byte[] {'7'}));
+        List<Header> headers = List.of(new Header(DeadLetterHeaders.TOPIC, topic.original.getBytes(UTF_8)),
+                new Header(DeadLetterHeaders.PARTITION, new byte[] {'1'}), new Header(DeadLetterHeaders.TIMESTAMP, new byte[] {'7'}));
         RecordOperations records = topic.sources.records();
         values.forEach(value -> Await.result(records.sendCompressed(ANNA, topic.name, new NewRecord(0, null, null, value, headers))));
 

@@ -19,6 +19,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.milena.broker.group.share.state.StateRange;
+import org.milena.common.DeadLetterHeaders;
 import org.milena.protocol.jms.JmsHeaders;
 
 /**
@@ -27,8 +28,6 @@ import org.milena.protocol.jms.JmsHeaders;
  */
 final class DeadLetterBatch {
 
-    private static final String PREFIX = "milena.dead-letter.";
-    private static final String KAFKA_PREFIX = "__dlq.errors.";
     private static final int MAX_BYTES = 256 * 1024;
     private static final int MAX_LENGTH_FIELD_BYTES = 5;
     /** The batch's header and a codec's frame. */
@@ -158,7 +157,7 @@ final class DeadLetterBatch {
     private void addUnreadable(ByteBuffer source, RecordBatch batch, StateRange range) {
         long lastOffset = Math.min(range.lastOffset(), batch.lastOffset());
         List<Header> headers = headers(range.firstOffset(), batch.maxTimestamp(), range.deliveryCount());
-        headers.add(header("last-offset", lastOffset));
+        headers.add(header(DeadLetterHeaders.LAST_OFFSET, lastOffset));
         letters.add(new SimpleRecord(nowMs, null, target.format() == Format.KAFKA_HEADERS_ONLY ? null : source, headers.toArray(Header[]::new)));
         codec = CompressionType.NONE;
         passTo(lastOffset);
@@ -201,15 +200,16 @@ final class DeadLetterBatch {
     }
 
     private List<Header> connectorHeaders(long offset, long timestamp, int deliveryCount) {
-        return List.of(header("topic", partition.topic()), header("partition", partition.partition()), header("offset", offset),
-                header("timestamp", timestamp), header("group", groupId), header("attempts", deliveryCount),
-                header("cause", switch (job.failure()) {
+        return List.of(header(DeadLetterHeaders.TOPIC, partition.topic()), header(DeadLetterHeaders.PARTITION, partition.partition()),
+                header(DeadLetterHeaders.OFFSET, offset), header(DeadLetterHeaders.TIMESTAMP, timestamp),
+                header(DeadLetterHeaders.GROUP, groupId), header(DeadLetterHeaders.ATTEMPTS, deliveryCount),
+                header(DeadLetterHeaders.CAUSE, switch (job.failure()) {
                     case DELIVERY_LIMIT -> "DeliveryLimitReached";
                     case REJECTED -> "Rejected";
                     case OPERATOR -> "MovedByOperator";
                     case EXPIRED -> "Expired";
                 }),
-                header("cause.message", switch (job.failure()) {
+                header(DeadLetterHeaders.CAUSE_MESSAGE, switch (job.failure()) {
                     case DELIVERY_LIMIT -> "The record was delivered " + deliveryCount + " times without being accepted.";
                     case REJECTED -> "A consumer rejected the record.";
                     case OPERATOR -> "An operator moved the record to the dead-letter topic.";
@@ -218,10 +218,10 @@ final class DeadLetterBatch {
     }
 
     private static Header kafkaHeader(String name, Object value) {
-        return new RecordHeader(KAFKA_PREFIX + name, value.toString().getBytes(StandardCharsets.UTF_8));
+        return header(DeadLetterHeaders.SHARE_GROUP_PREFIX + name, value);
     }
 
     private static Header header(String name, Object value) {
-        return new RecordHeader(PREFIX + name, value.toString().getBytes(StandardCharsets.UTF_8));
+        return new RecordHeader(name, value.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

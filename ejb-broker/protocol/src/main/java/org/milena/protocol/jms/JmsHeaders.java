@@ -28,7 +28,7 @@ public final class JmsHeaders {
     public static final String GROUP_ID = "JMSXGroupID";
     /** The property that a delivery sets. It is never stored. */
     public static final String DELIVERY_COUNT = "JMSXDeliveryCount";
-    /** The timestamp of a dead letter's original. A replay from the console keeps this header. */
+    /** The timestamp of a dead letter's original. It repeats {@code DeadLetterHeaders.TIMESTAMP}, on which this module cannot depend. */
     public static final String DEAD_LETTER_TIMESTAMP = "milena.dead-letter.timestamp";
 
     private static final String RESERVED_PREFIX = "JMS_Milena";
@@ -42,10 +42,5 @@ public final class JmsHeaders {
             case MESSAGE_ID, CORRELATION_ID, TYPE, REPLY_TO, EXPIRATION, PRIORITY, DELIVERY_MODE, TIMESTAMP, DeliveryTime.HEADER -> true;
             default -> name.startsWith(RESERVED_PREFIX);
         };
-    }
-
-    /** Whether the broker or the resource adapter adds this header to a dead letter. */
-    public static boolean describesDeadLetter(String name) {
-        return name.startsWith("milena.dead-letter.") || name.startsWith("__dlq.errors.");
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.milena.common.DeadLetterHeaders;
 import org.milena.protocol.jms.JmsHeaders;
 import org.milena.protocol.jms.ValueType;
 
@@ -110,7 +111,7 @@ public final class MessageProperties {
             throw new JMSException("The name " + name + " is reserved for a header of the message, and cannot be that of a property");
         }
         // Applications copy all the properties of a dead letter to a new message, so those that Milena added are accepted. They are not sent.
-        if (!isIdentifier(name) && !JmsHeaders.describesDeadLetter(name)) {
+        if (!isIdentifier(name) && !DeadLetterHeaders.isAddedByBrokerOrAdapter(name)) {
             throw new JMSException("The property name '" + name + "' must be a Java identifier, and not a keyword of selectors");
         }
     }

@@ -5,6 +5,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import java.time.Instant;
 import java.util.Map;
+import org.milena.common.DeadLetterHeaders;
 import org.milena.connector.OutboundRecord;
 import org.milena.jms.destination.MilenaDestination;
 import org.milena.jms.message.MessageProperties.Unreadable;
@@ -71,7 +72,7 @@ final class RecordEncoder {
         for (Map.Entry<String, Object> property : properties.entrySet()) {
             String name = property.getKey();
             Object value = property.getValue();
-            if (JmsHeaders.isReserved(name) || JmsHeaders.describesDeadLetter(name) || name.equals(JmsHeaders.DELIVERY_COUNT)) {
+            if (JmsHeaders.isReserved(name) || DeadLetterHeaders.isAddedByBrokerOrAdapter(name) || name.equals(JmsHeaders.DELIVERY_COUNT)) {
                 continue;
             }
             if (value instanceof Unreadable unreadable) {

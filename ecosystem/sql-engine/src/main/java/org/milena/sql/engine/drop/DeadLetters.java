@@ -10,6 +10,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.milena.common.DeadLetterHeaders;
 import org.milena.sql.engine.catalog.Connection;
 import org.milena.sql.engine.catalog.TableProblem;
 
@@ -21,7 +22,6 @@ import org.milena.sql.engine.catalog.TableProblem;
  */
 public final class DeadLetters implements AutoCloseable {
 
-    private static final String HEADER_PREFIX = "milena.sql.";
     private static final int BUFFER_BYTES = 16 << 20;
     /** A problem may quote the record, and the broker allows only so much for the added headers. */
     private static final int MAX_PROBLEM_CHARS = 4_000;
@@ -46,7 +46,7 @@ public final class DeadLetters implements AutoCloseable {
         addHeader(letter, "partition", record.partition());
         addHeader(letter, "offset", record.offset());
         addHeader(letter, "timestamp", record.timestamp());
-        letter.headers().add("milena.dead-letter.timestamp", Long.toString(record.timestamp()).getBytes(StandardCharsets.UTF_8));
+        letter.headers().add(DeadLetterHeaders.TIMESTAMP, Long.toString(record.timestamp()).getBytes(StandardCharsets.UTF_8));
         send(letter);
         if (record.serializedKeySize() + record.serializedValueSize() > MAX_BATCHED_BYTES) {
             producer.flush();
@@ -83,7 +83,7 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     private static void addHeader(ProducerRecord<byte[], byte[]> letter, String name, Object value) {
-        letter.headers().add(HEADER_PREFIX + name, value.toString().getBytes(StandardCharsets.UTF_8));
+        letter.headers().add(DeadLetterHeaders.SQL_PREFIX + name, value.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Waits until all records are written, and fails if one was not. */

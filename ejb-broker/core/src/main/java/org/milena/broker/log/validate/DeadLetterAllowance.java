@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.milena.common.DeadLetterHeaders;
 
 /**
  * The bytes by which a batch with a single dead letter may exceed {@code max.message.bytes} and {@code max.decompressed.message.bytes}: the size of
@@ -17,7 +17,6 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
  */
 final class DeadLetterAllowance {
 
-    private static final List<String> PREFIXES = List.of("milena.dead-letter.", "milena.sql.", "__connect.errors.", "__dlq.errors.");
     private static final int LONGEST_PREFIX = 32;
     private static final int MAX_HEADER_BYTES = 32 * 1024;
     /** Longer length fields, a codec's frame, and the header of an unreadable batch that becomes a value. */
@@ -85,7 +84,7 @@ final class DeadLetterAllowance {
             record.skipNBytes(nameBytes - start.length);
             int valueBytes = ByteUtils.readVarint(record);
             record.skipNBytes(valueBytes);
-            if (PREFIXES.stream().anyMatch(new String(start, StandardCharsets.UTF_8)::startsWith)) {
+            if (DeadLetterHeaders.ALL_PREFIXES.stream().anyMatch(new String(start, StandardCharsets.UTF_8)::startsWith)) {
                 bytes += (long) nameBytes + Math.max(0, valueBytes) + ByteUtils.sizeOfVarint(nameBytes) + ByteUtils.sizeOfVarint(valueBytes);
             }
         }

@@ -24,6 +24,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.runtime.SinkConnectorConfig;
 import org.apache.kafka.connect.util.ConnectorTaskId;
+import org.milena.common.DeadLetterHeaders;
 
 /**
  * Writes a sink task's dead letters, in place of Kafka's class of this name, which only logs a failed write and lets the task commit the record's
@@ -31,8 +32,7 @@ import org.apache.kafka.connect.util.ConnectorTaskId;
  * timestamp (decision 54).
  */
 public final class DeadLetterQueueReporter implements ErrorReporter<ConsumerRecord<byte[], byte[]>> {
-    private static final String CONTEXT_PREFIX = "__connect.errors.";
-    private static final String ORIGINAL_TIMESTAMP = "milena.dead-letter.timestamp";
+    private static final String CONTEXT_PREFIX = DeadLetterHeaders.CONNECT_PREFIX;
     /** The producer's default {@code buffer.memory}. It applies {@code max.request.size} to a record before compressing it. */
     private static final String MAX_RECORD_BYTES = Integer.toString(32 << 20);
     /** An exception may quote the record. Its message and stack trace together must stay within the broker's allowance of 32 KiB. */
@@ -96,7 +96,7 @@ public final class DeadLetterQueueReporter implements ErrorReporter<ConsumerReco
     private Headers headers(ProcessingContext<ConsumerRecord<byte[], byte[]>> failure) {
         ConsumerRecord<byte[], byte[]> record = failure.original();
         Headers headers = new RecordHeaders(record.headers().toArray());
-        headers.add(ORIGINAL_TIMESTAMP, text(record.timestamp()));
+        headers.add(DeadLetterHeaders.TIMESTAMP, text(record.timestamp()));
         if (withContext) {
             headers.add(CONTEXT_PREFIX + "topic", text(record.topic()))
                 .add(CONTEXT_PREFIX + "partition", text(record.partition()))

@@ -7,9 +7,9 @@ import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
 import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
-import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.protocol.PrivateAcknowledgeTypes;
+import org.milena.protocol.TaggedFields;
 
 /**
  * What a ShareFetch response has acquired in one partition. The batches may contain records that were not acquired, and the acquired ranges may
@@ -27,14 +27,10 @@ record Acquisition(List<AcquiredRecord> records, List<RecordLock> locks, Throwab
         List<AcquiredRecords> ranges = data.acquiredRecords().stream().sorted(Comparator.comparingLong(AcquiredRecords::firstOffset)).toList();
         Reader reader = new Reader(holder, partition, data.records() instanceof MemoryRecords records ? records : MemoryRecords.EMPTY);
         ranges.forEach(reader::read);
-        if (hasTag(data, PrivateAcknowledgeTypes.TAKES_EXPIRED_TAG)) {
+        if (TaggedFields.has(data, PrivateAcknowledgeTypes.TAKES_EXPIRED_TAG)) {
             reader.locks.forEach(RecordLock::allowExpiry);
         }
         return new Acquisition(reader.records, reader.locks, reader.failure);
-    }
-
-    static boolean hasTag(Message part, int tag) {
-        return part.unknownTaggedFields().stream().anyMatch(field -> field.tag() == tag);
     }
 
     /** Walks through the batches once, range by range. */
@@ -58,7 +54,7 @@ record Acquisition(List<AcquiredRecord> records, List<RecordLock> locks, Throwab
         }
 
         private void read(AcquiredRecords range) {
-            follows = hasTag(range, PrivateAcknowledgeTypes.FOLLOWER_TAG);
+            follows = TaggedFields.has(range, PrivateAcknowledgeTypes.FOLLOWER_TAG);
             long offset = range.firstOffset();
             while (offset <= range.lastOffset()) {
                 ConsumedRecord record = recordFrom(offset);

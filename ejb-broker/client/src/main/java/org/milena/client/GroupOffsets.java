@@ -27,6 +27,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.milena.protocol.TaggedFields;
 
 /** A group's offsets of single partitions, asked for and committed, each by one attempt. Thread-safe. */
 final class GroupOffsets {
@@ -99,8 +100,8 @@ final class GroupOffsets {
     }
 
     private static long holder(OffsetFetchResponsePartitions found) {
-        return found.unknownTaggedFields().stream().filter(field -> field.tag() == HOLDER && field.data().length == Long.BYTES).findFirst()
-                .map(field -> ByteBuffer.wrap(field.data()).getLong()).orElse(-1L);
+        byte[] holder = TaggedFields.find(found, HOLDER);
+        return holder != null && holder.length == Long.BYTES ? ByteBuffer.wrap(holder).getLong() : -1;
     }
 
     void commit(GroupMember member, TopicIdPartition partition, GroupOffset offset, Deadline deadline) throws ClientException {

@@ -7,6 +7,7 @@ import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.message.ListTransactionsResponseData.TransactionState;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.protocol.TaggedFields;
 
 /**
  * A prepared XA branch that is in doubt: only its transaction manager or an operator can commit it or roll it back.
@@ -52,7 +53,7 @@ public record InDoubtBranch(String transactionalId, String description) {
     }
 
     private static InDoubtBranch of(TransactionState transaction) {
-        return transaction.unknownTaggedFields().stream().filter(field -> field.tag() == DESCRIPTION_TAG).findFirst()
-                .map(field -> new InDoubtBranch(transaction.transactionalId(), new String(field.data(), StandardCharsets.UTF_8))).orElse(null);
+        byte[] description = TaggedFields.find(transaction, DESCRIPTION_TAG);
+        return description == null ? null : new InDoubtBranch(transaction.transactionalId(), new String(description, StandardCharsets.UTF_8));
     }
 }

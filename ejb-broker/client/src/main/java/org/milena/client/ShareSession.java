@@ -31,6 +31,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.milena.protocol.PrivateAcknowledgeTypes;
+import org.milena.protocol.TaggedFields;
 
 /**
  * A member's share session with one broker, and the locks acquired in it. Used by one thread, which never waits for a response.
@@ -419,7 +420,7 @@ final class ShareSession {
             listener.failed(partition, refusal("The fetch failed", data.errorCode(), data.errorMessage(), Needs.toRead(partition.topic())));
             return;
         }
-        if (Acquisition.hasTag(data, PrivateAcknowledgeTypes.LOCK_LIMIT_TAG)) {
+        if (TaggedFields.has(data, PrivateAcknowledgeTypes.LOCK_LIMIT_TAG)) {
             listener.reachedLockLimit();
         }
         Acquisition acquisition = Acquisition.read(holder, partition, data);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.milena.protocol.TaggedFields;
 
 /**
  * Everything that a replica needs to begin its local log at an offset below which all records are in remote storage.
@@ -38,8 +39,7 @@ public record ReplicaStart(long logStartOffset, long offset, EpochHistory epochs
     }
 
     public static Optional<ReplicaStart> in(PartitionData response) {
-        return response.unknownTaggedFields().stream().filter(field -> field.tag() == TAG).findAny().map(field -> {
-            ByteBuffer in = ByteBuffer.wrap(field.data());
+        return Optional.ofNullable(TaggedFields.find(response, TAG)).map(ByteBuffer::wrap).map(in -> {
             long logStartOffset = in.getLong();
             long offset = in.getLong();
             List<EpochHistory.Entry> epochs = new ArrayList<>();

@@ -18,6 +18,7 @@ import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.TransactionDurability;
 import org.milena.broker.transaction.TransactionMarkers;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.TaggedFields;
 
 /**
  * Gives a transaction coordinator access to the partitions of its transactions, wherever their leaders are. {@link #write} and {@link #secure} are
@@ -101,7 +102,7 @@ public final class TransactionPartitionRouter implements TransactionMarkers, Tra
 
     /** Whether the sending broker requires the marker to be flushed before the response. */
     public static boolean requiresFlush(WritableTxnMarker marker) {
-        return marker.unknownTaggedFields().stream().anyMatch(field -> field.tag() == FLUSH_TAG);
+        return TaggedFields.has(marker, FLUSH_TAG);
     }
 
     /**

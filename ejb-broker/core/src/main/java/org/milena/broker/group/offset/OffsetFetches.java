@@ -27,6 +27,7 @@ import org.milena.broker.group.UnreadRecords;
 import org.milena.broker.group.record.GroupValue.OffsetCommit;
 import org.milena.broker.log.RetentionGroups;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.protocol.TaggedFields;
 
 /** Reads committed offsets. */
 public final class OffsetFetches {
@@ -87,7 +88,7 @@ public final class OffsetFetches {
                 if (offset == null && holder < 0 && retentionWaitsFor(request.groupId(), tp)) {
                     partition.setCommittedOffset(0);
                 }
-                if (holder >= 0 && request.unknownTaggedFields().stream().anyMatch(field -> field.tag() == HOLDER)) {
+                if (holder >= 0 && TaggedFields.has(request, HOLDER)) {
                     partition.unknownTaggedFields().add(new RawTaggedField(HOLDER, ByteBuffer.allocate(Long.BYTES).putLong(holder).array()));
                 }
                 answered.partitions().add(partition);

@@ -18,7 +18,6 @@ import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
@@ -39,6 +38,7 @@ import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
 import org.milena.broker.transaction.TransactionAdmission;
 import org.milena.protocol.PrivateProduceFields;
+import org.milena.protocol.TaggedFields;
 
 /**
  * Produce. The connection already lives on a data loop of a log directory, so appends to that directory happen right here, on
@@ -103,7 +103,8 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     private void produce(RequestContext context, ProduceRequestData request) {
-        ProduceOperation operation = new ProduceOperation(context, request.acks(), isDurable(request), request.timeoutMs(), replicas::metadata);
+        boolean durable = TaggedFields.has(request, PrivateProduceFields.DURABLE_TAG);
+        ProduceOperation operation = new ProduceOperation(context, request.acks(), durable, request.timeoutMs(), replicas::metadata);
         RequestValidation validation = schemas == null ? null
                 : schemas.begin(request, context.apiVersion() >= TOPIC_IDS_SINCE, (topic, index) -> writable(operation, topic, index));
         operation.validation(validation);
@@ -113,15 +114,6 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         }
         turns.hold(context);
         validation.finish(context, () -> turns.resume(context, guarded(context, () -> admit(operation, request))));
-    }
-
-    private static boolean isDurable(ProduceRequestData request) {
-        for (RawTaggedField field : request.unknownTaggedFields()) {
-            if (field.tag() == PrivateProduceFields.DURABLE_TAG) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private Partition writable(ProduceOperation operation, TopicProduceData topic, int index) {

@@ -8,8 +8,6 @@ import org.apache.kafka.common.message.ShareAcknowledgeResponseData.NodeEndpoint
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData.PartitionData;
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData.ShareAcknowledgeTopicResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Message;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.handler.AccessRule;
@@ -24,6 +22,7 @@ import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.share.SharePartitions;
 import org.milena.protocol.PrivateAcknowledgeTypes;
+import org.milena.protocol.TaggedFields;
 
 /** ShareAcknowledge v1-2. It needs READ on the group and on each topic. The response is sent when the acknowledgements are durable. */
 public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknowledgeRequestData> {
@@ -55,10 +54,10 @@ public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknow
             throw new InvalidShareSessionEpochException("Only ShareFetch can open a share session");
         }
         ShareSession session = sessions.resume(context, key, request.shareSessionEpoch());
-        if (hasTag(request, PrivateAcknowledgeTypes.END_FETCH_TAG)) {
+        if (TaggedFields.has(request, PrivateAcknowledgeTypes.END_FETCH_TAG)) {
             session.endFetch();
         }
-        Acknowledgements acknowledgements = new Acknowledgements(request.isRenewAck(), hasTag(request, PrivateAcknowledgeTypes.TAG));
+        Acknowledgements acknowledgements = new Acknowledgements(request.isRenewAck(), TaggedFields.has(request, PrivateAcknowledgeTypes.TAG));
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> acknowledgements.add(
                 new PartitionId(topic.topicId(), partition.partitionIndex()), partition.acknowledgementBatches().stream()
                         .map(batch -> new Acknowledgements.Batch(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes(), backoffMs(batch)))
@@ -72,18 +71,13 @@ public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknow
                 });
     }
 
-    static boolean hasTag(Message part, int tag) {
-        return part.unknownTaggedFields().stream().anyMatch(field -> field.tag() == tag);
-    }
-
     /** Negative if the field is malformed. */
     private static int backoffMs(ShareAcknowledgeRequestData.AcknowledgementBatch batch) {
-        for (RawTaggedField field : batch.unknownTaggedFields()) {
-            if (field.tag() == PrivateAcknowledgeTypes.BACKOFF_TAG) {
-                return field.size() == Integer.BYTES ? ByteBuffer.wrap(field.data()).getInt() : -1;
-            }
+        byte[] field = TaggedFields.find(batch, PrivateAcknowledgeTypes.BACKOFF_TAG);
+        if (field == null) {
+            return 0;
         }
-        return 0;
+        return field.length == Integer.BYTES ? ByteBuffer.wrap(field).getInt() : -1;
     }
 
     private static ShareAcknowledgeResponseData response(Acknowledgements acknowledgements, LeaderLookup lookup, ShareSession session) {

@@ -12,7 +12,6 @@ import org.apache.kafka.common.errors.ShareSessionLimitReachedException;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
@@ -33,6 +32,7 @@ import org.milena.broker.share.Fetcher;
 import org.milena.broker.share.SharePartitions;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateAcknowledgeTypes;
+import org.milena.protocol.TaggedFields;
 import org.milena.protocol.selector.InvalidSelectorException;
 import org.milena.protocol.selector.Selector;
 
@@ -95,7 +95,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> {
             PartitionId id = new PartitionId(topic.topicId(), partition.partitionIndex());
             named.add(id);
-            if (ShareAcknowledgeHandler.hasTag(partition, PrivateAcknowledgeTypes.LOCKS_DROPPED_TAG)) {
+            if (TaggedFields.has(partition, PrivateAcknowledgeTypes.LOCKS_DROPPED_TAG)) {
                 dropped.add(id);
             }
             if (!partition.acknowledgementBatches().isEmpty()) {
@@ -137,48 +137,46 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
 
     /** Returns null if the request has none. An invalid one changes nothing in the session. */
     private Selector selector(ShareFetchRequestData request, ShareSession.Key key) {
-        for (RawTaggedField field : request.unknownTaggedFields()) {
-            if (field.tag() == PrivateAcknowledgeTypes.SELECTOR_TAG) {
-                String text = Utils.utf8(field.data());
-                Selector known = sessions.selectorOf(key);
-                try {
-                    return text.isBlank() ? null : known != null && known.text().equals(text) ? known : Selector.parse(text);
-                } catch (InvalidSelectorException e) {
-                    throw new InvalidRequestException(e.getMessage());
-                }
-            }
+        byte[] field = TaggedFields.find(request, PrivateAcknowledgeTypes.SELECTOR_TAG);
+        String text = field == null ? "" : Utils.utf8(field);
+        if (text.isBlank()) {
+            return null;
         }
-        return null;
+        Selector known = sessions.selectorOf(key);
+        try {
+            return known != null && known.text().equals(text) ? known : Selector.parse(text);
+        } catch (InvalidSelectorException e) {
+            throw new InvalidRequestException(e.getMessage());
+        }
     }
 
     /** Returns null unless the member follows its keys. */
     private static Set<Long> unfollowedKeys(ShareFetchRequestData request) {
-        for (RawTaggedField field : request.unknownTaggedFields()) {
-            if (field.tag() == PrivateAcknowledgeTypes.FOLLOW_TAG) {
-                if (field.size() % Long.BYTES != 0 || field.size() > MAX_UNFOLLOWED_KEYS * Long.BYTES) {
-                    throw new InvalidRequestException("A fetch can name up to " + MAX_UNFOLLOWED_KEYS + " keys, with 8 bytes each");
-                }
-                Set<Long> hashes = new HashSet<>();
-                for (ByteBuffer content = ByteBuffer.wrap(field.data()); content.hasRemaining();) {
-                    hashes.add(content.getLong());
-                }
-                return hashes;
-            }
+        byte[] field = TaggedFields.find(request, PrivateAcknowledgeTypes.FOLLOW_TAG);
+        if (field == null) {
+            return null;
         }
-        return null;
+        if (field.length % Long.BYTES != 0 || field.length > MAX_UNFOLLOWED_KEYS * Long.BYTES) {
+            throw new InvalidRequestException("A fetch can name up to " + MAX_UNFOLLOWED_KEYS + " keys, with 8 bytes each");
+        }
+        Set<Long> hashes = new HashSet<>();
+        for (ByteBuffer content = ByteBuffer.wrap(field); content.hasRemaining();) {
+            hashes.add(content.getLong());
+        }
+        return hashes;
     }
 
     private static List<AwaitedOutcome> awaitedOutcomes(ShareFetchRequestData request) {
-        List<AwaitedOutcome> awaited = new ArrayList<>(0);
-        for (RawTaggedField field : request.unknownTaggedFields()) {
-            if (field.tag() == PrivateAcknowledgeTypes.AWAITED_OUTCOMES_TAG) {
-                if (field.size() % AWAITED_OUTCOME_BYTES != 0 || field.size() > MAX_AWAITED_OUTCOMES * AWAITED_OUTCOME_BYTES) {
-                    throw new InvalidRequestException("A fetch can await up to " + MAX_AWAITED_OUTCOMES + " outcomes, with 16 bytes each");
-                }
-                for (ByteBuffer content = ByteBuffer.wrap(field.data()); content.hasRemaining();) {
-                    awaited.add(new AwaitedOutcome(content.getLong(), content.getLong()));
-                }
-            }
+        byte[] field = TaggedFields.find(request, PrivateAcknowledgeTypes.AWAITED_OUTCOMES_TAG);
+        if (field == null) {
+            return List.of();
+        }
+        if (field.length % AWAITED_OUTCOME_BYTES != 0 || field.length > MAX_AWAITED_OUTCOMES * AWAITED_OUTCOME_BYTES) {
+            throw new InvalidRequestException("A fetch can await up to " + MAX_AWAITED_OUTCOMES + " outcomes, with 16 bytes each");
+        }
+        List<AwaitedOutcome> awaited = new ArrayList<>();
+        for (ByteBuffer content = ByteBuffer.wrap(field); content.hasRemaining();) {
+            awaited.add(new AwaitedOutcome(content.getLong(), content.getLong()));
         }
         return awaited;
     }

@@ -25,6 +25,7 @@ import org.milena.broker.share.Fetcher;
 import org.milena.broker.share.SharePartition;
 import org.milena.broker.time.Timer;
 import org.milena.protocol.PrivateAcknowledgeTypes;
+import org.milena.protocol.TaggedFields;
 
 /**
  * The fetching part of a ShareFetch. It passes over the session's partitions and acquires records until the request's limits are reached. If there
@@ -94,7 +95,7 @@ final class ShareFetchOperation {
         this.response = response;
         this.maxBytes = Math.max(1, Math.min(Math.min(request.maxBytes(), parts.maxBytes()), context.quota().maxFetchBytes()));
         this.receivedMs = parts.clock().monotonicMillis();
-        this.probe = ShareAcknowledgeHandler.hasTag(request, PrivateAcknowledgeTypes.PROBE_TAG);
+        this.probe = TaggedFields.has(request, PrivateAcknowledgeTypes.PROBE_TAG);
         this.probedOffsets = probe ? new long[wanted.size()] : null;
         this.shares = new SharePartition[wanted.size()];
         this.expired = request.maxWaitMs() <= 0 || wanted.isEmpty();

@@ -311,7 +311,7 @@ public final class RemoteTier {
      */
     public boolean skipTo(ReplicaStart start, long expectedEnd) {
         skips.incrementAndGet();
-        return log.truncation().skipTo(start, expectedEnd);
+        return log.skipTo(start, expectedEnd);
     }
 
     /**

@@ -3,6 +3,7 @@ package org.milena.broker.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.log.PartitionLog.EpochEnd;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.log.clean.CleanableLog;
@@ -45,7 +47,6 @@ final class SegmentedLog implements PartitionLog {
     private final RemoteTier tier;
     private final LogFlushes flushes;
     private final LogRemovals removals;
-    private final LogTruncation truncation;
     private final ReplicaCopy copy;
     private final Object maintenance = new Object();
     private final Object lock = new Object();
@@ -74,7 +75,6 @@ final class SegmentedLog implements PartitionLog {
         this.flushes = new LogFlushes(this, producers, maintenance, lock, loaded.snapshotOffset(), loaded.recoveryPoint(),
                 segments.floorKey(Math.max(loaded.recoveryPoint(), segments.firstKey())), clock.millis());
         this.removals = new LogRemovals(this, segments, maintenance, lock);
-        this.truncation = new LogTruncation(this, segments, maintenance, lock);
         this.appender = new LogAppender(this, producers, tail);
         this.tier = new RemoteTier(this, loaded.localFrom());
         this.reader = new LogReader(this, segments, tail);
@@ -245,10 +245,6 @@ final class SegmentedLog implements PartitionLog {
         return reader;
     }
 
-    LogTruncation truncation() {
-        return truncation;
-    }
-
     /** The producers as of the base offset of a segment, as in a snapshot file. */
     byte[] producersAt(long baseOffset) throws IOException {
         return new ProducerLoader(directory().disk(), partition, path(), segments, new ProducerStates(partition, directory().deletedSequences()))
@@ -392,14 +388,149 @@ final class SegmentedLog implements PartitionLog {
         }
     }
 
+    /**
+     * Removes all records from {@code offset} on; does nothing if the log ends at or before it. If the offset is inside a batch, the whole batch is
+     * removed. If the offset is below the log start offset, the log becomes empty and starts at that offset. If it is among the remote records,
+     * the log becomes empty at its start offset, because the producers as of that offset are unknown.
+     */
     @Override
     public void truncateTo(long offset) {
-        truncation.truncateTo(offset);
+        synchronized (maintenance) {
+            synchronized (lock) {
+                ensureOpen();
+                if (offset >= logEndOffset) {
+                    return;
+                }
+                long end = endAfterTruncation(offset);
+                long start = Math.min(logStartOffset, offset);
+                if (end < start || offset < tier.localFrom()) {
+                    runTruncation(0, () -> clearAndStartAt(start));
+                } else {
+                    runTruncation(end, () -> truncate(offset, end));
+                }
+            }
+        }
     }
 
+    /**
+     * Returns the log end offset after a truncation to {@code offset}. The result is below {@code offset} if that offset is inside a batch, or in a
+     * gap between the offsets of two batches. A log end offset beyond the last stored batch would look like corruption after a crash.
+     */
+    private long endAfterTruncation(long offset) {
+        Long floor = segments.lowerKey(offset);
+        try {
+            return floor == null ? offset : segments.get(floor).endAfterTruncation(offset);
+        } catch (IOException e) {
+            throw directory().fail("a truncation of " + partition, e);
+        }
+    }
+
+    /** Deletes all records and producer snapshots. The empty log then starts at {@code offset}. */
     @Override
     public void restartAt(long offset) {
-        truncation.restartAt(offset);
+        synchronized (maintenance) {
+            synchronized (lock) {
+                ensureOpen();
+                runTruncation(0, () -> clearAndStartAt(offset));
+            }
+        }
+    }
+
+    /** See {@link RemoteTier#skipTo}. */
+    boolean skipTo(ReplicaStart start, long expectedEnd) {
+        synchronized (maintenance) {
+            synchronized (lock) {
+                ensureOpen();
+                if (logEndOffset != expectedEnd || start.offset() <= expectedEnd) {
+                    return false;
+                }
+                commitSkip(start);
+                try {
+                    List<LogSegment> removed = List.copyOf(segments.values());
+                    LogSegment first = new LogSegment(directory().files(), path(), start.offset(), true, clock.millis());
+                    first.create();
+                    segments.put(start.offset(), first);
+                    removals.detach(removed);
+                    endAt(start.logStartOffset(), start.offset());
+                    removals.discardFront(removed, clock.millis());
+                    return true;
+                } catch (IOException e) {
+                    throw directory().fail("moving " + partition + " to the end of its remote records", e);
+                }
+            }
+        }
+    }
+
+    /** Until the marker is written, recovery ignores the snapshot and the epochs, because they lie beyond the end of the log. */
+    private void commitSkip(ReplicaStart start) {
+        EpochHistory before = epochs.snapshot();
+        Path snapshot = ProducerSnapshots.file(path(), start.offset());
+        try {
+            directory().disk().replace(snapshot, start.producerSnapshot().hasRemaining() ? Utils.toArray(start.producerSnapshot())
+                    : ProducerSnapshots.encode(List.of()), true);
+            epochs.replace(start.epochs());
+            tier.commit(start.logStartOffset(), start.offset());
+        } catch (IOException e) {
+            epochs.replace(before);
+            throw directory().failed("storing where the remote records of " + partition + " end", e);
+        }
+    }
+
+    /** The part of a truncation that changes the segments. An I/O error in it takes the log directory offline. */
+    private interface TruncationStep {
+        void run() throws IOException;
+    }
+
+    /** @param retainedEnd the offset below which records are kept, or 0 if none are. The recovery point and cleaner checkpoint are lowered to it */
+    private void runTruncation(long retainedEnd, TruncationStep step) {
+        FileLogDirectory directory = directory();
+        flushes.truncating(retainedEnd); // lowers the recovery point in memory
+        directory.checkpoints().lowerRecoveryPoint(this); // must come first, or the next start would find records missing below the recovery point
+        try {
+            step.run();
+            directory.truncated(partition, retainedEnd); // lowers the cleaner checkpoint
+        } catch (IOException e) {
+            throw directory.fail("a truncation of " + partition, e);
+        } finally {
+            location.truncated(retainedEnd);
+        }
+    }
+
+    /** Removes the records from {@code offset} on, and sets the log end offset to {@code end}, the result of {@link #endAfterTruncation}. */
+    private void truncate(long offset, long end) throws IOException {
+        Long floor = segments.lowerKey(offset);
+        if (floor == null) {
+            replaceAllSegments(offset);
+            endAt(Math.min(logStartOffset, offset), offset);
+            return;
+        }
+        List<LogSegment> removed = new ArrayList<>(segments.tailMap(floor, false).values());
+        removed.forEach(segment -> segments.remove(segment.baseOffset()));
+        removals.discard(removed, clock.millis());
+        segments.get(floor).truncateTo(offset, config.indexIntervalBytes());
+        endAt(logStartOffset, end);
+    }
+
+    private void clearAndStartAt(long offset) throws IOException {
+        replaceAllSegments(offset);
+        Disk disk = directory().disk();
+        for (long snapshot : ProducerLoader.snapshots(disk, path())) {
+            disk.delete(ProducerSnapshots.file(path(), snapshot));
+        }
+        tier.forget();
+        endAt(offset, offset); // sets the log start offset and the log end offset
+        gaps().restarted(); // tells the tracker of offset gaps that the log is empty
+    }
+
+    /** Replaces all segments with one empty segment that starts at {@code offset}. */
+    private void replaceAllSegments(long offset) throws IOException {
+        // After a crash, a tiered log takes whatever precedes its first segment to be in remote storage. So that segment goes last.
+        List<LogSegment> removed = new ArrayList<>(tier.localFrom() > 0 ? segments.descendingMap().values() : segments.values());
+        segments.clear();
+        LogSegment first = new LogSegment(directory().files(), path(), offset, true, clock.millis());
+        removals.discard(removed, clock.millis());
+        first.create();
+        segments.put(offset, first);
     }
 
     @Override
@@ -425,7 +556,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     /** The log has lost its end, or all of it. Holds both locks. */
-    void endAt(long start, long end) throws IOException {
+    private void endAt(long start, long end) throws IOException {
         active = segments.lastEntry().getValue();
         tail.reset(active.baseOffset());
         recountClosedBytes();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.milena.client.ClientException;
 import org.milena.connector.OutboundRecord;
@@ -29,6 +29,20 @@ import org.milena.protocol.selector.SelectorLimitException;
 
 /** The consumer of the classic API. It takes records from its source, filters them, and gives them to a receive or to its listener. Thread-safe. */
 final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
+
+    /** A consumer passes through these states in this order, and never returns to an earlier one. */
+    private enum State {
+        OPEN,
+        /** Nothing more is delivered, but a listener that is running can still use the consumer. */
+        HALTED,
+        /** The application can no longer use it. If its own listener has closed it, the source stays open until that message is settled. */
+        CLOSED,
+        SOURCE_CLOSED;
+
+        boolean isBefore(State other) {
+            return compareTo(other) < 0;
+        }
+    }
 
     private static final Logger LOG = System.getLogger(MilenaConsumer.class.getName());
 
@@ -72,11 +86,9 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
     private final Semaphore wakeups = new Semaphore(0);
     /** Held from taking a record until the application has it, or its listener has returned; never while waiting for one. */
     private final ReentrantLock delivering = new ReentrantLock();
-    private final AtomicBoolean sourceClosed = new AtomicBoolean();
+    private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
     private volatile Listener listener;
     private volatile boolean waitsForever;
-    private volatile boolean halted;
-    private volatile boolean closed;
     /** Guarded by {@link #delivering}. */
     private String reportedFailure;
     private volatile LockLimit lockLimit = LockLimit.UNSEEN;
@@ -100,7 +112,7 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
     }
 
     private boolean isDelivering() {
-        return !halted && connection.isStarted();
+        return !hasReached(State.HALTED) && connection.isStarted();
     }
 
     /** Returns null if there is no record, or if dropping records has lasted until the given time. */
@@ -212,7 +224,7 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
         while (true) {
             T result = take(end, extractor);
             long left = end - System.nanoTime();
-            if (result != null || halted || left <= 0 || !wakeups.tryAcquire(left, TimeUnit.NANOSECONDS)) {
+            if (result != null || hasReached(State.HALTED) || left <= 0 || !wakeups.tryAcquire(left, TimeUnit.NANOSECONDS)) {
                 return result;
             }
         }
@@ -303,7 +315,7 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
             return reportOnce(e);
         } finally {
             delivering.unlock();
-            if (closed) { // by the listener, whose message had to be settled first
+            if (hasReached(State.CLOSED)) { // by the listener, whose message had to be settled first
                 closeSource();
             }
         }
@@ -323,7 +335,7 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
 
     /** Ends a receive that waits, and returns when the listener is not running. Nothing is delivered afterwards. */
     void halt() {
-        halted = true;
+        advanceTo(State.HALTED);
         wakeups.release();
         awaitDelivery();
     }
@@ -331,23 +343,33 @@ final class MilenaConsumer implements QueueReceiver, TopicSubscriber {
     @Override
     public void close() {
         halt();
-        closed = true;
+        advanceTo(State.CLOSED);
         if (!delivering.isHeldByCurrentThread()) {
             closeSource();
         }
     }
 
     private void closeSource() {
-        if (sourceClosed.compareAndSet(false, true)) {
+        if (advanceTo(State.SOURCE_CLOSED)) {
             source.close();
             opened.onClose().run();
             session.removed(this);
         }
     }
 
+    /** Returns false if the consumer had already reached that state. */
+    private boolean advanceTo(State next) {
+        State previous = state.getAndUpdate(current -> current.isBefore(next) ? next : current);
+        return previous.isBefore(next);
+    }
+
+    private boolean hasReached(State wanted) {
+        return !state.get().isBefore(wanted);
+    }
+
     private void checkOpen() throws IllegalStateException {
         session.checkOpen();
-        if (closed) {
+        if (hasReached(State.CLOSED)) {
             throw new IllegalStateException("The consumer is closed");
         }
     }

@@ -97,11 +97,10 @@ final class ShareReceiver implements Turns.Task {
     private boolean probing;
     private long probesBegun;
     private long probesDone;
+    /** Whether it has left its group, which may happen before or after it is stopped. */
     private boolean left;
-    private boolean stopped;
-    private boolean ended;
-    private volatile boolean parked;
-    private volatile boolean dispensed;
+    /** Changed under the monitor, and also read without it. */
+    private volatile ReceiverState state = ReceiverState.POLLING;
     private volatile boolean hasGroups;
     private volatile ClientException outage;
     /** Only for the polling thread. */
@@ -140,7 +139,7 @@ final class ShareReceiver implements Turns.Task {
 
     /** Returns false if this receiver takes no more users. */
     synchronized boolean addUser() {
-        if (stopped || users == 0 && afterlife == Afterlife.LEAVES) {
+        if (state.isStopped() || users == 0 && afterlife == Afterlife.LEAVES) {
             return false;
         }
         users++;
@@ -208,7 +207,7 @@ final class ShareReceiver implements Turns.Task {
 
     /** Whether it has ended although it has users, because they were idle. */
     boolean isDispensed() {
-        return dispensed;
+        return state.isDispensed();
     }
 
     /** The number of the next probe. One begins when a waiting consumer needs it. */
@@ -217,7 +216,7 @@ final class ShareReceiver implements Turns.Task {
     }
 
     synchronized boolean isProbing(long number) {
-        return probesDone < number && !ended;
+        return probesDone < number && !state.hasEnded();
     }
 
     ClientException outage() {
@@ -275,7 +274,7 @@ final class ShareReceiver implements Turns.Task {
         boolean interrupted = false;
         awaiting++;
         wakeup();
-        while (!ended && !condition.getAsBoolean() && end - System.nanoTime() > 0) {
+        while (!state.hasEnded() && !condition.getAsBoolean() && end - System.nanoTime() > 0) {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
             } catch (InterruptedException e) {
@@ -292,7 +291,7 @@ final class ShareReceiver implements Turns.Task {
     /** Has the thread send the outstanding acknowledgements, release all other records and end. */
     @Override
     public synchronized void stop() {
-        stopped = true;
+        state = state.stop();
         giveBack();
         wakeup();
     }
@@ -303,7 +302,7 @@ final class ShareReceiver implements Turns.Task {
 
     private void wakeup() {
         consumer.wakeup();
-        if (parked && mustUnpark()) {
+        if (state.isParked() && mustUnpark()) {
             ticket.call();
         }
     }
@@ -314,7 +313,7 @@ final class ShareReceiver implements Turns.Task {
     }
 
     private boolean needsBroker() {
-        return stopped || users == 0 || awaiting > 0 || givingBack || waiters.keySet().stream().anyMatch(ShareSource::awaitsProbe);
+        return state.isStopped() || users == 0 || awaiting > 0 || givingBack || waiters.keySet().stream().anyMatch(ShareSource::awaitsProbe);
     }
 
     private void giveBack() {
@@ -346,7 +345,7 @@ final class ShareReceiver implements Turns.Task {
             }
         } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "Parking or ending a receiver failed", e);
-            nextNanos = isStopped() ? Turns.END : DECLARE_PAUSE_NANOS;
+            nextNanos = state.isStopped() ? Turns.END : DECLARE_PAUSE_NANOS;
         } finally {
             if (nextNanos == Turns.END) {
                 end();
@@ -357,40 +356,35 @@ final class ShareReceiver implements Turns.Task {
 
     /** Returns false when it is time to end. */
     private boolean pollUntilParked() {
-        if (parked && mustUnpark()) {
+        if (state.isParked() && mustUnpark()) {
             if (!parking.unpark()) {
                 return false;
             }
             synchronized (this) {
-                parked = false;
+                state = state.unpark();
                 activeNanos = System.nanoTime();
             }
         }
-        while (!parked && pollOnce()) {
+        while (!state.isParked() && pollOnce()) {
             if (Thread.interrupted()) {
                 stop();
             }
         }
-        return parked;
+        return state.isParked();
     }
 
     private void end() {
         parking.close();
         onEnd.accept(this);
         synchronized (this) {
-            stopped = true;
-            ended = true;
+            state = state.end();
             notifyAll();
         }
         wakeWaiters(true, null, false);
     }
 
-    private synchronized boolean isStopped() {
-        return stopped;
-    }
-
-    synchronized boolean hasEnded() {
-        return ended;
+    boolean hasEnded() {
+        return state.hasEnded();
     }
 
     /** Returns false when it is time to end. */
@@ -402,20 +396,21 @@ final class ShareReceiver implements Turns.Task {
             synchronized (this) {
                 long now = System.nanoTime();
                 boolean lingers = afterlife == Afterlife.LINGERS && now - lastUseNanos <= LINGER_NANOS && !parking.isCrowded();
-                stopped |= users == 0 && !lingers && !consumer.hasLocks() && !consumer.isFetching();
-                boolean mayEndSoon = waiters.isEmpty() && isDispensable.getAsBoolean();
-                if (!stopped && mayEndSoon && isIdle(now)) {
-                    dispensed = true;
-                    stopped = true;
+                if (users == 0 && !lingers && !consumer.hasLocks() && !consumer.isFetching()) {
+                    state = state.stop();
                 }
-                if (stopped) {
+                boolean mayEndSoon = waiters.isEmpty() && isDispensable.getAsBoolean();
+                if (mayEndSoon && isIdle(now)) {
+                    state = state.dispense();
+                }
+                if (state.isStopped()) {
                     return false;
                 }
                 demand = plan(now);
                 waitMs = !buffer.isEmpty() ? BUSY_POLL_MS : mayEndSoon || parking.isCrowded() ? DISPENSE_MS : IDLE_POLL_MS;
                 if (isDueToPark(now)) {
-                    parked = !consumer.isFetching();
-                    if (parked) {
+                    if (!consumer.isFetching()) {
+                        state = state.park();
                         return true;
                     }
                     demand = 0;

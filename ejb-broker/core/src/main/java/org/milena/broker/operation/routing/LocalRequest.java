@@ -29,6 +29,9 @@ import org.milena.broker.time.Timer;
  */
 final class LocalRequest implements RequestContext {
 
+    /** The state of the simulated connection. It changes once, from {@code OPEN} to one of the others. */
+    private enum State { OPEN, ANSWERED, ABANDONED }
+
     private final Caller caller;
     private final Authorization authorization;
     private final ApiKeys key;
@@ -40,13 +43,12 @@ final class LocalRequest implements RequestContext {
     private final CompletableFuture<ApiMessage> responseFuture = new CompletableFuture<>();
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    // The four fields below are confined to the event loop.
+    // The three fields below are confined to the event loop.
     /** Registered with {@link #onClose}. They run only if the request is abandoned, that is, failed without waiting for the handler. */
     private final List<Runnable> closeActions = new ArrayList<>();
     /** Registered with {@link #onDisconnect}. They run when the request ends, whether it was answered or abandoned. */
     private final List<Runnable> disconnectActions = new ArrayList<>();
-    private boolean closed;
-    private boolean abandoned;
+    private State state = State.OPEN;
 
     /** @param key null for one of Milena's own APIs, which have no {@link ApiKeys} constant */
     LocalRequest(Caller caller, Authorizer authorizer, ApiKeys key, short version, int correlationId, Executor eventLoop,
@@ -74,19 +76,19 @@ final class LocalRequest implements RequestContext {
 
     /** Fails the request without waiting for the handler, which sees its connection close. */
     void abandon(RuntimeException reason) {
-        end(true, () -> responseFuture.completeExceptionally(reason));
+        end(State.ABANDONED, () -> responseFuture.completeExceptionally(reason));
     }
 
     /**
      * Ends the request: closes the simulated connection on the event loop, and runs {@code completion} on the response executor. Returns false if
      * {@code completion} will not run, because the request has already ended or the response executor has shut down.
      */
-    private boolean end(boolean isAbandoned, Runnable completion) {
+    private boolean end(State outcome, Runnable completion) {
         if (!ended.compareAndSet(false, true)) {
             return false;
         }
         try {
-            eventLoop.execute(() -> close(isAbandoned));
+            eventLoop.execute(() -> close(outcome));
         } catch (RejectedExecutionException e) {
             // the broker has stopped, so no handler is waiting
         }
@@ -99,10 +101,9 @@ final class LocalRequest implements RequestContext {
         }
     }
 
-    private void close(boolean isAbandoned) {
-        closed = true;
-        abandoned = isAbandoned;
-        if (abandoned) {
+    private void close(State outcome) {
+        state = outcome;
+        if (state == State.ABANDONED) {
             closeActions.forEach(Runnable::run);
         }
         disconnectActions.forEach(Runnable::run);
@@ -112,7 +113,7 @@ final class LocalRequest implements RequestContext {
 
     @Override
     public void reply(ApiMessage response) {
-        boolean accepted = end(false, () -> {
+        boolean accepted = end(State.ANSWERED, () -> {
             try {
                 if (response instanceof FetchResponseData fetch) {
                     FetchedRecords.copyToHeap(fetch);
@@ -129,12 +130,12 @@ final class LocalRequest implements RequestContext {
 
     @Override
     public void noReply() {
-        end(false, () -> responseFuture.complete(null));
+        end(State.ANSWERED, () -> responseFuture.complete(null));
     }
 
     @Override
     public void fail(Throwable error) {
-        end(false, () -> responseFuture.completeExceptionally(error));
+        end(State.ANSWERED, () -> responseFuture.completeExceptionally(error));
     }
 
     @Override
@@ -145,9 +146,9 @@ final class LocalRequest implements RequestContext {
     @Override
     public void onClose(Runnable action) {
         eventLoop.execute(() -> {
-            if (!closed) {
+            if (state == State.OPEN) {
                 closeActions.add(action);
-            } else if (abandoned) {
+            } else if (state == State.ABANDONED) {
                 action.run();
             }
         });
@@ -156,10 +157,10 @@ final class LocalRequest implements RequestContext {
     @Override
     public void onDisconnect(Runnable action) {
         eventLoop.execute(() -> {
-            if (closed) {
-                action.run();
-            } else {
+            if (state == State.OPEN) {
                 disconnectActions.add(action);
+            } else {
+                action.run();
             }
         });
     }

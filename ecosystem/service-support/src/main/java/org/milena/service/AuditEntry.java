@@ -18,10 +18,6 @@ public record AuditEntry(String grant, String action, String resource, String ad
 
     private static final System.Logger LOG = System.getLogger("org.milena.service.audit");
 
-    public AuditEntry(String grant, String action, String resource, String address, String before, String after, String error, String message) {
-        this(grant, action, resource, address, before, after, error, message, null);
-    }
-
     /** A request that succeeded. */
     public static AuditEntry of(Caller caller, String action, String resource) {
         return new AuditEntry(caller.grant(), action, resource, caller.address(), null, null, null, null, caller.origin());

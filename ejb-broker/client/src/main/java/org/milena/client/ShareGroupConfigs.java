@@ -73,11 +73,6 @@ public final class ShareGroupConfigs {
     private final List<Requirement> requirements = new ArrayList<>();
     private volatile boolean delaysDelivery;
 
-    /** For a member without options. */
-    public ShareGroupConfigs(Cluster cluster, ConsumerConfig config, int leastLimit, String deadLetterTopic) {
-        this(cluster, config, leastLimit, deadLetterTopic, ShareOptions.NONE);
-    }
-
     /** @param leastLimit the delivery count at which the member must still receive a record */
     public ShareGroupConfigs(Cluster cluster, ConsumerConfig config, int leastLimit, String deadLetterTopic, ShareOptions options) {
         this.cluster = cluster;

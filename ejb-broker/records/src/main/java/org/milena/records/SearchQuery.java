@@ -51,11 +51,6 @@ public record SearchQuery(String topic, Set<Integer> partitions, Start start, lo
         }
     }
 
-    /** Creates the query for the first page of a search. */
-    public SearchQuery(String topic, Set<Integer> partitions, Start start, long offset, Instant since, Instant until, int limit, Filter filter) {
-        this(topic, partitions, start, offset, since, until, limit, filter, null);
-    }
-
     /** Returns the query for another page of the same search. */
     public SearchQuery withPage(PageStart pageStart) {
         return new SearchQuery(topic, partitions, start, offset, since, until, limit, filter, pageStart);

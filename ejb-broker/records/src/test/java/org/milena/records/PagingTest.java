@@ -71,7 +71,7 @@ class PagingTest {
     @Test
     void aSearchFromAnOffsetPagesBackBeyondIt() throws Exception {
         MemoryTopic topic = orders(1, 20);
-        Search first = search(topic, new SearchQuery("orders", Set.of(0), Start.OFFSET, 7, null, null, 2, Filter.NONE));
+        Search first = search(topic, new SearchQuery("orders", Set.of(0), Start.OFFSET, 7, null, null, 2, Filter.NONE, null));
 
         assertThat(offsets(search(topic, first.query().withPage(first.older().orElseThrow())))).containsExactly("0:5", "0:6");
     }

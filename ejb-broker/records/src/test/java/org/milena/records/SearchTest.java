@@ -78,7 +78,7 @@ class SearchTest {
             Start start = random.nextBoolean() ? Start.NEWEST : Start.OLDEST;
             Filter filter = random.nextBoolean() ? Filter.NONE : new Filter("", "v3", "", "", "");
             Instant until = random.nextBoolean() ? null : Instant.ofEpochMilli(random.nextInt(16_000));
-            SearchQuery query = new SearchQuery("orders", Set.of(), start, 0, null, until, 1 + random.nextInt(60), filter);
+            SearchQuery query = new SearchQuery("orders", Set.of(), start, 0, null, until, 1 + random.nextInt(60), filter, null);
             Comparator<Message> byTime = Comparator.comparing(message -> message.stored().timestamp());
             List<String> expected = all.stream().filter(message -> filter.isEmpty() || new String(message.stored().value()).equals("v3"))
                     .filter(message -> until == null || message.stored().timestamp().isBefore(until))
@@ -92,12 +92,12 @@ class SearchTest {
     void beginsAtAnOffsetOrATime() throws Exception {
         MemoryTopic topic = orders(2, 20);
 
-        assertThat(offsets(search(topic, new SearchQuery("orders", Set.of(1), Start.OFFSET, 7, null, null, 2, Filter.NONE))))
+        assertThat(offsets(search(topic, new SearchQuery("orders", Set.of(1), Start.OFFSET, 7, null, null, 2, Filter.NONE, null))))
                 .containsExactly("1:7", "1:8");
         assertThat(offsets(search(topic,
-                new SearchQuery("orders", Set.of(), Start.TIME, 0, EPOCH.plusMillis(5), EPOCH.plusMillis(8), 9, Filter.NONE))))
+                new SearchQuery("orders", Set.of(), Start.TIME, 0, EPOCH.plusMillis(5), EPOCH.plusMillis(8), 9, Filter.NONE, null))))
                 .containsExactly("1:2", "0:3", "1:3");
-        assertThat(offsets(search(topic, new SearchQuery("orders", Set.of(0), Start.OFFSET, 99, null, null, 2, Filter.NONE)))).isEmpty();
+        assertThat(offsets(search(topic, new SearchQuery("orders", Set.of(0), Start.OFFSET, 99, null, null, 2, Filter.NONE, null)))).isEmpty();
     }
 
     @Test
@@ -186,8 +186,9 @@ class SearchTest {
     @Test
     void rejectsInvalidQueries() {
         assertThatThrownBy(() -> query(Start.NEWEST, 0, Filter.NONE)).hasMessage("The limit must be between 1 and 10000, not 0");
-        assertThatThrownBy(() -> new SearchQuery("orders", Set.of(), Start.OFFSET, -1, null, null, 1, Filter.NONE)).hasMessageContaining("not -1");
-        assertThatThrownBy(() -> new SearchQuery("orders", Set.of(), Start.TIME, 0, EPOCH, EPOCH, 1, Filter.NONE))
+        assertThatThrownBy(() -> new SearchQuery("orders", Set.of(), Start.OFFSET, -1, null, null, 1, Filter.NONE, null))
+                .hasMessageContaining("not -1");
+        assertThatThrownBy(() -> new SearchQuery("orders", Set.of(), Start.TIME, 0, EPOCH, EPOCH, 1, Filter.NONE, null))
                 .hasMessageContaining("later than the start time");
         assertThatThrownBy(() -> newSearch(orders(1, 1), query(Start.NEWEST, 1, new Filter("", "", "", "", "valu"))))
                 .isInstanceOf(ExpressionException.class);
@@ -203,7 +204,7 @@ class SearchTest {
     }
 
     static SearchQuery query(Start start, int limit, Filter filter) {
-        return new SearchQuery("orders", Set.of(), start, 0, null, null, limit, filter);
+        return new SearchQuery("orders", Set.of(), start, 0, null, null, limit, filter, null);
     }
 
     private static Search newSearch(MemoryTopic topic, SearchQuery query) throws ExpressionException {

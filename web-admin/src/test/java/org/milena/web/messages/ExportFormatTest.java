@@ -27,7 +27,7 @@ class ExportFormatTest {
 
     @Test
     void bothFormatsKeepTheBranchOfAUnion() throws Exception {
-        RegisteredSchema schema = new RegisteredSchema(1, Schemas.parse(SchemaType.AVRO, "[\"int\",\"long\"]", List.of()));
+        RegisteredSchema schema = new RegisteredSchema(1, null, null, Schemas.parse(SchemaType.AVRO, "[\"int\",\"long\"]", List.of()));
         byte[] value = schema.encode("7", null, Map.of("", "long"));
         List<Message> messages = List.of(new Message(0, new StoredRecord(0, Instant.EPOCH, null, -1, value, value.length, List.of())));
         StringWriter csv = new StringWriter();

@@ -23,7 +23,7 @@ class TieredSearchTest {
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, null);
 
     private static SearchQuery query(Start start, int limit, Filter filter) {
-        return new SearchQuery("history", Set.of(), start, 0, null, null, limit, filter);
+        return new SearchQuery("history", Set.of(), start, 0, null, null, limit, filter, null);
     }
 
     private static Search run(Searches searches, SearchQuery query) throws Exception {

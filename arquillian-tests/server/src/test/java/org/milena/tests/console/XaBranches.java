@@ -15,6 +15,7 @@ import org.milena.client.ResourceManager;
 import org.milena.client.ServerProcess;
 import org.milena.client.ShareConsumer;
 import org.milena.client.ShareGroupConfigs;
+import org.milena.client.ShareOptions;
 import org.milena.client.SocketIo;
 import org.milena.client.SplitTransaction;
 import org.milena.connector.OutboundRecord;
@@ -75,7 +76,8 @@ final class XaBranches {
         try (SocketIo sockets = new SocketIo(Endpoint.parse(bootstrap), threads);
              Cluster cluster = new Cluster(sockets, ClientConfig.DEFAULT); Cluster fetching = new Cluster(sockets, ClientConfig.DEFAULT)) {
             ConsumerConfig config = ConsumerConfig.of(group, List.of(topic));
-            ShareConsumer member = new ShareConsumer(cluster, fetching, config, new ShareGroupConfigs(cluster, config, 2, topic + ".failed"));
+            ShareGroupConfigs groupConfigs = new ShareGroupConfigs(cluster, config, 2, topic + ".failed", ShareOptions.NONE);
+            ShareConsumer member = new ShareConsumer(cluster, fetching, config, groupConfigs);
             AcquiredRecord first = Wait.forValue("a record", () -> member.poll(1, 100), records -> !records.isEmpty()).get(0);
             ResourceManager manager = new ResourceManager(new ServerProcess(server, "first"), "i");
             TestXid xid = new TestXid(server.getBytes(StandardCharsets.US_ASCII));

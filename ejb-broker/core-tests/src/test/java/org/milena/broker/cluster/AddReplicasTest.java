@@ -19,6 +19,8 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.GrowingTopic;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.api.operation.TopicOperations.ReplicaPlan;
+import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.health.TieredStorageAlerts;
 import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -90,7 +92,8 @@ class AddReplicasTest {
             topics = cluster.node(1).operations().topics();
             get(topics.create(ANNA, new NewTopic("bills", 1, 1, Map.of())));
             get(topics.create(ANNA, new NewTopic("pairs", 1, 2, Map.of())));
-            new BrokerReport(cluster.node(1).metadata(), null, null, null, new Pulse(BrokerClock.SYSTEM), List.of()).register(status);
+            new BrokerReport(cluster.node(1).metadata(), null, null, null, new Pulse(BrokerClock.SYSTEM), List.of(), ClusterHealth.STANDALONE,
+                    () -> TieredStorageAlerts.NONE).register(status);
             assertThat(status.readiness().get("topics")).isEqualTo(new BrokerStatus.Check(true, Map.of(
                     "replication factor 1, so one disk failure loses their records", "bills. " + SingleReplicaTopics.ADVICE)));
             assertThat(status.readiness().get("topics").warnings()).containsExactly(new HealthWarning(HealthWarning.Code.SINGLE_REPLICA, "bills"));

@@ -233,8 +233,9 @@ class BrokerMetricsTest {
     void groupsAndTheirLag() throws IOException {
         TopicPartition orders = new TopicPartition("orders", 0);
         metrics.observe(() -> List.of(
-                new GroupSnapshot("billing", "Stable", 2, Map.of(orders, 95L, new TopicPartition("deleted", 0), 3L), Map.of(orders, 10L)),
-                new GroupSnapshot("old", "Empty", 0, Map.of(), Map.of())));
+                new GroupSnapshot("billing", "Stable", 2, Map.of(orders, 95L, new TopicPartition("deleted", 0), 3L), Map.of(orders, 10L),
+                        false, Map.of(), Map.of()),
+                new GroupSnapshot("old", "Empty", 0, Map.of(), Map.of(), false, Map.of(), Map.of())));
         assertThat(scrape()).contains(
                 "kafka_consumergroup_lag{consumergroup=\"billing\",group=\"billing\",partition=\"0\",topic=\"orders\"} 10.0",
                 "kafka_consumergroup_current_offset{consumergroup=\"billing\",group=\"billing\",partition=\"0\",topic=\"orders\"} 95.0",
@@ -249,7 +250,7 @@ class BrokerMetricsTest {
         Map<TopicPartition, Long> lag = Map.of(new TopicPartition("orders", 0), 10L, new TopicPartition("orders", 1), 5L,
                 new TopicPartition("bills", 0), 1L);
         maxPartitionSeries = 2;
-        metrics.observe(() -> List.of(new GroupSnapshot("billing", "Stable", 2, lag, lag)));
+        metrics.observe(() -> List.of(new GroupSnapshot("billing", "Stable", 2, lag, lag, false, Map.of(), Map.of())));
         assertThat(scrape()).filteredOn(line -> line.startsWith("kafka_consumergroup_lag")).containsExactly(
                 "kafka_consumergroup_lag_sum{consumergroup=\"billing\",group=\"billing\",topic=\"bills\"} 1.0",
                 "kafka_consumergroup_lag_sum{consumergroup=\"billing\",group=\"billing\",topic=\"orders\"} 15.0");

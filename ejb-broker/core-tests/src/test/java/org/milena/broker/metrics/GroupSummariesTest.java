@@ -111,7 +111,7 @@ class GroupSummariesTest {
     }
 
     private static GroupSnapshot billing(long committed, long lag) {
-        return new GroupSnapshot("billing", "Empty", 0, Map.of(ORDERS, committed), Map.of(ORDERS, lag));
+        return new GroupSnapshot("billing", "Empty", 0, Map.of(ORDERS, committed), Map.of(ORDERS, lag), false, Map.of(), Map.of());
     }
 
     @Test

@@ -61,7 +61,7 @@ class LoadingCoordinatorsTest extends OperationsFixture {
     @Test
     void transactionsAreListedOnceTheirCoordinatorIsLoaded() throws Exception {
         RequestRouter router = router();
-        TransactionRequests transactions = new TransactionRequests(router, coordinators(router));
+        TransactionRequests transactions = new TransactionRequests(router, coordinators(router), () -> { });
         remainingFailures.set(3);
         assertThat(get(transactions.list(ANNA, ALL)).total()).isZero();
         remainingFailures.set(3);
@@ -86,7 +86,7 @@ class LoadingCoordinatorsTest extends OperationsFixture {
         int coordinator = get(coordinators(router).call(any -> router.coordinatorId(ANNA, CoordinatorType.GROUP, "shop")));
         assertThat(coordinator).isEqualTo(broker.broker().config().get().nodeId());
         remainingLookupFailures.set(Integer.MAX_VALUE);
-        assertFails(new TransactionRequests(router, coordinators(router)).describe(ANNA, "shop"), "COORDINATOR_NOT_AVAILABLE",
+        assertFails(new TransactionRequests(router, coordinators(router), () -> { }).describe(ANNA, "shop"), "COORDINATOR_NOT_AVAILABLE",
                 "Transactional id shop can't be described: " + Errors.COORDINATOR_NOT_AVAILABLE.message());
     }
 }

@@ -101,7 +101,7 @@ class OverTheWireTest extends OperationsFixture {
         TopicOperations topics = new TopicRequests(router, null, null, null);
         RecordOperations records = new RecordRequests(router, broker.broker().environment().clock());
         GroupOperations groups = new GroupRequests(router, coordinators, null, null, null, null);
-        TransactionOperations transactions = new TransactionRequests(router, coordinators);
+        TransactionOperations transactions = new TransactionRequests(router, coordinators, () -> { });
         BrokerOperations brokers = new BrokerRequests(router, null, null, null, null);
 
         get(topics.create(ANNA, new TopicOperations.NewTopic("orders", 1, -1, Map.of("retention.ms", "60000"))));

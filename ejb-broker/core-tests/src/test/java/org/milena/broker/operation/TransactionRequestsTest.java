@@ -136,7 +136,7 @@ class TransactionRequestsTest extends OperationsFixture {
                         return real.send(caller, request, response);
                     }
                 }, null, new TestGate());
-        return new TransactionRequests(router, new CoordinatorClient(router, delayMs -> CompletableFuture.completedFuture(null)));
+        return new TransactionRequests(router, new CoordinatorClient(router, delayMs -> CompletableFuture.completedFuture(null)), () -> { });
     }
 
     @Test

@@ -26,10 +26,5 @@ public record GroupActivity(String groupId, int members, long absentMs, List<Com
         public Commit(TopicPartition partition, long offset, boolean subscribed, long pendingProducerId, long finished) {
             this(partition, offset, subscribed, pendingProducerId, finished, SHARE_GROUP);
         }
-
-        /** The offset of a consumer group, which finishes its records in order. */
-        public Commit(TopicPartition partition, long offset, boolean subscribed, long pendingProducerId) {
-            this(partition, offset, subscribed, pendingProducerId, 0, 0);
-        }
     }
 }

@@ -51,12 +51,6 @@ public final class BrokerReport {
     private final ClusterHealth cluster;
     private final Supplier<TieredStorageAlerts> tiered;
 
-    /** For a standalone broker. */
-    public BrokerReport(MetadataCache metadata, LogManager logs, DiskSpaceGuard diskSpace, IntSupplier connections, Pulse pulse,
-            List<BrokerImage> self) {
-        this(metadata, logs, diskSpace, connections, pulse, self, ClusterHealth.STANDALONE, () -> TieredStorageAlerts.NONE);
-    }
-
     /**
      * @param connections how many clients are connected
      * @param self        this broker, which its cluster may not know yet; empty before it listens

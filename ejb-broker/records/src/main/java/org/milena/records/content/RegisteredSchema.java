@@ -19,10 +19,6 @@ import org.milena.schema.wire.SchemaFrame;
  */
 public record RegisteredSchema(int id, UUID guid, String ruleSet, ParsedSchema parsed) {
 
-    public RegisteredSchema(int id, ParsedSchema parsed) {
-        this(id, null, null, parsed);
-    }
-
     /** Whether both are the same schema. The ids cannot be compared, because each registry context assigns its own. */
     public boolean isSameAs(RegisteredSchema other) {
         return guid != null && other.guid != null ? guid.equals(other.guid) : parsed.canonicalText().equals(other.parsed.canonicalText());

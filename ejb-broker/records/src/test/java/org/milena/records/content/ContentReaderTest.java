@@ -126,7 +126,7 @@ class ContentReaderTest {
     void theSizeOfDecodedJsonIsLimited() throws Exception {
         String text = "{'type':'array','items':{'type':'record','name':'R','fields':[{'name':'"
                 + "n".repeat(10_000) + "','type':'null'}]}}";
-        RegisteredSchema schema = new RegisteredSchema(1, Schemas.parse(SchemaType.AVRO, text.replace('\'', '"'), List.of()));
+        RegisteredSchema schema = new RegisteredSchema(1, null, null, Schemas.parse(SchemaType.AVRO, text.replace('\'', '"'), List.of()));
         ContentReader reader = new ContentReader((id, subject) -> schema);
         assertThat(reader.decodeWithSchema(Content.of(HexFormat.of().parseHex("00000000010200"))).json()).endsWith("null}]");
         assertThatThrownBy(() -> reader.decodeWithSchema(Content.of(HexFormat.of().parseHex("0000000001fe0f00"))))

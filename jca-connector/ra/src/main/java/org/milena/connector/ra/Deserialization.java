@@ -44,12 +44,10 @@ final class Deserialization implements AutoCloseable {
     private volatile MapperChoice.Lease mapper;
     private boolean closed;
 
-    /** @throws IllegalArgumentException naming the property that is wrong, and what is wrong with it */
-    Deserialization(Class<?> bean, RecordActivationSpec spec) {
-        this(bean, spec, Runnable::run);
-    }
-
-    /** @param beanContext runs a task in the naming context of the message-driven bean, once that has started */
+    /**
+     * @param beanContext runs a task in the naming context of the message-driven bean, once that has started
+     * @throws IllegalArgumentException naming the property that is wrong, and what is wrong with it
+     */
     Deserialization(Class<?> bean, RecordActivationSpec spec, Executor beanContext) {
         this(bean, spec, ListenerTypes.of(bean, spec instanceof BatchActivationSpec ? BatchListener.class : RecordListener.class), false,
                 beanContext);

@@ -46,7 +46,7 @@ class DeclaredTypeTest {
     }
 
     private DeliveredRecord read(Object bean, String key, String value) throws Exception {
-        try (Deserialization all = new Deserialization(bean.getClass(), spec); RecordReader reader = all.begin()) {
+        try (Deserialization all = deserialization(bean.getClass(), spec); RecordReader reader = all.begin()) {
             return reader.read(new ConsumedRecord("t", 0, 0, 0, 0, key.getBytes(StandardCharsets.UTF_8), value.getBytes(StandardCharsets.UTF_8),
                     List.of(), null), 1);
         }
@@ -107,11 +107,11 @@ class DeclaredTypeTest {
     @Test
     void aContradictingPropertyFailsTheDeployment() {
         spec.setValueType("String");
-        assertThatThrownBy(() -> new Deserialization(Items.class, spec)).hasMessage(Items.class.getName() + " declares values of type "
+        assertThatThrownBy(() -> deserialization(Items.class, spec)).hasMessage(Items.class.getName() + " declares values of type "
                 + Item.class.getName() + ": valueType gives it a java.lang.String. Remove or correct valueType");
 
         spec.setKeyDeserializer(LongDeserializer.class.getName());
-        assertThatThrownBy(() -> new Deserialization(Items.class, spec)).hasMessageContaining("keyDeserializer gives it a java.lang.Long");
+        assertThatThrownBy(() -> deserialization(Items.class, spec)).hasMessageContaining("keyDeserializer gives it a java.lang.Long");
     }
 
     @Test
@@ -123,10 +123,10 @@ class DeclaredTypeTest {
                 assertThat(shape).isNotNull();
             }
         };
-        assertThatThrownBy(() -> new Deserialization(bean.getClass(), spec)).hasMessageContaining("JSON-B cannot create a " + Shape.class.getName());
+        assertThatThrownBy(() -> deserialization(bean.getClass(), spec)).hasMessageContaining("JSON-B cannot create a " + Shape.class.getName());
 
         spec.setValueFormat("avro");
-        assertThatThrownBy(() -> new Deserialization(bean.getClass(), spec)).hasMessageContaining("is not a class that Avro has generated");
+        assertThatThrownBy(() -> deserialization(bean.getClass(), spec)).hasMessageContaining("is not a class that Avro has generated");
     }
 
     static class Unloadable {
@@ -136,7 +136,11 @@ class DeclaredTypeTest {
     @Test
     void aClassThatCannotBeInitializedIsReportedWithItsCause() {
         spec.setValueType(Unloadable.class.getName());
-        assertThatThrownBy(() -> new Deserialization(Ignoring.class, spec)).hasMessageContainingAll("exists but cannot be loaded", "the real cause")
+        assertThatThrownBy(() -> deserialization(Ignoring.class, spec)).hasMessageContainingAll("exists but cannot be loaded", "the real cause")
                 .hasCauseInstanceOf(LinkageError.class);
+    }
+
+    private static Deserialization deserialization(Class<?> bean, RecordActivationSpec spec) {
+        return new Deserialization(bean, spec, Runnable::run);
     }
 }

@@ -34,7 +34,7 @@ class DeserializationTest {
         RecordActivationSpec spec = new RecordActivationSpec();
         spec.setKeyDeserializer(keys == null ? null : keys.getName());
         spec.setValueDeserializer(values.getName());
-        return new Deserialization(DeserializationTest.class, spec);
+        return new Deserialization(DeserializationTest.class, spec, Runnable::run);
     }
 
     private static ConsumedRecord record(String key, String value) {

@@ -46,6 +46,7 @@ import org.milena.client.OffsetReset;
 import org.milena.client.ServerProcess;
 import org.milena.client.ShareConsumer;
 import org.milena.client.ShareGroupConfigs;
+import org.milena.client.ShareOptions;
 import org.milena.connector.BatchListener;
 import org.milena.connector.DeadLetter;
 import org.milena.connector.InboundRecord;
@@ -259,7 +260,7 @@ class QueueTest {
                 ConsumerConfig former = new ConsumerConfig("g-crashed", new ServerProcess("server-of-crashed", "former"), null, null,
                         List.of("crashed"), null, OffsetReset.parse("earliest"), 300_000, 1, 50, 1024, 1024);
                 ShareConsumer consumer = new ShareConsumer(client.cluster(), fetching, former,
-                        new ShareGroupConfigs(client.cluster(), former, 6, "crashed.DLT"));
+                        new ShareGroupConfigs(client.cluster(), former, 6, "crashed.DLT", ShareOptions.NONE));
                 Wait.until("the acquisition", () -> !consumer.poll(1, 100).isEmpty());
             }
             server.deploy(bean, true);

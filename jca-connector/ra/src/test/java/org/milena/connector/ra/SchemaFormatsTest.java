@@ -120,7 +120,7 @@ class SchemaFormatsTest {
     }
 
     private static Object read(RecordActivationSpec spec, byte[] value, RecordHeader... headers) {
-        return new Deserialization(SchemaFormatsTest.class, spec).begin()
+        return new Deserialization(SchemaFormatsTest.class, spec, Runnable::run).begin()
                 .read(new ConsumedRecord("t", 0, 0, 0, 0, null, value, List.of(headers), null), 1).value();
     }
 
@@ -263,7 +263,8 @@ class SchemaFormatsTest {
                 write("avro", "inferred", order("tea")), List.of(), null);
 
         for (String format : Arrays.asList("avro", null)) {
-            try (Deserialization all = new Deserialization(bean, with(new RecordActivationSpec(), format)); RecordReader reader = all.begin()) {
+            try (Deserialization all = new Deserialization(bean, with(new RecordActivationSpec(), format), Runnable::run);
+                 RecordReader reader = all.begin()) {
                 assertThat(reader.read(record, 1).key()).isEqualTo(StringValue.of("k"));
                 assertThat(reader.read(record, 1).value()).isInstanceOf(AvroOrder.class);
             }
@@ -439,7 +440,7 @@ class SchemaFormatsTest {
         spec.setValueType(AvroOrder.class.getName());
         spec.setMatchAvroName(matchAvroName);
         try (Deserialization all = listenerMethod ? Deserialization.ofMethod(AvroOrder.class, new ListenerTypes(byte[].class, AvroOrder.class), spec)
-                : new Deserialization(SchemaFormatsTest.class, spec)) {
+                : new Deserialization(SchemaFormatsTest.class, spec, Runnable::run)) {
             return (AvroOrder) all.begin().read(new ConsumedRecord(topic, 0, 0, 0, 0, null, value, List.of(), null), 1).value();
         }
     }

@@ -18,9 +18,9 @@ class SearchParametersTest {
 
     @Test
     void queryParametersMapToASearchQuery() {
-        assertThat(query("topic", "orders")).isEqualTo(new SearchQuery("orders", Set.of(), Start.NEWEST, 0, null, null, 50, Filter.NONE));
+        assertThat(query("topic", "orders")).isEqualTo(new SearchQuery("orders", Set.of(), Start.NEWEST, 0, null, null, 50, Filter.NONE, null));
         assertThat(query("topic", "orders", "from", "offset", "offset", "7", "partition", "0, 3-5", "limit", "9", "key", " k ", "header", "a=b"))
-                .isEqualTo(new SearchQuery("orders", Set.of(0, 3, 4, 5), Start.OFFSET, 7, null, null, 9, new Filter("k", "", "a=b", "", "")));
+                .isEqualTo(new SearchQuery("orders", Set.of(0, 3, 4, 5), Start.OFFSET, 7, null, null, 9, new Filter("k", "", "a=b", "", ""), null));
         assertThat(query("topic", "orders", "from", "time", "since", "2026-12-24T06:00:00Z").since())
                 .isEqualTo(Instant.parse("2026-12-24T06:00:00Z"));
     }

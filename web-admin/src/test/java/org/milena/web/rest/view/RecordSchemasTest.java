@@ -171,7 +171,7 @@ class RecordSchemasTest {
 
     private static RegisteredSchema schema(int id, SchemaType type, String text) {
         try {
-            return new RegisteredSchema(id, Schemas.parse(type, text, List.of()));
+            return new RegisteredSchema(id, null, null, Schemas.parse(type, text, List.of()));
         } catch (InvalidSchemaException e) {
             throw new AssertionError(e);
         }

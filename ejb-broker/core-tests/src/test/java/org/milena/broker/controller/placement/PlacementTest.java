@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
@@ -33,7 +34,7 @@ class PlacementTest {
 
     @Test
     void addedReplicasAreInOtherRacksAndExistingReplicasAreKept() {
-        Map<Integer, List<Integer>> assignments = new ReplicationFactorPlanner(image, List.of()).plan(TOPIC, 3);
+        Map<Integer, List<Integer>> assignments = planner(image).plan(TOPIC, 3);
         assertThat(assignments).hasSize(12);
         assertThat(assignments.values()).allSatisfy(replicas -> {
             assertThat(replicas).hasSize(3).doesNotHaveDuplicates().contains(1);
@@ -49,9 +50,13 @@ class PlacementTest {
         // Both replicas are in one rack, which the placement of a new partition would avoid.
         PartitionImage partition = new PartitionImage(0, 2, 0, List.of(2, 1), List.of(2, 1));
         TopicImage pairs = MetadataImages.withPartitions(TOPIC, List.of(partition, new PartitionImage(1, 1, 0, List.of(1, 3, 5), List.of(1, 3, 5))));
-        assertThat(new ReplicationFactorPlanner(image, List.of()).plan(pairs, 3)).containsOnlyKeys(0).hasEntrySatisfying(0, replicas ->
+        assertThat(planner(image).plan(pairs, 3)).containsOnlyKeys(0).hasEntrySatisfying(0, replicas ->
                 assertThat(replicas).hasSize(3).startsWith(2, 1));
-        assertThat(new ReplicationFactorPlanner(image, List.of()).plan(pairs, 2)).isEmpty();
-        assertThatThrownBy(() -> new ReplicationFactorPlanner(image, List.of()).plan(pairs, 7)).isInstanceOf(InvalidReplicationFactorException.class);
+        assertThat(planner(image).plan(pairs, 2)).isEmpty();
+        assertThatThrownBy(() -> planner(image).plan(pairs, 7)).isInstanceOf(InvalidReplicationFactorException.class);
+    }
+
+    private static ReplicationFactorPlanner planner(MetadataImage image) {
+        return new ReplicationFactorPlanner(image, List.of(), Set.of());
     }
 }

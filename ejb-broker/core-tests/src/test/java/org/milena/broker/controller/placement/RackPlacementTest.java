@@ -95,7 +95,7 @@ class RackPlacementTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             Random random = randomCluster(seed, true);
             int factor = 2 + random.nextInt(brokers.size() - 1);
-            Map<Integer, List<Integer>> more = new ReplicationFactorPlanner(image(), brokers)
+            Map<Integer, List<Integer>> more = new ReplicationFactorPlanner(image(), brokers, Set.of())
                     .plan(topic(brokers.stream().map(broker -> List.of(broker.id())).toList()), factor);
             for (BrokerImage broker : brokers) {
                 assertSpans(more.get(broker.id()), factor, brokers, seed);

@@ -68,7 +68,7 @@ class EnvelopeTest {
 
     private void start(Authorizer authorizer, boolean servesEnvelopes) throws IOException {
         ApiRegistry registry = new ApiRegistry(authorizer, new AuditLog());
-        registry.register(new BrokerAuthenticator(RECEIVER, () -> CLUSTER, SECRET, BrokerClock.SYSTEM).api())
+        registry.register(new BrokerAuthenticator(RECEIVER, () -> CLUSTER, SECRET, null, caller -> true, BrokerClock.SYSTEM).api())
                 .register(TestApis.api(ApiKeys.API_VERSIONS, (context, request) -> context.reply(versions(registry))))
                 .register(TestApis.api(ApiKeys.DELETE_TOPICS, (RequestContext context, DeleteTopicsRequestData request) -> {
                     received.add(context);

@@ -90,7 +90,7 @@ class PeerClientTest {
     }
 
     private void startServer(int requestedPort, String cluster) throws IOException {
-        BrokerAuthenticator members = new BrokerAuthenticator(OTHER, () -> cluster, SECRET, BrokerClock.SYSTEM);
+        BrokerAuthenticator members = new BrokerAuthenticator(OTHER, () -> cluster, SECRET, null, caller -> true, BrokerClock.SYSTEM);
         ApiRegistry registry = new ApiRegistry();
         registry.register(members.api())
                 .register(Api.interBroker(PrivateApiKey.PING, Routing.addressed(), (context, request) ->

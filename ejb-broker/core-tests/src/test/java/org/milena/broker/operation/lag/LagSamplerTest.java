@@ -60,7 +60,7 @@ class LagSamplerTest {
     }
 
     private static Commit at(long offset) {
-        return new Commit(ORDERS, offset, true, -1);
+        return commit(ORDERS, offset, true, -1);
     }
 
     private void sample(int times, long absentMs, Commit... commits) {
@@ -161,14 +161,14 @@ class LagSamplerTest {
 
     @Test
     void anAbandonedTopicAndAPendingOffsetDoNotStall() {
-        sample(2 * STALL_SAMPLES, 0, new Commit(ORDERS, 5, false, -1), new Commit(BILLS, 5, true, 42));
+        sample(2 * STALL_SAMPLES, 0, commit(ORDERS, 5, false, -1), commit(BILLS, 5, true, 42));
         assertThat(history().stalls()).isEmpty();
         assertThat(history().pending()).containsExactly(new PendingOffset("bills", 0, 42));
     }
 
     @Test
     void aReaderSeesOnlyTheirTopicsAndAnUnknownLagIsAGap() {
-        Commit bills = new Commit(BILLS, 0, true, -1);
+        Commit bills = commit(BILLS, 0, true, -1);
         sample(1, 0, at(10));
         sample(1, 0, at(20), bills);
         logs.remove(ORDERS);
@@ -182,7 +182,7 @@ class LagSamplerTest {
     void theHistoryIsBoundedAndEndsWithTheGroup() {
         sample(LagSampler.MAX_POINTS + 5, 0, at(5));
         assertThat(history().samples()).hasSize(LagSampler.MAX_POINTS);
-        sample(1, 0, IntStream.range(0, 25_000).mapToObj(i -> new Commit(new TopicPartition("t" + i, 0), 0, true, -1)).toArray(Commit[]::new));
+        sample(1, 0, IntStream.range(0, 25_000).mapToObj(i -> commit(new TopicPartition("t" + i, 0), 0, true, -1)).toArray(Commit[]::new));
         assertThat(series().points()).hasSizeBetween(90, LagSampler.MAX_VALUES / 25_000);
         groups = List.of();
         sampler.sample();
@@ -191,11 +191,16 @@ class LagSamplerTest {
 
     @Test
     void aSeriesSurvivesTheWire() {
-        sample(STALL_SAMPLES + 2, 0, at(5), new Commit(BILLS, 5, true, 42));
+        sample(STALL_SAMPLES + 2, 0, at(5), commit(BILLS, 5, true, 42));
         Struct response = LagHistoryMessages.response(List.of(series()));
         ByteBuffer bytes = ByteBuffer.allocate(response.sizeOf());
         response.writeTo(bytes);
         assertThat(LagHistoryMessages.series(LagHistorySchemas.RESPONSE.read(bytes.flip())).map(series -> series.history(topic -> true)))
                 .containsExactly(history());
+    }
+
+    /** The offset of a consumer group. */
+    private static Commit commit(TopicPartition partition, long offset, boolean subscribed, long pendingProducerId) {
+        return new Commit(partition, offset, subscribed, pendingProducerId, 0, 0);
     }
 }

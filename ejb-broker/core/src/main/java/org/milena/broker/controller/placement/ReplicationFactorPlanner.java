@@ -24,12 +24,8 @@ public final class ReplicationFactorPlanner {
      * One instance spreads the replicas of all topics that it plans evenly over the brokers.
      *
      * @param registered all registered brokers. Those that are not in the image are offline; {@link RackLayout} says when they get replicas
+     * @param cordoned   brokers that get no new replicas
      */
-    public ReplicationFactorPlanner(MetadataImage image, List<BrokerImage> registered) {
-        this(image, registered, Set.of());
-    }
-
-    /** @param cordoned brokers that get no new replicas */
     public ReplicationFactorPlanner(MetadataImage image, List<BrokerImage> registered, Set<Integer> cordoned) {
         placement = new Placement(image, registered, broker -> 0, cordoned); // The sizes of the brokers' logs are ignored.
         // led() counts, for each broker, the partitions whose preferred leader it is.

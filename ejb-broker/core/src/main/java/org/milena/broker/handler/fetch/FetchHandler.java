@@ -39,20 +39,15 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
 
     /** Sends no consumer to a follower. */
     public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes) {
-        this(replicas, metrics, clock, sessionSlots, maxBytes, copyBytes, false);
+        this(replicas, metrics, clock, sessionSlots, maxBytes, copyBytes, false, () -> DEFAULT_REMOTE_WAIT_MS);
     }
 
     /**
      * @param maxBytes {@code fetch.max.bytes}: the most one response carries, unless its first batch is larger
      * @param copyBytes the heap that copies of what other directories hold may take, over all connections
      * @param redirects consumers that name their rack are sent to followers in it (KIP-392)
+     * @param remoteWaitMs {@code remote.fetch.max.wait.ms}
      */
-    public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes,
-                        boolean redirects) {
-        this(replicas, metrics, clock, sessionSlots, maxBytes, copyBytes, redirects, () -> DEFAULT_REMOTE_WAIT_MS);
-    }
-
-    /** @param remoteWaitMs {@code remote.fetch.max.wait.ms} */
     public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes,
                         boolean redirects, IntSupplier remoteWaitMs) {
         this.remoteWaitMs = remoteWaitMs;

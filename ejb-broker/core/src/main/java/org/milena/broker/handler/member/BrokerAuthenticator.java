@@ -42,11 +42,6 @@ public final class BrokerAuthenticator {
     private final Map<String, MembershipHandshake> handshakes = new ConcurrentHashMap<>();
     private final ImpostorLog impostors;
 
-    /** For a broker without TLS. */
-    public BrokerAuthenticator(int brokerId, Supplier<String> clusterId, byte[] secret, BrokerClock clock) {
-        this(brokerId, clusterId, secret, null, caller -> true, clock);
-    }
-
     /**
      * @param secret           the secret that all brokers of the cluster share; see {@link org.milena.broker.cluster.MemberStore#secret}
      * @param fingerprint      the fingerprint of the certificate that this broker presents to other brokers

@@ -25,11 +25,6 @@ public interface GroupSource {
      */
     record GroupSnapshot(String groupId, String state, int members, Map<TopicPartition, Long> committed, Map<TopicPartition, Long> lag,
                          boolean share, Map<TopicPartition, SharePosition> states, Map<TopicPartition, Long> uncommitted) {
-
-        /** A consumer group. */
-        public GroupSnapshot(String groupId, String state, int members, Map<TopicPartition, Long> committed, Map<TopicPartition, Long> lag) {
-            this(groupId, state, members, committed, lag, false, Map.of(), Map.of());
-        }
     }
 
     /**

@@ -52,10 +52,6 @@ public final class TransactionRequests implements TransactionOperations {
     private final UnfinishedTransactions unfinished;
     private final Runnable onAction;
 
-    public TransactionRequests(RequestRouter router, CoordinatorClient coordinators) {
-        this(router, coordinators, () -> { });
-    }
-
     /** @param onAction is called after an attempt to end or forget a transaction, before the caller learns the outcome */
     public TransactionRequests(RequestRouter router, CoordinatorClient coordinators, Runnable onAction) {
         this.onAction = onAction;

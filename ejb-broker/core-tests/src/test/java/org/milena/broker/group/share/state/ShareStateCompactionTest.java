@@ -74,7 +74,7 @@ class ShareStateCompactionTest {
                 int first = random.nextInt(OFFSETS - 5);
                 return new StateRange(first, first + random.nextInt(5), random.nextInt(3) == 0, random.nextInt(4));
             }).toList();
-            shard.apply(shard.states.write(KEY, 0, stateEpoch, new StateUpdate(0, changes)));
+            shard.apply(shard.states.write(KEY, 0, stateEpoch, new StateUpdate(0, changes, 0, false, null)));
             changes.forEach(range -> mergeInto(model, range));
         }
 

@@ -38,7 +38,7 @@ class ShareStatesTest {
     }
 
     private void write(StateRange... changes) {
-        shard.apply(shard.states.write(KEY, leaderEpoch, stateEpoch, new StateUpdate(10, List.of(changes))));
+        shard.apply(shard.states.write(KEY, leaderEpoch, stateEpoch, new StateUpdate(10, List.of(changes), 0, false, null)));
     }
 
     private void write(DeadLetterAttempt attempt) {

@@ -15,8 +15,4 @@ public record StateUpdate(long startOffset, List<StateRange> changes, long skipp
     public StateUpdate {
         changes = List.copyOf(changes);
     }
-
-    public StateUpdate(long startOffset, List<StateRange> changes) {
-        this(startOffset, changes, 0, false, null);
-    }
 }

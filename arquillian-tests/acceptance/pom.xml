@@ -41,7 +41,6 @@
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -57,7 +56,7 @@
           </systemPropertyVariables>
           <!-- JmsStep is compiled against the provider's module, and runs on the jar that ships. -->
           <classpathDependencyExcludes><exclude>org.milena:milena-jms-provider</exclude></classpathDependencyExcludes>
-          <additionalClasspathElements><element>${project.basedir}/../../jms/jar/target/milena-jms.jar</element></additionalClasspathElements>
+          <additionalClasspathElements><element>${project.basedir}/../../jca-connector/jms/jar/target/milena-jms.jar</element></additionalClasspathElements>
           <!-- The reports name each step, instead of numbering them. -->
           <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
             <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>

@@ -46,7 +46,6 @@
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>1.12.1</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
     <dependency><groupId>org.jboss.shrinkwrap</groupId><artifactId>shrinkwrap-impl-base</artifactId><version>1.2.6</version><scope>test</scope></dependency>
@@ -92,7 +91,7 @@
             <milena.test.rar>${project.basedir}/../../jca-connector/rar/target/milena-connector.rar</milena.test.rar>
             <milena.test.postgresql.driver>${project.basedir}/../../jca-connector/jdbc/target/milena-postgresql.jar</milena.test.postgresql.driver>
             <milena.test.jdbc>${project.basedir}/../../jca-connector/jdbc/target/milena-jdbc-${project.version}.jar</milena.test.jdbc>
-            <milena.test.jms.rar>${project.basedir}/../../jms/rar/target/milena-jms.rar</milena.test.jms.rar>
+            <milena.test.jms.rar>${project.basedir}/../../jca-connector/jms/rar/target/milena-jms.rar</milena.test.jms.rar>
             <milena.test.jms.setup>${project.basedir}/../../deploy/jms-setup/target/milena-jms-setup.jar</milena.test.jms.setup>
             <milena.test.cdi>${project.basedir}/../../jca-connector/cdi/target/milena-cdi-${project.version}.jar,
               ${project.basedir}/../../jca-connector/spi/target/milena-connector-spi-${project.version}.jar</milena.test.cdi>

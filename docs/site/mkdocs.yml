@@ -31,8 +31,8 @@ extra_css: [manual.css]
 
 plugins:
   - search:
-      # Config keys and metric names are also found by their parts.
-      separator: '[\s\-._/,:=()\[\]"`]+'
+      # A config key or metric name stays one word, so that a search for it does not match each of its parts.
+      separator: '[\s\-/,:=()\[\]"`]+'
 
 markdown_extensions:
   - tables

@@ -61,6 +61,8 @@
                   <header>&lt;a href="{@docRoot}/../index.html"&gt;Back to the manual&lt;/a&gt;</header>
                   <arg line="-quiet -notimestamp --no-platform-links -Xdoclint:reference -J-XX:TieredStopAtLevel=1"/>
                 </javadoc>
+                <!-- The style sheet of some JDKs imports a file that they do not write. -->
+                <touch file="${generated}/javadoc/resources/fonts/dejavu.css" mkdirs="true"/>
               </target>
             </configuration>
           </execution>

@@ -89,10 +89,8 @@ final class Schemas {
         }
     }
 
-    /**
-     * Asserts that every schema was checked against a record. The schemas named {@code *List} are exempt, because they have no class of their own.
-     */
+    /** Asserts that every schema was checked against a record. A schema named {@code *List} is exempt if it has no class of its own. */
     void checkAllSeen() {
-        assertThat(schemas.keySet()).filteredOn(name -> !name.endsWith("List")).containsExactlyInAnyOrderElementsOf(seen);
+        assertThat(schemas.keySet()).filteredOn(name -> seen.contains(name) || !name.endsWith("List")).containsExactlyInAnyOrderElementsOf(seen);
     }
 }

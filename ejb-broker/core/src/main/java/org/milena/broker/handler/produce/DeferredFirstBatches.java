@@ -40,7 +40,7 @@ final class DeferredFirstBatches {
         this.nanoTime = nanoTime;
     }
 
-    /** Must be called for each batch that was not appended. */
+    /** Must be called for each batch that was not appended, unless the log has noted its sequence number. */
     void refused(TopicProduceData topic, PartitionProduceData data, Throwable error) {
         BatchCursor batch = idempotentBatch(data);
         if (batch != null && batch.baseSequence() == 0) {

@@ -230,7 +230,9 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             refusal = schemas.refusal(operation.validation(), partition.topicPartition().topic(), data);
         }
         if (refusal != null) {
-            firstBatches.refused(topic, data, refusal);
+            if (transaction == null || transaction.refused() == null) { // after a refused admission, the log itself expects this batch
+                firstBatches.refused(topic, data, refusal);
+            }
             operation.failed(answer, refusal);
             metrics.appendFailed(partition.counters(), refusal);
             return;

@@ -185,6 +185,8 @@ class RolesTest {
         all.add(new Operation(subject, "list", Role.VIEWER, caller -> groups.list(caller, ALL)));
         all.add(new Operation(subject, "overview", Role.VIEWER,
                 caller -> groups.overview(caller, new GroupQuery(ALL, "", GroupQuery.Order.NAME, false), NameLimits.NONE)));
+        all.add(new Operation(subject, "clusterOverview", Role.VIEWER,
+                caller -> groups.clusterOverview(caller, new GroupQuery(ALL, "", GroupQuery.Order.NAME, false), NameLimits.NONE)));
         all.add(new Operation(subject, "troubles", Role.VIEWER, caller -> groups.troubles(caller, NameLimits.NONE)));
         all.add(new Operation(subject, "retention", Role.VIEWER, caller -> groups.retention(caller, NameLimits.NONE)));
         all.add(new Operation(subject, "describe", Role.VIEWER, caller -> groups.describe(caller, GROUP)));
@@ -276,6 +278,7 @@ class RolesTest {
                 assertThat(refusal).endsWith(": There is no user eve. Log in");
             } else {
                 assertThat(operation.toString()).isIn("TopicOperations.list", "TopicOperations.overview", "GroupOperations.overview",
+                        "GroupOperations.clusterOverview",
                         "GroupOperations.troubles", "GroupOperations.lagHistories", "GroupOperations.retention");
             }
         }

@@ -1,11 +1,9 @@
 package org.milena.broker.handler.produce;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,9 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.ManualTime;
 import org.milena.testing.Wait;
 
-/** A partition begins to serve between the first two batches of an idempotent producer. */
+/** A partition begins to serve between the first two batches of an idempotent producer. The clock stands still, so no refusal expires. */
 class FirstBatchOrderTest {
 
     private static final int VERSION = 9;
@@ -41,17 +40,14 @@ class FirstBatchOrderTest {
 
     @Test
     void theSecondBatchWaitsForTheRetryOfTheFirst(@TempDir Path dir) throws Exception {
-        try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of());
+        try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of(), Thread::new, new ManualTime());
              Admin admin = Admin.create(broker.properties()); WireClient wire = new WireClient(broker.port())) {
             admin.listTopics().names().get();
-            long refusedNanos = System.nanoTime();
             assertThat(produce(wire, 5, 0).errorCode()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
             Wait.until("the partition serves another producer", () -> produce(wire, 6, 0).errorCode() == Errors.NONE.code());
 
-            PartitionProduceResponse second = produce(wire, 5, 1);
-            assumeThat(Duration.ofNanos(System.nanoTime() - refusedNanos)).as("the refusal has not expired").isLessThan(Duration.ofSeconds(9));
-            assertThat(second.errorCode()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS.code());
+            assertThat(produce(wire, 5, 1).errorCode()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS.code());
             assertThat(produce(wire, 5, 0).baseOffset()).isEqualTo(1);
             assertThat(produce(wire, 5, 1).baseOffset()).isEqualTo(2);
         }

@@ -1,6 +1,7 @@
 package org.milena.broker.share;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +10,7 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.RemoteRead;
 import org.milena.broker.log.RemoteReadException;
@@ -22,6 +24,8 @@ import org.milena.broker.share.PassedTransactions.Transaction;
  * <p>Fetches read one at a time, so that each gets consecutive batches. Only threads of the log directory wait for that.
  */
 final class ShareReader {
+
+    private static final System.Logger LOG = System.getLogger(ShareReader.class.getName());
 
     /** A response ends rather than include more than this of batches in which it has acquired nothing. */
     private static final int MAX_UNUSED_BYTES = 64 * 1024;
@@ -94,13 +98,24 @@ final class ShareReader {
             return;
         }
         if (!hasReadWaiting && share.inspect(records -> records.unfinished().waiting.size() > 0)) {
-            waitingRead = readWithoutFetch(LookAhead::forStatistics).thenRun(() -> hasReadWaiting = true);
+            setWaitingRead(readWithoutFetch(LookAhead::forStatistics).thenRun(() -> hasReadWaiting = true));
             return;
         }
         hasReadWaiting = true;
         if (share.inspect(records -> records.unfinished().lookAhead.forInvalidTimes(share.partition().highWatermark()) != null)) {
-            waitingRead = readWithoutFetch(LookAhead::forInvalidTimes);
+            setWaitingRead(readWithoutFetch(LookAhead::forInvalidTimes));
         }
+    }
+
+    /** A failed read is repeated every second, so only the first failure in a row is logged. */
+    private void setWaitingRead(CompletableFuture<Void> read) {
+        boolean isRetry = waitingRead.isCompletedExceptionally();
+        waitingRead = read.whenComplete((done, error) -> {
+            if (error != null && !isRetry && !share.isClosed()) {
+                LOG.log(Level.WARNING, "The waiting records of {0} cannot be read: {1}. Their statistics are incomplete until a retry succeeds",
+                        share, Errors.maybeUnwrapException(error).toString());
+            }
+        });
     }
 
     /** Takes steps on the log directory's threads, as long as the plan has one for the bound of the log. */

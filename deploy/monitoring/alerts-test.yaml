@@ -45,3 +45,24 @@ tests:
             exp_annotations:
               summary: Tiered storage fails for 2 partitions on b1 (bucket).
               runbook: docs/operate/tiered-storage.md#problems
+
+  - name: unwritable partitions are counted once and named by topic, unless a broker reaches the database
+    interval: 1m
+    input_series:
+      - {series: 'milena_metadata_heartbeat_failing{job="milena", instance="b1"}', values: 1x5}
+      - {series: 'milena_metadata_heartbeat_failing{job="milena", instance="b2"}', values: 1x2 0x2}
+      - {series: 'milena_partitions_unwritable{job="milena", instance="b1", reason="no_leader"}', values: 2x5}
+      - {series: 'milena_partitions_unwritable{job="milena", instance="b2", reason="no_leader"}', values: 2x2 0x2}
+      - {series: 'milena_partition_unwritable{job="milena", instance="b1", reason="no_leader", topic="orders", partition="0"}', values: 1x5}
+      - {series: 'milena_partition_unwritable{job="milena", instance="b2", reason="no_leader", topic="orders", partition="0"}', values: 1x2}
+      - {series: 'milena_partition_unwritable{job="milena", instance="b1", reason="no_leader", topic="bills", partition="4"}', values: 1x5}
+    alert_rule_test:
+      - alertname: MilenaPartitionsUnwritable
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: milena, reason: no_leader}
+            exp_annotations:
+              summary: 2 partitions of milena cannot take writes until the metadata database is back (no_leader).
+              description: "Unwritable partitions in the first 20 topics: bills (1) orders (1)"
+              runbook: docs/operate/troubleshooting.md#the-metadata-database-is-unavailable
+      - {alertname: MilenaPartitionsUnwritable, eval_time: 4m, exp_alerts: []}

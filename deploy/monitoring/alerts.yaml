@@ -34,6 +34,23 @@ groups:
         annotations:
           summary: "The heartbeats of {{ $labels.instance }} do not reach the metadata database. Leaders cannot fail over."
           runbook: docs/operate/troubleshooting.md#the-metadata-database-is-unavailable
+      # If any broker still reaches the database, it repairs the partitions, and the others' reports are outdated.
+      - alert: MilenaPartitionsUnwritable
+        expr: >-
+          max by (job, reason) (milena_partitions_unwritable{job=~"milena.*"}) > 0
+          and on (job) min by (job) (milena_metadata_heartbeat_failing{job=~"milena.*"}) == 1
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} partitions of {{ $labels.job }} cannot take writes until the metadata database is back ({{ $labels.reason }})."
+          description: >-
+            Unwritable partitions in the first 20 topics:
+            {{- $each := printf "max by (topic, partition) (milena_partition_unwritable{job=%q, reason=%q})" $labels.job $labels.reason }}
+            {{- range $i, $topic := printf "count by (topic) (%s)" $each | query | sortByLabel "topic" }}
+            {{- if lt $i 20 }} {{ $topic.Labels.topic }} ({{ $topic.Value }}){{ end }}
+            {{- end }}
+          runbook: docs/operate/troubleshooting.md#the-metadata-database-is-unavailable
       - alert: MilenaOfflinePartitions
         expr: sum by (job) (kafka_controller_kafkacontroller_offlinepartitionscount{job=~"milena.*"}) > 0
         for: 1m

@@ -37,6 +37,7 @@ import org.milena.broker.handler.transaction.ServerNameCheck;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.HeartbeatStatus;
 import org.milena.broker.health.MemberHealth;
+import org.milena.broker.health.UnwritablePartitions;
 import org.milena.broker.housekeeping.Housekeeping;
 import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage;
@@ -87,6 +88,7 @@ final class Clustered implements Topology {
     private final ReplicationQuota followerQuota;
     private final ReplicaManager replicas;
     private final TopicAdministration topics;
+    private final UnwritablePartitions unwritable;
     private final MemberHealth health;
     private final Controllership controllership;
     private final Membership membership;
@@ -116,16 +118,18 @@ final class Clustered implements Topology {
         cache.setPeers(new PeerCaches(nodeId, peers, image, timer, context.clock(),
                 context.config().get().intValue("milena.segment.cache.peer.timeout.ms")));
 
+        int sessionTimeoutMs = context.config().get().brokerSessionTimeoutMs();
         LeaderLease lease = new LeaderLease(context.clock());
-        HeartbeatStatus status = new HeartbeatStatus(context.clock());
+        HeartbeatStatus status = new HeartbeatStatus(context.clock(), sessionTimeoutMs);
         followerQuota = ReplicationQuota.ofFollowers(context.config(), image, context.clock());
         replicas = newReplicaManager(logs, lease, timer);
-        health = new MemberHealth(replicas, status);
+        unwritable = new UnwritablePartitions(replicas, status, context.config(), this::ping);
+        health = new MemberHealth(replicas, status, unwritable);
         topics = administration.apply(replicas);
         cacheReplication = logs.caching().replicate(cacheLink, image, logs.manager());
 
         controllership = topics.join(clusterId, store.view().members(), logs.lastStop(), replicas, peers, timer, this::wakeHeartbeats);
-        membership = new Membership(store, nodeId, topics.incarnation(), context.clock(), controllership);
+        membership = new Membership(store, nodeId, topics.incarnation(), sessionTimeoutMs, context.clock(), controllership);
         register(Member.State.STARTING, List.of());
         heartbeats.set(context.resources().add(new HeartbeatLoop(context, membership, lease, status,
                 before -> controllership.catchUp().thenRun(() -> health.rejoined(before)))));
@@ -153,6 +157,10 @@ final class Clustered implements Topology {
         return !security.requiresTls() || !topics.features().isFinal(Feature.SECURITY)
                 && members().stream().map(MemberStatus::member)
                         .noneMatch(member -> member.id() == broker && member.level() >= Feature.SECURITY.level());
+    }
+
+    private CompletableFuture<?> ping(int broker) {
+        return controllership.ping(broker);
     }
 
     private void wakeHeartbeats() {
@@ -239,6 +247,7 @@ final class Clustered implements Topology {
         }));
         housekeeping.everySecond(replicas::reviewReplication);
         housekeeping.everySecond(health::catchingUp);
+        housekeeping.everySecond(unwritable::review);
     }
 
     @Override

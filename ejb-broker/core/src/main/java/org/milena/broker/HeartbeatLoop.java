@@ -99,8 +99,8 @@ final class HeartbeatLoop implements AutoCloseable {
                     + ". Give each application server its own node.id");
         } catch (RuntimeException e) {
             if (state == State.CONNECTED) {
-                LOG.log(Level.WARNING, "The metadata database is unreachable, so leaders and ISRs cannot change. Partitions that this broker leads "
-                        + "accept records as long as a follower fetches from them. Check the database and the network to it", e);
+                LOG.log(Level.WARNING, "The metadata database is unreachable, so leaders and ISRs cannot change. A partition acknowledges writes "
+                        + "with acks=all only while all its in-sync replicas run. Check the database and the network to it", e);
             }
             status.failed(e);
             return State.DISCONNECTED;

@@ -1,5 +1,6 @@
 package org.milena.web.overview;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,7 @@ record BrokerPoints(int localBroker) {
                 case METADATA_DATABASE_UNAVAILABLE -> List.of();
                 case UNKNOWN_TOPIC_CONFIGS, REMOTE_RECORDS_MISSING, INTERNAL_SINGLE_REPLICA, UPLOADS_STALLED, REQUESTS_FAILING ->
                         List.of(problem.topic());
+                case PARTITIONS_UNWRITABLE -> List.of(problem.topic(), problem.subject(), problem.detail());
                 case INVALID_DELIVERY_TIME, WAITING_LIMIT, SELECTOR_FAILING, DEAD_LETTERS_BLOCKED -> List.of(problem.group());
                 default -> List.of(broker, problem.group(), problem.topic(), problem.subject());
             };
@@ -42,6 +44,7 @@ record BrokerPoints(int localBroker) {
     List<ProblemList> of(ByBroker<List<BrokerProblem>> problems) {
         return problems.rows((broker, reported) -> reported.stream().map(problem -> new Report(broker, problem))).stream()
                 .filter(report -> !DESCRIBED_ELSEWHERE.contains(report.problem().kind()))
+                .sorted(Comparator.comparing(report -> report.problem().topic().startsWith("_"))) // Users' topics come first.
                 .collect(Collectors.groupingBy(report -> report.problem().kind(), TreeMap::new,
                         Collectors.groupingBy(Report::key, LinkedHashMap::new, Collectors.toList())))
                 .entrySet().stream().map(kind -> ProblemList.of(id(kind.getKey()), kind.getValue().values().stream().map(this::entry))).toList();
@@ -68,6 +71,7 @@ record BrokerPoints(int localBroker) {
         return switch (kind) {
             case CHECK_FAILED -> new Point(text(kind, brokers, subjects, first.detail()).strip(), health, true);
             case METADATA_DATABASE_UNAVAILABLE -> new Point(text(kind, brokers, first.detail()), health, true);
+            case PARTITIONS_UNWRITABLE -> new Point(text(kind, subjects, first.detail()), topic, true);
             case UNCLEAN_ELECTIONS -> new Point(text(kind, brokers, amount), Pages.brokers(), false);
             case LOG_DIRECTORY_OFFLINE -> new Point(text(kind, brokers, subjects, first.detail()), Pages.brokers(), true);
             case DISK_FULL, DISK_LOW -> new Point(text(kind, brokers, subjects, Format.bytes(first.amount())) + DiskAdvice.thresholds(first.limit()),

@@ -56,7 +56,9 @@ final class ClusterScenes {
                 state("MilenaControllerCountNotOne", "", "No active controller responds").enter(cluster -> {
                     controller.set(cluster.console().metadata().image().controllerId());
                     cluster.brokers.kill(controller.get());
-                }).leave(cluster -> cluster.brokers.start(controller.get())));
+                }).leave(cluster -> cluster.brokers.start(controller.get())),
+                state("MilenaPartitionsUnwritable", "", "^wide-0 cannot take writes with acks=all .* broker \\d,? does not respond")
+                        .prepare(cluster -> cluster.create("wide", List.of(1, 2, 3))));
     }
 
     private static State<Cluster> failedDisk() {

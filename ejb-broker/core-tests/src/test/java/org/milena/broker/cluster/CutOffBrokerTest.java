@@ -17,7 +17,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 /** Tests network partitions between brokers that can all still reach the metadata store. Broker 1 is the controller. */
 class CutOffBrokerTest {
 
-    private static final long DETECTION_MS = Reachability.CUT_OFF_TIMEOUT_MS + 3_000;
+    private static final long DETECTION_MS = Reachability.SESSIONS * Membership.MIN_SESSION_TIMEOUT_MS + 3_000;
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("min.insync.replicas", "2", "replica.lag.time.max.ms", "30000"));
     private final SimTopics topics = new SimTopics(cluster);

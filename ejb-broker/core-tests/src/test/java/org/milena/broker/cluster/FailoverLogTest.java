@@ -35,7 +35,7 @@ class FailoverLogTest {
         cluster.node(3).kill();
         cluster.world.advance(5_000);
         assertThat(brokers.messages()).as("once on each other broker").hasSize(2)
-                .allMatch(line -> line.startsWith("Broker 3 is offline: its port refuses connections, or it has sent no heartbeat for 3000 ms."));
+                .allMatch(line -> line.startsWith("Broker 3 is offline: its port refuses connections, or it has sent no heartbeat for milena."));
         cluster.node(3).start();
         cluster.world.advance(35_000);
         assertThat(brokers.messages()).hasSize(4).endsWith("Broker 3 is online: it has started", "Broker 3 is online: it has started");

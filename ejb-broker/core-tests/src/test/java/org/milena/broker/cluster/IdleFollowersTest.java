@@ -113,7 +113,7 @@ class IdleFollowersTest {
             assertThat(led).allMatch(Partition::isLeading);
         }
         cluster.isolate(1);
-        cluster.world.advance(Membership.SESSION_TIMEOUT_MS + 1_000);
+        cluster.world.advance(Membership.MIN_SESSION_TIMEOUT_MS + 1_000);
 
         assertThat(led).noneMatch(Partition::isLeading);
     }

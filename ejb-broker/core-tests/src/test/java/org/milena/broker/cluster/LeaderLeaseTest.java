@@ -87,9 +87,9 @@ class LeaderLeaseTest {
     @Test
     void aReplacedLeaderRejectsClientsWithNotLeader() {
         initialLeader.setStoreUnreachable(true);
-        cluster.world.advance(Membership.SESSION_TIMEOUT_MS + 1_000);
+        cluster.world.advance(Membership.MIN_SESSION_TIMEOUT_MS + 1_000);
         CompletableFuture<Void> waiting = append(initialLeader, -1);
-        cluster.world.advance(Membership.SESSION_TIMEOUT_MS);
+        cluster.world.advance(Membership.MIN_SESSION_TIMEOUT_MS);
         assertThat(state(follower()).leader()).as("a new leader was elected").isNotEqualTo(initialLeader.id);
         assertThat(state(initialLeader).leader()).as("the old leader's metadata is stale").isEqualTo(initialLeader.id);
         assertThatThrownBy(() -> append(initialLeader, 1)).isInstanceOf(NotLeaderOrFollowerException.class)
@@ -133,7 +133,7 @@ class LeaderLeaseTest {
     void anOffsetBeyondTheLogEndIsOutOfRangeOnlyWhileTheLeadersMetadataIsCurrent() {
         assertThat(fetch(1_000)).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
         cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
-        cluster.world.advance(2 * Membership.SESSION_TIMEOUT_MS);
+        cluster.world.advance(2 * Membership.MIN_SESSION_TIMEOUT_MS);
         assertThat(fetch(1)).as("followers keep the lease").isEqualTo(Errors.NONE);
         assertThat(fetch(1_000)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         cluster.nodes.forEach(node -> node.setStoreUnreachable(false));
@@ -145,7 +145,7 @@ class LeaderLeaseTest {
     void anExpiredLeaseIsRenewedWhenAFollowerFetchesAgain() {
         cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
         cluster.nodes.stream().filter(node -> node != initialLeader).forEach(node -> cluster.cut(node.id, initialLeader.id));
-        cluster.world.advance(2 * Membership.SESSION_TIMEOUT_MS);
+        cluster.world.advance(2 * Membership.MIN_SESSION_TIMEOUT_MS);
         Partition leader = initialLeader.replicas.partition("orders", 0);
         assertThat(leader.isLeading()).isFalse();
         cluster.heal();
@@ -157,7 +157,7 @@ class LeaderLeaseTest {
     @Test
     void theLeaseOfAPausedLeaderExpires() {
         initialLeader.hang();
-        cluster.world.advance(3 * Membership.SESSION_TIMEOUT_MS);
+        cluster.world.advance(3 * Membership.MIN_SESSION_TIMEOUT_MS);
         assertThat(state(follower()).leader()).isNotEqualTo(initialLeader.id);
         assertThat(initialLeader.replicas.partition("orders", 0).isLeading()).as("even before it has read the new metadata").isFalse();
         initialLeader.resume();

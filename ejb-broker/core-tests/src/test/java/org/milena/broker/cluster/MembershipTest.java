@@ -40,7 +40,7 @@ class MembershipTest {
         private Broker(int id, long incarnation, int level) {
             ownStore.register(new Member(id, incarnation, 0, Member.State.ACTIVE, List.of(new Address("PLAINTEXT", "node-" + id, 9092)),
                     null, level));
-            membership = new Membership(ownStore, id, incarnation, world, this);
+            membership = new Membership(ownStore, id, incarnation, Membership.MIN_SESSION_TIMEOUT_MS, world, this);
         }
 
         @Override
@@ -77,7 +77,7 @@ class MembershipTest {
     void aControllerWithoutHeartbeatsIsConsideredDeadAndReplaced() {
         heartbeatFor(2_000, first, second);
         long oldEpoch = first.controllerEpoch;
-        heartbeatFor(Membership.SESSION_TIMEOUT_MS, second);
+        heartbeatFor(Membership.MIN_SESSION_TIMEOUT_MS, second);
         assertThat(second.liveBrokers).as("the session has not expired yet").containsKey(1);
         heartbeatFor(1_000, second);
         assertThat(second.liveBrokers).containsOnlyKeys(2);
@@ -110,7 +110,7 @@ class MembershipTest {
                     }
                     return result;
                 });
-        membership.set(new Membership(racingStore, 1, 1, world, first));
+        membership.set(new Membership(racingStore, 1, 1, Membership.MIN_SESSION_TIMEOUT_MS, world, first));
         membership.get().heartbeat();
         assertThat(listed(membership.get())).containsExactly(1);
     }
@@ -170,7 +170,7 @@ class MembershipTest {
     void aDeadOlderBrokerDoesNotBlockTheFeatureLevelAndIsFencedOnReturn() {
         Broker upgraded = new Broker(2, 12, 2);
         heartbeatFor(2_000, first, upgraded);
-        heartbeatFor(Membership.SESSION_TIMEOUT_MS + Membership.LEVEL_RAISE_DELAY_MS + 2_000, upgraded);
+        heartbeatFor(Membership.MIN_SESSION_TIMEOUT_MS + Membership.LEVEL_RAISE_DELAY_MS + 2_000, upgraded);
         assertThat(upgraded.level).isEqualTo(2);
         assertThatThrownBy(first.membership::heartbeat).as("the older broker was only paused").isInstanceOf(StaleBrokerEpochException.class);
     }
@@ -186,7 +186,7 @@ class MembershipTest {
                     }
                     return method.invoke(upgraded.ownStore, arguments);
                 });
-        Membership membership = new Membership(racingStore, 2, 12, world, upgraded);
+        Membership membership = new Membership(racingStore, 2, 12, Membership.MIN_SESSION_TIMEOUT_MS, world, upgraded);
         try (Logged log = new Logged(Membership.class.getName())) {
             for (int i = 0; i < 1_000 && upgraded.level < 2; i++) { // The level rises once the older broker is considered dead.
                 world.advance(Membership.HEARTBEAT_INTERVAL_MS);

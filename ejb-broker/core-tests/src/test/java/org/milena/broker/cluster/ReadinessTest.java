@@ -184,7 +184,7 @@ class ReadinessTest {
         Probe other = new Probe(2);
         isolated.assertStays(true);
         cluster.isolate(1);
-        cluster.world.advance(Reachability.CUT_OFF_TIMEOUT_MS + SETTLED_MS);
+        cluster.world.advance(Reachability.SESSIONS * Membership.MIN_SESSION_TIMEOUT_MS + SETTLED_MS);
         assertThat(isolated.reason()).contains("Broker 1 is fenced");
         other.assertStays(true);
         cluster.heal();
@@ -205,7 +205,7 @@ class ReadinessTest {
     }
 
     private MemberHealth health(int broker) {
-        return new MemberHealth(cluster.node(broker).replicas, new HeartbeatStatus(cluster.world));
+        return new MemberHealth(cluster.node(broker).replicas, new HeartbeatStatus(cluster.world, Membership.MIN_SESSION_TIMEOUT_MS), null);
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.milena.broker.replication.Partition;
 final class StaleLeaderCheck {
 
     /** The time in which a replaced leader without followers must stop. A follower's last fetch may wait at the leader for 500 ms. */
-    private static final long MAX_STALE_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.SESSION_TIMEOUT_MS + 900);
+    private static final long MAX_STALE_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.MIN_SESSION_TIMEOUT_MS + 900);
 
     private record Election(int leader, int epoch, long sinceNanos) {
     }

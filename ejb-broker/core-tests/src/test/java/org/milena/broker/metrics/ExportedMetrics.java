@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -52,6 +53,8 @@ final class ExportedMetrics {
 
     private static final Path SOURCES = Path.of("../core/src/main/java/org/milena/broker");
     private static final Pattern NAME_IN_SOURCE = Pattern.compile("\"((?:kafka|milena|jvm|process)_[a-z_]+)\"");
+    /** Exists only during an outage of the database. */
+    private static final String UNWRITABLE = "milena_partition_unwritable";
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
 
     /** A metric family. The labels are those of all its series, without a histogram's {@code le}. */
@@ -94,31 +97,44 @@ final class ExportedMetrics {
                 "group.share.min.heartbeat.interval.ms", "50", "group.share.heartbeat.interval.ms", "50");
         Map<String, String> tiered = Tiering.brokerConfigs(dir.resolve("bucket"));
         tiered.putAll(config);
-        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), tiered);
+        InMemoryMetadataStore firstStore = store.forAnother();
+        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), firstStore, tiered);
              var withoutCommit = new KafkaConsumer<>(first.properties("group.id", "readers", "group.protocol", "consumer",
                      "enable.auto.commit", "false"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             join(first, withoutCommit);
             use(first);
             useRetention(first);
             useShareGroup(first);
+            AtomicReference<String> healthy = new AtomicReference<>();
             try (EmbeddedBroker second = EmbeddedBroker.startMember(dir.resolve("2"), store.forAnother(),
                     Tiering.brokerConfigs(dir.resolve("bucket"), "node.id", "2", "milena.segment.cache.bytes", "0"));
                  Admin admin = Admin.create(first.properties())) {
                 Wait.until("the second broker has joined", () -> hasBrokers(first, 2) && hasBrokers(second, 2));
                 admin.createTopics(List.of(new NewTopic("replicated", Map.of(0, List.of(2, 1))),
+                        new NewTopic("offline", Map.of(0, List.of(2))),
                         new NewTopic("tiered", Map.of(0, List.of(1))).configs(Tiering.topicConfigs()))).all().get();
                 Wait.until("the tiered topic has figures", () -> first.broker().remoteLogs().statuses().stream().anyMatch(RemoteLogStatus::isKnown));
                 List<String> declared = namesInSources();
-                AtomicReference<ExportedMetrics> latest = new AtomicReference<>();
                 Wait.untilAsserted("every metric is exported", () -> {
                     ListenerReports.send(first.broker().apis(), "billing", ListenerReports.RUNNING);
                     first.broker().operations().lagSampler().sample().join();
-                    latest.set(of(first));
-                    assertThat(declared).allMatch(latest.get()::hasNameStartingWith);
+                    healthy.set(textOf(first));
+                    ExportedMetrics exported = new ExportedMetrics(healthy.get());
+                    assertThat(declared).allMatch(name -> name.equals(UNWRITABLE) || exported.hasNameStartingWith(name));
                 });
-                return latest.get();
             }
+            return new ExportedMetrics(healthy.get() + unwritableSeries(first, firstStore));
         }
+    }
+
+    /** The second broker has stopped, so its topic is offline. */
+    private static String unwritableSeries(EmbeddedBroker broker, InMemoryMetadataStore store) throws IOException {
+        Wait.until("the second broker has left", () -> hasBrokers(broker, 1));
+        store.failWith(new IllegalStateException("Connection refused"));
+        Wait.until("a partition is unwritable", () -> !broker.broker().report().unwritable().isEmpty());
+        String series = textOf(broker).lines().filter(line -> line.contains(UNWRITABLE)).collect(Collectors.joining("\n"));
+        store.failWith(null);
+        return series;
     }
 
     private static void join(EmbeddedBroker broker, KafkaConsumer<byte[], byte[]> consumer) {
@@ -196,10 +212,10 @@ final class ExportedMetrics {
                 Set.of()).toCompletableFuture().join();
     }
 
-    private static ExportedMetrics of(EmbeddedBroker broker) throws IOException {
+    private static String textOf(EmbeddedBroker broker) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         broker.broker().metrics().scrape(out, "text/plain");
-        return new ExportedMetrics(out.toString(StandardCharsets.UTF_8));
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     /** Names, and the prefixes from which names are built. */

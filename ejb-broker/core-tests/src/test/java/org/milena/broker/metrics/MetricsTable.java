@@ -24,7 +24,7 @@ final class MetricsTable {
 
     private static final List<Section> SECTIONS = List.of(
             new Section("Cluster and controller", "^kafka_controller_|^milena_metadata_"),
-            new Section("Replication", "_replicamanager_|_replicafetchermanager_|^milena_replicas_"),
+            new Section("Replication", "_replicamanager_|_replicafetchermanager_|^milena_replicas_|_unwritable"),
             new Section("Traffic", "_brokertopicmetrics_(?!remote)"),
             new Section("Tiered storage", "_brokertopicmetrics_remote|^milena_remote_log_"),
             new Section("Consumer groups", "^kafka_consumergroup_|^kafka_coordinator_group_|^milena_consumer_group_"),

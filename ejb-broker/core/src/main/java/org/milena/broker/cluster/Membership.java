@@ -18,7 +18,7 @@ import org.milena.broker.time.BrokerClock;
  * This broker's membership in the cluster. It writes heartbeats to the metadata store, determines which other brokers are alive, and claims the
  * controller role when no live broker has it. A {@link Member} is the registration of one <em>incarnation</em>, which is one start of a broker.
  *
- * <p>A broker is considered dead when its heartbeat count has not advanced for {@link #SESSION_TIMEOUT_MS}, or when its port refuses connections,
+ * <p>A broker is considered dead when its heartbeat count has not advanced for the session timeout, or when its port refuses connections,
  * which happens when its process has ended. Wrongly considering a broker dead causes leader elections, but never loses a record.
  *
  * <p>Threading: {@link #heartbeat} blocks on the metadata store and must be called by one thread. Any thread may call {@link #onConnectionRefused}.
@@ -33,8 +33,8 @@ public final class Membership {
 
     public static final long HEARTBEAT_INTERVAL_MS = 500;
 
-    /** A broker whose heartbeat count has not advanced for this long is considered dead: it hangs, or cannot reach the database. */
-    public static final long SESSION_TIMEOUT_MS = 3_000;
+    /** The default and the minimum of {@code milena.broker.session.timeout.ms}. No broker is considered dead sooner for missing heartbeats. */
+    public static final long MIN_SESSION_TIMEOUT_MS = 3_000;
 
     /**
      * The set of running brokers must be unchanged for this long before the level is raised. Otherwise an older broker that only seemed dead
@@ -119,6 +119,7 @@ public final class Membership {
     private final MemberStore store;
     private final int self;
     private final long incarnation;
+    private final long sessionTimeoutNanos;
     private final BrokerClock clock;
     private final Listener listener;
     private final Reachability reachability;
@@ -139,13 +140,15 @@ public final class Membership {
     /** Detects a rollback of this process: the store has then counted more heartbeats than this process has sent. */
     private final HeartbeatCount sentHeartbeats = new HeartbeatCount();
 
-    public Membership(MemberStore store, int self, long incarnation, BrokerClock clock, Listener listener) {
+    /** @param sessionTimeoutMs a broker whose heartbeat count has not advanced for this long hangs, or cannot reach the database */
+    public Membership(MemberStore store, int self, long incarnation, long sessionTimeoutMs, BrokerClock clock, Listener listener) {
         this.store = store;
         this.self = self;
         this.incarnation = incarnation;
+        this.sessionTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMs);
         this.clock = clock;
         this.listener = listener;
-        this.reachability = new Reachability(clock, listener::ping);
+        this.reachability = new Reachability(sessionTimeoutMs, clock, listener::ping);
         this.lastCheckNanos = clock.nanoTime();
     }
 
@@ -269,8 +272,7 @@ public final class Membership {
             tracker.silentNanos = hasAdvanced ? 0 : tracker.silentNanos + elapsedNanos;
             // A new refusal counts even if the heartbeat count has advanced, because that heartbeat may have been sent before the refusal.
             tracker.connectionRefused = refusedBrokers.remove(member.id()) || tracker.connectionRefused && !hasAdvanced;
-            boolean isAlive = !tracker.connectionRefused && tracker.silentNanos <= TimeUnit.MILLISECONDS.toNanos(SESSION_TIMEOUT_MS)
-                    || member.id() == self;
+            boolean isAlive = member.id() == self || (!tracker.connectionRefused && tracker.silentNanos <= sessionTimeoutNanos);
             if (!isAlive) {
                 deadIncarnations.add(member.incarnation());
             } else if (member.state() == Member.State.ACTIVE) {

@@ -17,18 +17,20 @@ import org.milena.broker.time.BrokerClock;
  */
 final class Reachability {
 
-    /** The default of Apache Kafka's {@code broker.session.timeout.ms}. */
-    static final long CUT_OFF_TIMEOUT_MS = 9_000;
+    /** By default, three sessions last as long as Apache Kafka's {@code broker.session.timeout.ms}. */
+    static final int SESSIONS = 3;
 
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.HEARTBEAT_INTERVAL_MS);
 
+    private final long maxUnansweredPings;
     private final BrokerClock clock;
     private final IntFunction<CompletableFuture<?>> ping;
     /** Pings are counted instead of timed, so that a pause of this process is not mistaken for a network partition. */
     private final AtomicInteger unansweredPings = new AtomicInteger();
     private long lastPingNanos;
 
-    Reachability(BrokerClock clock, IntFunction<CompletableFuture<?>> ping) {
+    Reachability(long sessionTimeoutMs, BrokerClock clock, IntFunction<CompletableFuture<?>> ping) {
+        this.maxUnansweredPings = SESSIONS * sessionTimeoutMs / Membership.HEARTBEAT_INTERVAL_MS;
         this.clock = clock;
         this.ping = ping;
         this.lastPingNanos = clock.nanoTime();
@@ -45,6 +47,6 @@ final class Reachability {
             lastPingNanos = clock.nanoTime();
             ping.apply(others.get(unansweredPings.getAndIncrement() % others.size())).thenRun(() -> unansweredPings.set(0));
         }
-        return unansweredPings.get() > Math.max(others.size(), CUT_OFF_TIMEOUT_MS / Membership.HEARTBEAT_INTERVAL_MS);
+        return unansweredPings.get() > Math.max(others.size(), maxUnansweredPings);
     }
 }

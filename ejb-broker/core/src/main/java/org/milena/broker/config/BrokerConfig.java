@@ -286,6 +286,10 @@ public final class BrokerConfig {
         return intValue("node.id");
     }
 
+    public int brokerSessionTimeoutMs() {
+        return intValue("milena.broker.session.timeout.ms");
+    }
+
     public Path dataDir() {
         return path("milena.data.dir", text("milena.data.dir"));
     }

@@ -240,6 +240,9 @@ public final class BrokerKeys {
         millis("replica.lag.time.max.ms", "30000").atLeast(1).high()
                 .add("In a cluster, the leader removes a follower from the ISR if the follower has not caught up to the log end offset "
                         + "for this long.");
+        integer("milena.broker.session.timeout.ms", "3000").atLeast(3000).in(MILLISECONDS)
+                .add("In a cluster, a broker is considered dead after this long without a heartbeat. Raise it on all brokers for slow networks or "
+                        + "long pauses. Writes then wait that much longer after a broker hangs or its machine is lost.");
         integer("replica.fetch.max.bytes", "1048576").atLeast(0).in(BYTES)
                 .add("In a cluster, the maximum amount of data per partition that a follower requests in one fetch. A larger record batch is "
                         + "still replicated.");

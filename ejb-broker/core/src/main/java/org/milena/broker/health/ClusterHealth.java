@@ -31,6 +31,11 @@ public interface ClusterHealth {
         }
 
         @Override
+        public List<UnwritablePartition> unwritable() {
+            return List.of();
+        }
+
+        @Override
         public List<TopicPartition> catchingUp() {
             return List.of();
         }
@@ -44,6 +49,9 @@ public interface ClusterHealth {
 
     /** Why heartbeats do not reach the metadata database; empty while they do. */
     Optional<String> heartbeatFailure();
+
+    /** The cluster's partitions that cannot take writes until heartbeats succeed again; see {@link UnwritablePartitions}. */
+    List<UnwritablePartition> unwritable();
 
     /** The replicas that readiness still waits for. Must be called periodically, so that the end of catching up does not depend on probes. */
     List<TopicPartition> catchingUp();

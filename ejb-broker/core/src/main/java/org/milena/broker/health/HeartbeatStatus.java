@@ -2,19 +2,20 @@ package org.milena.broker.health;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.milena.broker.cluster.Membership;
 import org.milena.broker.time.BrokerClock;
 
 /** The outcome of this broker's latest heartbeat to the metadata database. The heartbeat thread writes it, and any thread may read it. */
 public final class HeartbeatStatus {
 
     private final BrokerClock clock;
+    private final long sessionTimeoutMs;
     private volatile long succeededNanos;
     private volatile String failure;
     private volatile boolean superseded;
 
-    public HeartbeatStatus(BrokerClock clock) {
+    public HeartbeatStatus(BrokerClock clock, long sessionTimeoutMs) {
         this.clock = clock;
+        this.sessionTimeoutMs = sessionTimeoutMs;
         this.succeededNanos = clock.nanoTime();
     }
 
@@ -40,7 +41,7 @@ public final class HeartbeatStatus {
     Optional<String> failure() {
         String known = failure;
         long silentMs = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - succeededNanos);
-        if (superseded || known == null && silentMs <= Membership.SESSION_TIMEOUT_MS) {
+        if (superseded || known == null && silentMs <= sessionTimeoutMs) {
             return Optional.empty();
         }
         return Optional.of(known != null ? known : "No response to a heartbeat for " + silentMs / 1000 + " s");

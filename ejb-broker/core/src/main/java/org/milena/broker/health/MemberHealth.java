@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.PartitionNames;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.StartupCatchUp;
 
@@ -22,15 +22,15 @@ import org.milena.broker.replication.StartupCatchUp;
  */
 public final class MemberHealth implements ClusterHealth {
 
-    private static final int NAMED_PARTITIONS = 10;
-
     private final ReplicaManager replicas;
     private final HeartbeatStatus heartbeats;
+    private final UnwritablePartitions unwritable;
     private final StartupCatchUp catchUp;
 
-    public MemberHealth(ReplicaManager replicas, HeartbeatStatus heartbeats) {
+    public MemberHealth(ReplicaManager replicas, HeartbeatStatus heartbeats, UnwritablePartitions unwritable) {
         this.replicas = replicas;
         this.heartbeats = heartbeats;
+        this.unwritable = unwritable;
         this.catchUp = new StartupCatchUp(replicas);
     }
 
@@ -47,6 +47,11 @@ public final class MemberHealth implements ClusterHealth {
     @Override
     public Optional<String> heartbeatFailure() {
         return heartbeats.failure();
+    }
+
+    @Override
+    public List<UnwritablePartition> unwritable() {
+        return unwritable.all();
     }
 
     @Override
@@ -78,20 +83,18 @@ public final class MemberHealth implements ClusterHealth {
         List<TopicPartition> behind = catchingUp();
         return behind.isEmpty() ? Check.up(details(image))
                 : Check.down("Broker " + self + " is catching up after it was offline. Do not stop another broker yet. Replicas not yet in the ISR: "
-                        + summary(behind));
+                        + PartitionNames.of(behind));
     }
 
-    private static Map<String, String> details(MetadataImage image) {
+    private Map<String, String> details(MetadataImage image) {
         Map<String, String> details = new TreeMap<>(Map.of("active brokers", String.valueOf(image.brokers().size())));
         long offline = image.topicsById().values().stream().flatMap(topic -> topic.partitions().stream()).filter(each -> each.leader() < 0).count();
-        if (offline > 0) {
+        List<UnwritablePartition> blocked = unwritable();
+        if (!blocked.isEmpty()) { // They include the offline ones.
+            details.put(Check.WARNING, UnwritablePartitions.describe(blocked));
+        } else if (offline > 0) {
             details.put(Check.WARNING, "Partitions of the cluster without a leader: " + offline);
         }
         return details;
-    }
-
-    private static String summary(List<TopicPartition> partitions) {
-        return partitions.stream().limit(NAMED_PARTITIONS).map(TopicPartition::toString).collect(Collectors.joining(", "))
-                + (partitions.size() > NAMED_PARTITIONS ? " and " + (partitions.size() - NAMED_PARTITIONS) + " more" : "");
     }
 }

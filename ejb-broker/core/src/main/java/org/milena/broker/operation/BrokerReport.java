@@ -20,6 +20,7 @@ import org.milena.broker.controller.config.UnknownSettings;
 import org.milena.broker.controller.recovery.LostPartitions;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.TieredStorageAlerts;
+import org.milena.broker.health.UnwritablePartition;
 import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
@@ -156,6 +157,11 @@ public final class BrokerReport {
     /** Why heartbeats do not reach the metadata database; empty while they do, and on a standalone broker, which sends none. */
     public Optional<String> heartbeatFailure() {
         return cluster.heartbeatFailure();
+    }
+
+    /** See {@link ClusterHealth#unwritable}. */
+    public List<UnwritablePartition> unwritable() {
+        return cluster.unwritable();
     }
 
     public int connections() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
@@ -13,7 +14,9 @@ import org.milena.broker.api.HealthWarning;
 import org.milena.broker.api.LogManagement.Directory;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.BrokerProblem.Kind;
+import org.milena.broker.health.UnwritablePartition;
 import org.milena.broker.operation.BrokerReport;
+import org.milena.broker.replication.PartitionNames;
 
 /** The broker's failed health checks and their warnings, its heartbeats, and its unclean elections. */
 public final class HealthProblems implements ProblemFinder {
@@ -43,7 +46,15 @@ public final class HealthProblems implements ProblemFinder {
         Stream<BrokerProblem> warnings = readiness.values().stream().flatMap(check -> check.warnings().stream()).flatMap(HealthProblems::of);
         Stream<BrokerProblem> database = report.heartbeatFailure().map(BrokerProblem.of(Kind.METADATA_DATABASE_UNAVAILABLE)::withDetail).stream();
         Stream<BrokerProblem> unclean = elections.recent(nowMs).map(burst -> BrokerProblem.of(burst.key()).withAmount(burst.amount()));
-        return Stream.of(failed, warnings, database, unclean).flatMap(problems -> problems);
+        return Stream.of(failed, warnings, database, unwritable(report.unwritable()), unclean).flatMap(problems -> problems);
+    }
+
+    /** One problem for each topic and cause. */
+    private static Stream<BrokerProblem> unwritable(List<UnwritablePartition> partitions) {
+        return partitions.stream().collect(Collectors.groupingBy(each -> List.of(each.partition().topic(), each.cause()))).values().stream()
+                .map(alike -> BrokerProblem.of(Kind.PARTITIONS_UNWRITABLE).withTopic(alike.get(0).partition().topic())
+                        .withSubject(PartitionNames.of(alike.stream().map(UnwritablePartition::partition).toList()))
+                        .withAmount(alike.size()).withDetail(alike.get(0).cause()));
     }
 
     private static Stream<BrokerProblem> failure(String name, Check check, BrokerReport report) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -245,6 +246,12 @@ final class InSyncReplicas {
      */
     private static boolean isWithinMaxLag(Progress progress, long leaderEnd, long maxLagNanos, long nowNanos) {
         return progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= maxLagNanos;
+    }
+
+    /** A member of the ISR that {@link #proposeIsr} would remove. */
+    Optional<Integer> laggingFollower(long leaderEnd, long maxLagNanos, long nowNanos) {
+        return state.isr().stream().filter(followers::containsKey)
+                .filter(replica -> !isWithinMaxLag(followers.get(replica), leaderEnd, maxLagNanos, nowNanos)).findFirst();
     }
 
     private boolean hasCaughtUp(Progress progress, long highWatermark) {

@@ -2,6 +2,7 @@ package org.milena.broker.replication;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -207,6 +208,11 @@ final class IsrCommit implements CommitProtocol {
     /** See {@link Partition#needsReview}. */
     boolean needsReview() {
         return !commits.isSettled(log.logEndOffset()) || deleted.hasWaiters();
+    }
+
+    /** See {@link Partition#laggingFollower}. */
+    Optional<Integer> laggingFollower() {
+        return commits.laggingFollower(log.logEndOffset());
     }
 
     /** See {@link Partition#markIdle}. */

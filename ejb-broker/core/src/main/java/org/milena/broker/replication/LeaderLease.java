@@ -22,7 +22,8 @@ import org.milena.broker.time.BrokerClock;
  */
 public final class LeaderLease {
 
-    private static final long SESSION_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.SESSION_TIMEOUT_MS);
+    /** The minimum and not this broker's config, because the broker that elects a successor may have a shorter session timeout. */
+    private static final long SESSION_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.MIN_SESSION_TIMEOUT_MS);
 
     private final BrokerClock clock;
     private volatile long renewedNanos;

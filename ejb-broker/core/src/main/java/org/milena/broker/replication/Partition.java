@@ -3,6 +3,7 @@ package org.milena.broker.replication;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
@@ -305,6 +306,11 @@ public final class Partition implements ReadableReplica {
     /** False if neither {@link #reviewFollowers} nor {@link #expireCommits} has anything to do. Much cheaper than those for an idle partition. */
     public boolean needsReview() {
         return protocol instanceof IsrCommit isr && isr.needsReview();
+    }
+
+    /** A follower that has been behind for {@code replica.lag.time.max.ms} and is still in the ISR, so that commits wait for it. */
+    public Optional<Integer> laggingFollower() {
+        return protocol instanceof IsrCommit isr ? isr.laggingFollower() : Optional.empty();
     }
 
     /** Proposes a new ISR to the controller if a follower has fallen behind or caught up. */

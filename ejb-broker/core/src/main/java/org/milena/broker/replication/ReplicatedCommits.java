@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -150,6 +151,11 @@ final class ReplicatedCommits {
     synchronized List<Follower> proposeIsr(long logEndOffset) {
         return endReason != null ? null : replicas.proposeIsr(highWatermark, logEndOffset,
                 TimeUnit.MILLISECONDS.toNanos(context.maxLagMs().getAsLong()), context.clock().nanoTime());
+    }
+
+    /** See {@link InSyncReplicas#laggingFollower}. */
+    synchronized Optional<Integer> laggingFollower(long logEndOffset) {
+        return replicas.laggingFollower(logEndOffset, TimeUnit.MILLISECONDS.toNanos(context.maxLagMs().getAsLong()), context.clock().nanoTime());
     }
 
     /** Whether the partition is fully replicated and no append waits. Takes no lock if the last call returned true and nothing has changed since. */

@@ -23,8 +23,6 @@ final class StalledReplicas {
 
     /** While all replicas are up to date, only one of this many reviews looks at them. */
     private static final int HEALTHY_PERIOD = 3;
-    /** Partitions named in one log line. */
-    private static final int NAMED = 10;
 
     private static final System.Logger LOG = System.getLogger(StalledReplicas.class.getName());
 
@@ -82,15 +80,10 @@ final class StalledReplicas {
         waiting = next;
         stalled = List.copyOf(all);
         news.forEach((cause, partitions) -> LOG.log(Level.WARNING, "Replication of {0} from leader {1} has made no progress for {2} s: {3}. "
-                + "This broker keeps retrying; until it succeeds, its replica cannot stay in the ISR", named(partitions),
+                + "This broker keeps retrying; until it succeeds, its replica cannot stay in the ISR", PartitionNames.of(partitions),
                 String.valueOf(cause.leader), String.valueOf(PATIENCE_MS / 1000), cause.reason));
         if (!resumed.isEmpty()) {
-            LOG.log(Level.INFO, "Replication of {0} has resumed", named(resumed));
+            LOG.log(Level.INFO, "Replication of {0} has resumed", PartitionNames.of(resumed));
         }
-    }
-
-    private static String named(List<TopicPartition> partitions) {
-        String names = String.join(", ", partitions.stream().limit(NAMED).map(TopicPartition::toString).toList());
-        return partitions.size() <= NAMED ? names : names + " and " + (partitions.size() - NAMED) + " more partitions";
     }
 }

@@ -30,6 +30,8 @@ public record BrokerProblem(Kind kind, String group, String topic, String subjec
         CONNECTIONS_REFUSED,
         /** Garbage collection has taken {@code amount} percent of the last minutes. */
         GARBAGE_COLLECTION,
+        /** Without the metadata database, the topic's {@code amount} partitions {@code subject} cannot take writes because of {@code detail}. */
+        PARTITIONS_UNWRITABLE,
         /** The configs of the topic are unknown, so retention and compaction are suspended. */
         UNKNOWN_TOPIC_CONFIGS,
         /** The logs were adopted without their remote storage. Deleting the topic ends the warning. */

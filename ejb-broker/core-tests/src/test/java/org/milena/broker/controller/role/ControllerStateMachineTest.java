@@ -83,11 +83,11 @@ class ControllerStateMachineTest {
         "activate resign follow, false", "follow, false", "start, false"})
     void onlyABrokerWithACompleteImageWritesBackBeforeTheGracePeriodEnds(String history, boolean isImageComplete) {
         RollbackRecovery recovery = ((Recovering) after(history + " rollbackDetected").state()).recovery();
-        for (int i = 0; i < RollbackRecovery.GRACE_HEARTBEATS; i++) {
-            recovery.onHeartbeat();
+        for (int i = 0; i < 11; i++) {
+            recovery.onHeartbeat(5_000);
             assertThat(recovery.claimsControl()).isEqualTo(isImageComplete);
         }
-        recovery.onHeartbeat();
+        recovery.onHeartbeat(5_000);
         assertThat(recovery.claimsControl()).isTrue();
     }
 

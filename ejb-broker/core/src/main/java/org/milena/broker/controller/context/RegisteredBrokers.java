@@ -112,7 +112,7 @@ public final class RegisteredBrokers implements FeatureGate {
         } else if (now.state() == Member.State.STARTING) {
             reason = "it cannot reach any other broker";
         } else {
-            reason = "its port refuses connections, or it has sent no heartbeat for " + Membership.SESSION_TIMEOUT_MS + " ms";
+            reason = "its port refuses connections, or it has sent no heartbeat for milena.broker.session.timeout.ms";
         }
         LOG.log(Level.WARNING, "Broker {0} is offline: {1}. In-sync replicas on other brokers take over its partitions. Check its log and its "
                 + "network", String.valueOf(was.id()), reason);

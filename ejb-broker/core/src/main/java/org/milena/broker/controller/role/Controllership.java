@@ -214,7 +214,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
             stateMachine.rollbackDetected(isImageComplete -> new RollbackRecovery(context, brokerStart, metadata, isImageComplete));
         }
         RollbackRecovery recovery = ((Recovering) stateMachine.state()).recovery();
-        recovery.onHeartbeat();
+        recovery.onHeartbeat(context.config().get().brokerSessionTimeoutMs());
         if (heartbeat.isElected() && recovery.claimsControl()) {
             recovery.writeBack(heartbeat);
             throw new NotControllerException("it has written the lost changes back, and a new controller epoch begins");

@@ -17,9 +17,6 @@ final class RollbackRecovery {
     /** The change number and the controller epoch continue this far above what this broker has seen, since others may have seen more. */
     static final int LEAP = 1_000;
 
-    /** The number of heartbeats for which the write-back is left to the last active controller. */
-    static final int GRACE_HEARTBEATS = (int) (Membership.SESSION_TIMEOUT_MS / Membership.HEARTBEAT_INTERVAL_MS) + 1;
-
     private final AdminContext context;
     private final BrokerStart start;
     private final MetadataFollower metadata;
@@ -34,10 +31,11 @@ final class RollbackRecovery {
         this.isImageComplete = isImageComplete;
     }
 
-    /** Another heartbeat has found the store rolled back. */
-    void onHeartbeat() {
+    /** Another heartbeat has found the store rolled back. For one session, the write-back is left to the last active controller. */
+    void onHeartbeat(long sessionTimeoutMs) {
         heartbeats++;
-        claimsControl = isImageComplete || heartbeats > GRACE_HEARTBEATS;
+        long graceHeartbeats = sessionTimeoutMs / Membership.HEARTBEAT_INTERVAL_MS + 1;
+        claimsControl = isImageComplete || heartbeats > graceHeartbeats;
     }
 
     /** Whether this broker has to become the controller for the write-back, even if another live broker is the controller. */

@@ -93,7 +93,7 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     /** @param fetchedBytes the bytes that this broker's followers have fetched */
     public void observeCluster(int brokerId, ReplicaManager replicas, Supplier<List<MemberStatus>> members, ClusterHealth health,
                                LongSupplier fetchedBytes) {
-        registry.register(new ClusterMetrics(brokerId, replicas, members, health, fetchedBytes));
+        registry.register(new ClusterMetrics(brokerId, replicas, members, health, fetchedBytes, maxPartitionSeries));
     }
 
     /** @param encryption by the id of the other broker */

@@ -3,10 +3,13 @@ package org.milena.broker.metrics.prometheus;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.health.UnwritablePartition;
+import org.milena.broker.health.UnwritablePartition.Reason;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.FollowedPartition;
 import org.milena.broker.replication.ReplicaManager;
@@ -19,13 +22,16 @@ final class ClusterMetrics implements MultiCollector {
     private final Supplier<List<MemberStatus>> members;
     private final ClusterHealth health;
     private final LongSupplier fetchedBytes;
+    private final IntSupplier maxPartitionSeries;
 
-    ClusterMetrics(int brokerId, ReplicaManager replicas, Supplier<List<MemberStatus>> members, ClusterHealth health, LongSupplier fetchedBytes) {
+    ClusterMetrics(int brokerId, ReplicaManager replicas, Supplier<List<MemberStatus>> members, ClusterHealth health, LongSupplier fetchedBytes,
+                   IntSupplier maxPartitionSeries) {
         this.brokerId = brokerId;
         this.replicas = replicas;
         this.members = members;
         this.health = health;
         this.fetchedBytes = fetchedBytes;
+        this.maxPartitionSeries = maxPartitionSeries;
     }
 
     @Override
@@ -47,6 +53,18 @@ final class ClusterMetrics implements MultiCollector {
                 health.catchingUp().size());
         out.gauge("milena_replicas_stalled", "Followers on this broker that make no progress; the log and the console give the reason",
                 replicas.stalledReplicas().size());
+        unwritable(out);
         return out.build();
+    }
+
+    private void unwritable(Snapshots out) {
+        List<UnwritablePartition> all = health.unwritable();
+        for (Reason reason : Reason.values()) {
+            out.gauge("milena_partitions_unwritable", "Partitions of the cluster that cannot take writes while this broker's heartbeats fail",
+                    all.stream().filter(each -> each.reason() == reason).count(), "reason", reason.label());
+        }
+        all.stream().limit(maxPartitionSeries.getAsInt()).forEach(each -> out.gauge("milena_partition_unwritable",
+                "1 for each partition that milena_partitions_unwritable counts, up to milena.metrics.partitions", 1,
+                "topic", each.partition().topic(), "partition", Integer.toString(each.partition().partition()), "reason", each.reason().label()));
     }
 }

@@ -53,6 +53,8 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
         SHARE_STATE,
         /** Lookups that may wait for the bucket of tiered storage, which must not delay the requests of transactions. */
         HISTORY,
+        /** A ping must show that its receiver is alive even while other requests wait there for the metadata database. */
+        PING,
         /** All other requests. They may safely queue behind each other. */
         ANY
     }
@@ -88,6 +90,7 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
     private static Lane laneOf(PrivateApiKey api) {
         return switch (api) {
             case CACHE_PACKET, FETCH_CACHED_CHUNK -> Lane.CACHE;
+            case PING -> Lane.PING;
             case UPDATE_SHARE_STATE -> Lane.SHARE_STATE;
             case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, FINISH_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS -> Lane.HISTORY;
             default -> api.isDirect() ? Lane.DIRECT : Lane.ANY;

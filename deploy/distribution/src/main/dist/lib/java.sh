@@ -31,11 +31,15 @@ exec_wildfly() {
     case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
         *-XX:+UseSerialGC* | *-XX:+UseParallelGC* | *-XX:+UseZGC* | *-XX:+UseShenandoahGC*) collector= ;;
     esac
+    case $web_address in
+        *:*) only_ipv4=false ;;
+        *) only_ipv4=true ;;
+    esac
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-1}"
     cd "$base" || exit
     # shellcheck disable=SC2086 # lists of options
     exec $detach "$java" $modular $collector "@$home/lib/jvm.options" ${sharing:+"$sharing"} -XX:+ExitOnOutOfMemoryError \
-        -Djava.awt.headless=true -Djava.net.preferIPv4Stack=true -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 \
+        -Djava.awt.headless=true -Djava.net.preferIPv4Stack=$only_ipv4 -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 \
         '-Djdk.serialFilter=maxbytes=10485760;maxdepth=128;maxarray=100000;maxrefs=300000' \
         -Dorg.jboss.boot.log.file="$server/log/server.log" \
         -Dlogging.configuration="$(file_url "$JBOSS_HOME/standalone/configuration/logging.properties")" \

@@ -20,23 +20,32 @@ final class BrokerProperties {
 
     static final String PREFIX = "milena.";
 
-    private final Path file;
+    private final String source;
     private final byte[] original;
     private final Properties values;
     private final Set<String> changed = new LinkedHashSet<>();
 
     BrokerProperties(Path file) {
-        this.file = file;
-        original = InputFiles.bytes(file);
+        this(file.toString(), InputFiles.bytes(file));
+    }
+
+    /** @param source what messages call the file */
+    BrokerProperties(String source, byte[] content) {
+        this.source = source;
+        original = content;
         try {
             values = PropertiesFiles.parseStrictly(original);
         } catch (IOException | IllegalArgumentException e) {
-            throw new SetupException(file + " cannot be read: " + e.getMessage() + ".");
+            throw new SetupException(source + " cannot be read: " + e.getMessage() + ".");
         }
     }
 
     Optional<String> get(String key) {
         return Optional.ofNullable(values.getProperty(spelling(key))).map(String::trim).filter(value -> !value.isEmpty());
+    }
+
+    String require(String key) {
+        return get(key).orElseThrow(() -> new SetupException(source + " lacks " + key + "."));
     }
 
     List<String> list(String key) {
@@ -68,7 +77,8 @@ final class BrokerProperties {
         return changed;
     }
 
-    byte[] content() throws IOException {
+    /** @param command the command of bin/milena that a comment names above the new entries */
+    byte[] content(String command) throws IOException {
         Charset charset = TextFiles.utf16(original).orElse(ISO_8859_1); // ISO-8859-1 preserves any bytes, and the new text is ASCII
         String text = new String(original, charset);
         String newline = text.contains("\r\n") ? "\r\n" : "\n";
@@ -82,14 +92,19 @@ final class BrokerProperties {
             key.ifPresent(missing::remove);
         }
         if (!missing.isEmpty()) {
-            edited.append(body.endsWith("\n") ? "" : newline).append(newline).append("# Added by bin/milena secure").append(newline);
+            edited.append(body.endsWith("\n") ? "" : newline).append(newline).append("# Added by bin/milena ").append(command).append(newline);
             missing.forEach(key -> edited.append(line(key, values.getProperty(key))).append(newline));
         }
         byte[] content = edited.toString().getBytes(charset);
         if (!PropertiesFiles.parseStrictly(content).equals(values)) {
-            throw new SetupException(file + " cannot be edited without changing other entries. Join its lines that end with a backslash.");
+            throw new SetupException(source + " cannot be edited without changing other entries. Join its lines that end with a backslash.");
         }
         return content;
+    }
+
+    @Override
+    public String toString() {
+        return source;
     }
 
     /** An entry of a properties file in ASCII, which Kafka's tools and the broker read alike. */

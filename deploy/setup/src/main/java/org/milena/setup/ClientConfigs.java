@@ -9,6 +9,12 @@ record ClientConfigs(String bootstrap, Path authorities, String mechanism) {
     static final String KCAT = "admin-kcat.conf";
     static final String CURL = "admin-curl.conf";
 
+    void putAll(Path directory, String password, FileChanges changes) {
+        changes.put(directory.resolve(JAVA), java(password));
+        changes.put(directory.resolve(KCAT), kcat(password));
+        changes.put(directory.resolve(CURL), curl(password));
+    }
+
     String java(String password) {
         String module = "org.apache.kafka.common.security." + (mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule");
         return common() + "ssl.truststore.type=PEM\n" + BrokerProperties.line("ssl.truststore.location", authorities.toString()) + "\n"

@@ -3,6 +3,7 @@ package org.milena.setup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.milena.protocol.tls.CertifiedKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -51,6 +52,22 @@ final class Options {
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Prints this text.")
     boolean help;
+
+    /** The key of a bundle, which takes the place of {@link #certificate}. Null on the command line. */
+    CertifiedKey bundledKey;
+
+    /** The options that secure an unused base as the broker of a bundle. */
+    static Options of(Bundle bundle) {
+        ClusterBroker broker = bundle.descriptor().broker();
+        Options options = new Options();
+        options.hosts.add(broker.host().name());
+        options.port = broker.port();
+        options.bundledKey = bundle.key();
+        if (bundle.descriptor().ipv6()) {
+            options.bind = broker.host().isLoopback() ? broker.host().name() : "::";
+        }
+        return options;
+    }
 
     void validate() {
         if (certificate == null && (key != null || authorities != null || keyPasswordFile != null)) {

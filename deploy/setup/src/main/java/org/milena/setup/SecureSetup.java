@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +19,11 @@ import java.util.stream.Stream;
 final class SecureSetup {
 
     static final String MANUAL_STEPS = "\"Securing a running cluster\" in the manual";
+    static final String ADMIN_PASSWORD = "milena.admin.password";
     private static final String KEYSTORE = "ssl.keystore.location";
     private static final String TRUSTSTORE = "ssl.truststore.location";
     private static final String ACL_MODE = "milena.acl.mode";
-    private static final String ADMIN_PASSWORD = "milena.admin.password";
     private static final int MIN_PASSWORD_LENGTH = 8;
-    private static final SecureRandom RANDOM = new SecureRandom();
     /** The broker reads security keys from outside its file only with the prefix. */
     private static final List<String> OVERRIDES = List.of("listeners", "milena.listeners", "advertised.listeners", "milena.advertised.listeners",
             "listener.security.protocol.map", "milena.listener.security.protocol.map", "milena.inter.broker.listener.name", ACL_MODE,
@@ -41,15 +38,22 @@ final class SecureSetup {
     private final Path standaloneXml;
     private final WildFlyConfiguration wildFly;
     private final boolean securedBefore;
-    private final FileChanges changes = new FileChanges();
+    private final FileChanges changes;
     private final List<String> notes = new ArrayList<>();
 
     SecureSetup(Path base, Options options, Map<String, String> variables) {
+        this(base, options, new BrokerProperties(base.resolve("milena.properties")), new ServerEnvironment(base.resolve("server.env"), variables),
+                new FileChanges());
+    }
+
+    /** For a caller that has changes of its own, which it commits together with those of {@link #prepare}. */
+    SecureSetup(Path base, Options options, BrokerProperties properties, ServerEnvironment environment, FileChanges changes) {
         this.base = base;
         this.options = options;
+        this.properties = properties;
+        this.environment = environment;
+        this.changes = changes;
         security = new SecurityDirectory(base.resolve("security"));
-        properties = new BrokerProperties(base.resolve("milena.properties"));
-        environment = new ServerEnvironment(base.resolve("server.env"), variables);
         standaloneXml = base.resolve("wildfly/configuration/standalone.xml");
         wildFly = new WildFlyConfiguration(standaloneXml, environment);
         securedBefore = namesOwnFile(KEYSTORE, security.keystore()) && Files.exists(standaloneXml.resolveSibling(WildFlyConfiguration.KEYSTORE));
@@ -61,6 +65,13 @@ final class SecureSetup {
     }
 
     Summary run(Instant now) throws GeneralSecurityException, IOException {
+        Summary summary = prepare(now);
+        changes.commit();
+        return summary;
+    }
+
+    /** Computes the changes, and writes nothing. */
+    Summary prepare(Instant now) throws GeneralSecurityException, IOException {
         checkInstallation();
         Listeners listeners = new Listeners(properties, securedBefore);
         Host previous = listeners.bootstrap().host();
@@ -75,8 +86,7 @@ final class SecureSetup {
         ClientConfigs clients = new ClientConfigs(listeners.bootstrap().toString(), security.roots(), listeners.passwordMechanism());
         Optional<String> password = adminPassword();
         password.ifPresent(known -> configureAdmin(known, clients));
-        changes.put(base.resolve("milena.properties"), properties.content());
-        changes.commit();
+        changes.put(base.resolve("milena.properties"), properties.content(options.bundledKey == null ? "secure" : "--bundle"));
         String console = server + "/" + environment.config("milena.web.context.root").orElse("milena").replaceAll("^/|/$", "");
         return new Summary(security, identity.certificate(), listeners.bindAddress(), console, clients, password, properties.changedKeys(), notes);
     }
@@ -102,22 +112,22 @@ final class SecureSetup {
         if (!keystores.isEmpty()) {
             throw new SetupException("milena.properties already configures TLS. Remove " + keystores + ", or see " + MANUAL_STEPS + ".");
         }
-        if (hasData() && !options.existingData) {
+        if (hasData(base) && !options.existingData) {
             throw new SetupException("This broker has run before, and its clients would lose access until they have logins and ACLs. To keep the "
                     + "data, reset admin's password and go ahead, stop all brokers of the cluster and add --existing-data. To avoid downtime, see "
                     + MANUAL_STEPS + ".");
         }
-        if (hasData()) {
+        if (hasData(base)) {
             changes.put(base.resolve("reset-admin-password"), ""); // the first password is in the log, and was sent without TLS
             notes.add("admin gets this password within seconds of the start. Other users and tokens stay valid. An ACL mode that was set in the "
                     + "console or with kafka-configs overrides milena.properties: check it on the console's Security page.");
-        } else if (options.join == null && Stream.of("milena.datasource.url", "milena.datasource.jndi")
+        } else if (options.join == null && options.bundledKey == null && Stream.of("milena.datasource.url", "milena.datasource.jndi")
                 .anyMatch(key -> environment.config(key).or(() -> properties.get(key)).isPresent())) {
             notes.add("This is set up as the first broker of a new cluster. If another broker uses the database, run the command again with --join.");
         }
     }
 
-    private boolean hasData() {
+    static boolean hasData(Path base) {
         return Stream.of("meta.properties", "metadata", "logs/meta.properties").map(base::resolve).anyMatch(Files::exists);
     }
 
@@ -128,9 +138,6 @@ final class SecureSetup {
         if (hosts.stream().anyMatch(Host::isAllInterfaces)) {
             throw new SetupException("Clients cannot connect to 0.0.0.0. Give the name or address at which they reach this broker with --host.");
         }
-        if (hosts.get(0).isIpv6() && !environment.systemProperty("java.net.preferIPv4Stack").equals(Optional.of("false"))) {
-            throw new SetupException("The server uses only IPv4. For an IPv6 address, add -Djava.net.preferIPv4Stack=false to JAVA_OPTS.");
-        }
         Host kafka = listeners.bindAddress().host();
         Host web = environment.webAddress();
         if (options.bind != null) {
@@ -140,9 +147,12 @@ final class SecureSetup {
             kafka = kafka.reaching(hosts);
             web = web.isLoopback() && !kafka.isLoopback() ? kafka : web.reaching(hosts);
         }
+        if (hosts.get(0).isIpv6() && !environment.usesIpv6(web)) {
+            throw new SetupException("The server uses only IPv4. For an IPv6 address, add -Djava.net.preferIPv4Stack=false to JAVA_OPTS.");
+        }
         listeners.secure(hosts.get(0), kafka, options.port);
         environment.setWebAddress(web, changes);
-        if (hosts.get(0).isLoopback()) {
+        if (hosts.get(0).isLoopback() && options.bundledKey == null) {
             notes.add("Only clients on this machine can connect. For others, run the command again with --host and this machine's name.");
         }
         return Stream.concat(hosts.stream(), listeners.advertisedHosts().stream()).distinct().toList();
@@ -206,13 +216,11 @@ final class SecureSetup {
     private Optional<String> adminPassword() {
         Optional<String> external = environment.config(ADMIN_PASSWORD);
         Optional<String> configured = external.or(() -> properties.get(ADMIN_PASSWORD));
-        if (securedBefore && (hasData() || options.join == null)) {
+        if (securedBefore && (hasData(base) || options.join == null)) {
             return configured;
         }
         if (options.join == null) {
-            byte[] random = new byte[16];
-            RANDOM.nextBytes(random);
-            return Optional.of(configured.orElse(HexFormat.of().formatHex(random)));
+            return Optional.of(configured.orElseGet(RandomText::password));
         }
         Optional<String> shared = Optional.of(InputFiles.password(options.join.resolve(SecurityDirectory.PASSWORD)));
         if ((securedBefore ? external : configured).isPresent() && !configured.equals(shared)) {
@@ -221,16 +229,18 @@ final class SecureSetup {
         return shared;
     }
 
-    private void configureAdmin(String password, ClientConfigs clients) {
+    static void requireValidPassword(String password) {
         if (password.length() < MIN_PASSWORD_LENGTH || !password.equals(password.trim()) || password.chars().anyMatch(Character::isISOControl)) {
             throw new SetupException(ADMIN_PASSWORD + " needs at least 8 characters, without control characters or blanks at its ends.");
         }
+    }
+
+    private void configureAdmin(String password, ClientConfigs clients) {
+        requireValidPassword(password);
         if (environment.config(ADMIN_PASSWORD).isEmpty()) {
             properties.set(ADMIN_PASSWORD, password);
         }
         changes.put(security.cluster().resolve(SecurityDirectory.PASSWORD), password + "\n");
-        changes.put(security.path().resolve(ClientConfigs.JAVA), clients.java(password));
-        changes.put(security.path().resolve(ClientConfigs.KCAT), clients.kcat(password));
-        changes.put(security.path().resolve(ClientConfigs.CURL), clients.curl(password));
+        clients.putAll(security.path(), password, changes);
     }
 }

@@ -17,8 +17,8 @@ record SecurityDirectory(Path path) {
 
     static final String ROOTS = "ca.pem";
     static final String PASSWORD = "admin-password";
-    private static final String AUTHORITY = "ca-key.pem";
-    private static final int DEFAULT_DAYS = 730;
+    static final String AUTHORITY = "ca-key.pem";
+    static final int DEFAULT_DAYS = 730;
 
     Path keystore() {
         return path.resolve("broker.pem");
@@ -39,9 +39,8 @@ record SecurityDirectory(Path path) {
 
     ServerIdentity prepare(Options options, List<Host> hosts, Instant now, FileChanges changes) throws GeneralSecurityException, IOException {
         List<X509Certificate> trusted = options.join == null ? currentRoots() : PemFiles.certificates(options.join.resolve(ROOTS));
-        CertifiedKey key = options.certificate == null ? currentOrIssued(options, hosts, trusted, now, changes)
-                : PemFiles.certifiedKey(options.certificate, options.key == null ? options.certificate : options.key,
-                        options.keyPasswordFile == null ? null : InputFiles.password(options.keyPasswordFile));
+        CertifiedKey key = options.bundledKey == null && options.certificate == null ? currentOrIssued(options, hosts, trusted, now, changes)
+                : givenKey(options);
         ServerIdentity identity = ServerIdentity.verify(key, options.authorities == null ? trusted : PemFiles.certificates(options.authorities),
                 hosts, now);
         X509Certificate root = identity.roots().get(0);
@@ -53,6 +52,14 @@ record SecurityDirectory(Path path) {
         changes.putPublic(cluster().resolve(ROOTS), PemFiles.format(identity.roots()));
         changes.put(keystore(), PemFiles.format(identity.presented()));
         return identity;
+    }
+
+    private static CertifiedKey givenKey(Options options) {
+        if (options.bundledKey != null) {
+            return options.bundledKey;
+        }
+        return PemFiles.certifiedKey(options.certificate, options.key == null ? options.certificate : options.key,
+                options.keyPasswordFile == null ? null : InputFiles.password(options.keyPasswordFile));
     }
 
     private CertifiedKey currentOrIssued(Options options, List<Host> hosts, List<X509Certificate> trusted, Instant now, FileChanges changes)
@@ -88,7 +95,8 @@ record SecurityDirectory(Path path) {
         }
         if (!trusted.isEmpty() || Files.exists(keystore())) {
             throw new SetupException("A new certificate is needed, but the key of the cluster's CA is not in " + file + ". Give one of your own "
-                    + "CA with --cert. For a generated CA, name a copy of the first broker's security/cluster with --join.");
+                    + "CA with --cert. For a generated CA, name a copy of the first broker's security/cluster with --join. "
+                    + "A broker that was started from a bundle gets it from bin/milena cluster renew.");
         }
         Authority generated = Authority.generate(now);
         changes.put(file, PemFiles.format(generated.root()));

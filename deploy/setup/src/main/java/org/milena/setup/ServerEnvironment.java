@@ -17,16 +17,21 @@ import org.milena.common.text.TextFiles;
 final class ServerEnvironment {
 
     private static final String WEB_ADDRESS = "MILENA_WEB_ADDRESS";
+    private static final String PORT_OFFSET = "MILENA_PORT_OFFSET";
     private static final String DEFAULT_WEB_ADDRESS = "127.0.0.1";
 
     private final Path file;
     private final Map<String, String> inFile = new HashMap<>();
     private final Map<String, String> variables = new HashMap<>();
     private final Map<String, String> systemProperties = new HashMap<>();
+    private final Optional<String> environmentOffset;
+    private byte[] content;
 
     ServerEnvironment(Path file, Map<String, String> environment) {
         this.file = file;
+        content = InputFiles.bytes(file);
         InputFiles.text(file).lines().forEach(line -> putAssignment(inFile, line));
+        environmentOffset = Optional.ofNullable(environment.get(PORT_OFFSET));
         variables.putAll(inFile);
         variables.putAll(environment);
         Stream.of(variables.getOrDefault("JAVA_OPTS", "").split("\\s+")).filter(option -> option.startsWith("-D"))
@@ -67,12 +72,28 @@ final class ServerEnvironment {
             return value;
         }
         String name = expression.group(1);
-        String variable = name.equals("jboss.socket.binding.port-offset") ? "MILENA_PORT_OFFSET" : variable(name.replaceFirst("^env\\.", ""));
+        String variable = name.equals("jboss.socket.binding.port-offset") ? PORT_OFFSET : variable(name.replaceFirst("^env\\.", ""));
         return systemProperty(name).orElse(variables.getOrDefault(variable, expression.group(2)));
     }
 
     Host webAddress() {
         return Host.parse(systemProperty("jboss.bind.address").orElse(variables.getOrDefault(WEB_ADDRESS, DEFAULT_WEB_ADDRESS)));
+    }
+
+    /** The launcher restricts the JVM to IPv4 unless the web address is an IPv6 address. JAVA_OPTS overrides that. */
+    boolean usesIpv6(Host webAddress) {
+        return systemProperty("java.net.preferIPv4Stack").map("false"::equals).orElse(webAddress.isIpv6());
+    }
+
+    /** The variables must be those of the user's environment, without the launcher's defaults. */
+    void setPortOffset(int offset, FileChanges changes) {
+        String wanted = String.valueOf(offset);
+        String actual = systemProperty("jboss.socket.binding.port-offset").orElse(environmentOffset.orElse(wanted));
+        if (!actual.equals(wanted)) {
+            throw new SetupException("This broker's port needs the port offset " + wanted + ", but the variable " + PORT_OFFSET
+                    + " or JAVA_OPTS selects " + actual + ". Unset it.");
+        }
+        set(PORT_OFFSET, wanted, changes);
     }
 
     void setWebAddress(Host address, FileChanges changes) {
@@ -84,11 +105,17 @@ final class ServerEnvironment {
             throw new SetupException("HTTPS must listen on " + address + ", but the variable " + WEB_ADDRESS + " or -Djboss.bind.address selects "
                     + webAddress() + ". Unset it, or confirm it with --bind.");
         }
-        byte[] content = InputFiles.bytes(file);
+        set(WEB_ADDRESS, address.name(), changes);
+    }
+
+    private void set(String name, String value, FileChanges changes) {
         Charset charset = TextFiles.utf16(content).orElse(ISO_8859_1); // ISO-8859-1 preserves any bytes
         String text = new String(content, charset);
-        String line = WEB_ADDRESS + "=" + address;
-        Matcher current = Pattern.compile("(?m)(?<=^|^\ufeff|^\u00ef\u00bb\u00bf)" + WEB_ADDRESS + "=.*").matcher(text);
-        changes.put(file, (current.find() ? current.replaceAll(line) : text + "\n" + line + "\n").getBytes(charset));
+        String line = name + "=" + value;
+        Matcher current = Pattern.compile("(?m)(?<=^|^\ufeff|^\u00ef\u00bb\u00bf)" + name + "=.*").matcher(text);
+        content = (current.find() ? current.replaceAll(line) : text + "\n" + line + "\n").getBytes(charset);
+        changes.put(file, content);
+        inFile.put(name, value);
+        variables.put(name, value);
     }
 }

@@ -38,10 +38,13 @@ record Summary(SecurityDirectory security, X509Certificate certificate, Listener
         out.printf("%n# REST: curl -K %s %s/api/v1/topics%n", file(ClientConfigs.CURL), console);
     }
 
-    /** The path as one word of a shell command. */
     private String file(String name) {
-        String path = security.path().resolve(name).toString();
-        return path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+        return shellWord(security.path().resolve(name).toString());
+    }
+
+    /** The text as one word of a shell command. */
+    static String shellWord(String text) {
+        return text.matches("[\\w./:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     /** Omits the password. */

@@ -25,6 +25,7 @@ final class TestBase {
     final Path path;
     final Map<String, String> variables = new HashMap<>();
     Instant now = Instant.now();
+    boolean running;
 
     TestBase(Path path) throws IOException {
         this.path = path;
@@ -75,8 +76,24 @@ final class TestBase {
         return output.toString();
     }
 
-    /** The permissions of each file, followed by its content. */
+    /** Applies a bundle and returns the output. After a refusal, no file may have changed. */
+    String apply(int exitCode, Path bundle) throws IOException {
+        Map<Path, String> before = files();
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        assertThat(BundleCommand.run(path, bundle, running, variables, now, writer, writer)).as("%s", output).isEqualTo(exitCode);
+        if (exitCode != 0) {
+            assertThat(files()).isEqualTo(before);
+        }
+        return output.toString();
+    }
+
     Map<Path, String> files() throws IOException {
+        return files(path);
+    }
+
+    /** The permissions of each file, followed by its content. */
+    static Map<Path, String> files(Path path) throws IOException {
         Map<Path, String> files = new HashMap<>();
         try (Stream<Path> tree = Files.walk(path)) {
             for (Path file : tree.toList()) {

@@ -5,7 +5,7 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-deploy</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-setup</artifactId>
   <name>Milena: bin/milena secure, cluster and data-source</name>
-  <description>The commands that give an installation of the distribution TLS, logins, enforced ACLs and guarded data sources, and that create clusters.</description>
+  <description>The distribution's commands for clusters, TLS, logins, enforced ACLs and guarded data sources.</description>
   <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencyManagement>
     <dependencies>

@@ -94,6 +94,15 @@ class BundleCommandTest {
     }
 
     @Test
+    void aRestoredTransactionLogKeepsItsName() throws Exception {
+        base.write("wildfly/data/tx-object-store/log", "");
+        base.write(XA_NAME, "earlier\n");
+        base.apply(0, bundle);
+
+        assertThat(base.read(XA_NAME)).isEqualTo("earlier\n");
+    }
+
+    @Test
     void refusesAnotherBrokerAndAnotherCluster() throws Exception {
         TestCluster other = new TestCluster(directory.resolve("other"));
         other.run("create", ONE_BROKER);

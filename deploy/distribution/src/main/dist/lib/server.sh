@@ -131,6 +131,10 @@ start_server() {
 print_addresses() {
     root=$(command_line | sed -n 's|.*-Dmilena.web.context.root=/*\([^ ]*\).*|\1|p')
     awk -v root="${root:-milena}" '
+        function bracketed(address) {
+            if (address ~ /^[0-9a-fA-F]*:[0-9a-fA-F:.]*:[0-9]+$/) { sub(/:[0-9]+$/, "]&", address); return "[" address }
+            return address
+        }
         /WFLYSRV0049/ { web = clients = "" }
         /WFLYUT0006/ { scheme = /HTTPS/ ? "https" : "http"; web = $NF }
         /Milena is ready/ { sub(/.*told \[/, ""); sub(/\]$/, ""); clients = $0 }
@@ -139,8 +143,10 @@ print_addresses() {
             if (scheme == "https" && clients) {
                 host = clients; sub(/^[^\/]*\/\//, "", host); sub(/:[0-9]+(,.*)?$/, "", host); sub(/.*:/, host ":", web)
             }
-            if (web) print "  Console:        " scheme "://" web "/" root "/"
-            if (clients) print "  Kafka clients:  " clients
+            if (web) print "  Console:        " scheme "://" bracketed(web) "/" root "/"
+            count = split(clients, addresses, ", ")
+            for (i = 1; i <= count; i++) listed = listed (i > 1 ? ", " : "") bracketed(addresses[i])
+            if (clients) print "  Kafka clients:  " listed
         }' "$server/log/server.log" 2> /dev/null || true
 }
 

@@ -165,6 +165,10 @@ final class ClusterDirectory {
             changes.put(path.resolve(broker.bundleName()), bundle.zip());
             expiry = bundle.key().chain().get(0).getNotAfter().toInstant();
         }
+        if (brokers.stream().anyMatch(broker -> broker.host().isIpv6())) {
+            notes.add("kcat and other clients of librdkafka may reject the certificate of a broker that is named by an IPv6 address. "
+                    + "For them, name the brokers by host names.");
+        }
         new ClientConfigs(members.bootstrapServers(), path.resolve(SecurityDirectory.ROOTS), shared.configs().passwordMechanism())
                 .putAll(path, shared.adminPassword(), changes);
         return expiry;

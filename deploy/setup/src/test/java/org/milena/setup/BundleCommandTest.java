@@ -182,7 +182,7 @@ class BundleCommandTest {
     @Test
     void oneIpv6AddressTurnsIpv6OnForAllBrokers() throws Exception {
         TestCluster own = new TestCluster(directory.resolve("own"));
-        own.run("create", "--broker one.test=a --broker [2001:db8::2]:9192=b --database db");
+        assertThat(own.run("create", "--broker one.test=a --broker [2001:db8::2]:9192=b --database db")).contains("librdkafka may reject");
         TestBase second = new TestBase(directory.resolve("second"));
         base.apply(0, own.file("one.test"));
         second.apply(0, own.file("2001_db8_0_0_0_0_0_2_9192"));

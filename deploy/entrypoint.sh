@@ -1,32 +1,167 @@
 #!/bin/sh
 # Starts WildFly with Milena in a container. Arguments go to standalone.sh, and override the system properties that are set here.
-set -eu
+# docs/operate/containers.md describes the variables.
+set -euf
+
+# Process 1 ignores a signal for which it has no handler.
+trap 'exit 143' TERM INT
+
+# These variables are no configs, so the broker would warn of them.
+broker=${MILENA_BROKER:-true} services=${MILENA_SERVICES:-} tls_dir=${MILENA_WEB_TLS_DIR:-}
+unset MILENA_BROKER MILENA_SERVICES MILENA_WEB_TLS_DIR
+
+base=/tmp/wildfly
+deployments=$base/deployments
+java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+options="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_OPTS:-} $*"
+
+fail() {
+    printf '%s\n' "$*" >&2
+    exit 1
+}
 
 # WildFly writes to its base directory. A fresh copy for each start keeps the image read-only. The log goes to the console only.
-base=/tmp/wildfly
-rm -rf "$base"
-cp -R "$JBOSS_HOME/standalone" "$base"
-sed -i '/<handler name="FILE"\/>/d' "$base/configuration/standalone.xml"
+create_base() {
+    rm -rf "$base"
+    cp -R "$JBOSS_HOME/standalone" "$base"
+    sed -i '/<handler name="FILE"\/>/d' "$base/configuration/standalone.xml"
+}
 
-# A derived image may bring its own connector, packed or not, which then replaces the distribution's.
-if [ -z "$(find "$base/deployments/" -maxdepth 1 -name 'milena-connector*.rar')" ] \
-    && ! grep -q '<deployment name="milena-connector' "$base/configuration/standalone.xml"; then
-    cp /opt/milena/archives/milena-connector.rar "$base/deployments"
+add_resource_adapters() {
+    # A derived image may bring its own connector, packed or not, which then replaces the distribution's.
+    if [ -z "$(find "$deployments/" -maxdepth 1 -name 'milena-connector*.rar')" ] \
+        && ! grep -q '<deployment name="milena-connector' "$base/configuration/standalone.xml"; then
+        cp /opt/milena/archives/milena-connector.rar "$deployments"
+    fi
+
+    # It may also bring its own JMS provider, or a standalone.xml without one.
+    if grep -qF milena-jms.rar "$base/configuration/standalone.xml" && [ ! -e "$deployments/milena-jms.rar" ] \
+        && ! grep -qF '<deployment name="milena-jms.rar"' "$base/configuration/standalone.xml"; then
+        cp /opt/milena/archives/milena-jms.rar "$deployments"
+    fi
+}
+
+select_services() {
+    [ -n "$services" ] || return 0
+    [ "$services" != none ] || services=
+    for service in $services; do
+        case $service in
+            connect | sql) ;;
+            *) fail "MILENA_SERVICES is \"$services\", but must be connect, sql, both with a space between them, or none." ;;
+        esac
+        [ -e "$deployments/milena-$service.war" ] \
+            || fail "MILENA_SERVICES names $service, which this image lacks. Build the image with --build-arg SERVICES=\"$services\"."
+    done
+    for service in connect sql; do
+        case $services in
+            *$service*) ;;
+            *) rm -rf "$deployments/milena-$service.war" ;;
+        esac
+    done
+}
+
+# Sets required: the archives without which this server is of no use. A broker keeps serving if a service beside it fails.
+select_broker() {
+    case $broker in
+        true) required=milena.ear ;;
+        false)
+            rm -rf "$deployments/milena.ear"
+            required=$(find "$deployments/" -maxdepth 1 \( -name milena-connect.war -o -name milena-sql.war \) -exec basename {} \;)
+            [ -n "$required" ] || fail "MILENA_BROKER is false and no service is selected, so nothing would run." \
+                "Check MILENA_SERVICES, and build the image with --build-arg SERVICES=\"connect sql\"." ;;
+        *) fail "MILENA_BROKER is \"$broker\", but must be true or false." ;;
+    esac
+}
+
+# Without IPv6, WildFly must be told to use IPv4 sockets. Without an IPv4 route, the JVM must not prefer a name's IPv4 address.
+network_options() {
+    if ! grep -qs . /proc/net/if_inet6; then
+        echo -Djava.net.preferIPv4Stack=true
+    elif ! grep -qsv '^Iface' /proc/net/route && grep -qv ' lo$' /proc/net/if_inet6; then
+        echo -Djava.net.preferIPv6Addresses=system
+    fi
+}
+
+# A short-lived JVM, without the agents and the heap that are meant for the server.
+tool() {
+    env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS JAVA_OPTS="$options" "$java" -Xmx64m -XX:TieredStopAtLevel=1 "$@"
+}
+
+# https configure|renew
+https() {
+    tool -cp /opt/milena/lib/milena-secure.jar org.milena.setup.ContainerHttpsCommand "$1" "$tls_dir" "$base/configuration"
+}
+
+certificate_checksum() {
+    cat "$tls_dir/tls.crt" "$tls_dir/tls.key" 2> /dev/null | sha256sum
+}
+
+# number_option SYSTEM_PROPERTY DEFAULT
+number_option() {
+    number=$(printf '%s' "$options" | tr '\n' ' ' | sed -n "s/.*-D$1=\([0-9]*\).*/\1/p")
+    echo "${number:-$2}"
+}
+
+reload_keystore() {
+    port=$(($(number_option jboss.management.http.port 9990) + $(number_option jboss.socket.binding.port-offset 0)))
+    tool -Duser.home="$base/tmp" -Djboss.cli.config="$JBOSS_HOME/bin/jboss-cli.xml" \
+        -jar "$JBOSS_HOME/jboss-modules.jar" -mp "$JBOSS_HOME/modules" org.jboss.as.cli --connect --controller="127.0.0.1:$port" --timeout=60000 \
+        --commands=/subsystem=elytron/key-store=milena:load,/subsystem=elytron/key-manager=milena:init > "$base/tmp/reload.log" 2>&1
+}
+
+# A mounted secret changes in place when its certificate is renewed. Unusable files are reported once, and a failed reload is retried.
+watch_certificate() {
+    while sleep 10 && is_running; do
+        checksum=$(certificate_checksum)
+        [ "$checksum" != "$known_checksum" ] || continue
+        if ! https renew; then
+            echo "HTTPS keeps its previous certificate." >&2
+        elif reload_keystore; then
+            echo "HTTPS now uses the renewed certificate in $tls_dir."
+        else
+            echo "WildFly has not loaded the renewed certificate, which is tried again: $(tail -n 5 "$base/tmp/reload.log")" >&2
+            continue
+        fi
+        known_checksum=$checksum
+    done
+}
+
+is_running() {
+    kill -0 "$server" 2> /dev/null
+}
+
+# WildFly keeps running after a failed deployment. Exit instead, so that the container is restarted.
+await_deployment() {
+    while is_running && [ ! -e "$deployments/$1.deployed" ]; do
+        if [ -e "$deployments/$1.failed" ]; then
+            kill "$server"
+            wait "$server" || true
+            [ "$1" != milena.ear ] || fail 'Stopping, because Milena failed to deploy. Look for "Milena does not start" above.'
+            fail "Stopping, because $1 failed to deploy. Look for the first ERROR above."
+        fi
+        sleep 1 || true
+    done
+}
+
+create_base
+add_resource_adapters
+select_services
+select_broker
+if [ -n "$tls_dir" ]; then
+    known_checksum=$(certificate_checksum)
+    https configure
 fi
 
-# It may also bring its own JMS provider, or a standalone.xml without one.
-if grep -qF milena-jms.rar "$base/configuration/standalone.xml" && [ ! -e "$base/deployments/milena-jms.rar" ] \
-    && ! grep -qF '<deployment name="milena-jms.rar"' "$base/configuration/standalone.xml"; then
-    cp /opt/milena/archives/milena-jms.rar "$base/deployments"
-fi
-
-# A broker that restarts may get a new address, so DNS results are cached for seconds only.
-export JAVA_OPTS="-XX:+UseG1GC -XX:+ExitOnOutOfMemoryError -Djava.net.preferIPv4Stack=true -Dorg.jboss.logmanager.nocolor=true \
+# AlwaysActAsServerClassMachine  makes G1 the default also in a small container. Unlike UseG1GC, it does not conflict with another collector
+# inetaddr.ttl                   a broker that restarts may get a new address
+JAVA_OPTS="-XX:+AlwaysActAsServerClassMachine -XX:+ExitOnOutOfMemoryError $(network_options) -Dorg.jboss.logmanager.nocolor=true \
 -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 ${JAVA_OPTS:-}"
+export JAVA_OPTS
 
 # Without this, standalone.sh does not forward SIGTERM to the JVM.
 export LAUNCH_JBOSS_IN_BACKGROUND=1
 
+# -b                   all addresses, also those of IPv6
 # data.dir             keeps the transaction manager's log on the volume, but not WildFly's copy of the EAR (content.dir)
 # tx.node.id           must differ between the servers of a cluster, and stay the same across restarts
 # blocking.timeout     allows ten minutes for log recovery
@@ -41,18 +176,13 @@ export LAUNCH_JBOSS_IN_BACKGROUND=1
     "$@" &
 server=$!
 trap 'kill "$server"' TERM INT
-is_running() { kill -0 "$server" 2> /dev/null; }
 
-# WildFly keeps running after a failed deployment. Exit instead, so that the container is restarted.
-while is_running && [ ! -e "$base/deployments/milena.ear.deployed" ]; do
-    if [ -e "$base/deployments/milena.ear.failed" ]; then
-        echo 'Stopping, because Milena failed to deploy. Look for "Milena does not start" above.' >&2
-        kill "$server"
-        wait "$server" || true
-        exit 1
-    fi
-    sleep 1
+for archive in $required; do
+    await_deployment "$archive"
 done
+if [ -n "$tls_dir" ]; then
+    watch_certificate &
+fi
 
 # A signal interrupts wait, so wait again until the server has shut down.
 until wait "$server"; do

@@ -5,6 +5,13 @@ set -eu
 deploy=$(dirname "$0") opt=$1 services=${2:-}
 deployments=$opt/wildfly/standalone/deployments
 
+for service in $services; do
+    case $service in
+        connect | sql) ;;
+        *) echo "SERVICES is \"$services\", but must be connect, sql, or both with a space between them." >&2; exit 1 ;;
+    esac
+done
+
 mkdir -p "$opt/milena"
 tar -xzf "$deploy"/distribution/target/milena-*.tar.gz -C "$opt/milena" --strip-components=1
 [ -z "$services" ] || tar -xzf "$deploy"/services/target/milena-services-*.tar.gz -C "$opt/milena" --strip-components=1
@@ -17,4 +24,4 @@ done
 
 # The entry script starts the server, and bin/milena would administer a different one.
 cd "$opt/milena"
-rm -rf archives/*.war bin/milena lib/*.sh lib/jvm.options lib/milena-secure.jar lib/milena-jms-setup.jar templates README.txt
+rm -rf archives/*.war bin/milena lib/*.sh lib/jvm.options lib/milena-jms-setup.jar templates README.txt

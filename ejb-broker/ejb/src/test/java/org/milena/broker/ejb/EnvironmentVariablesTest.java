@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -33,11 +34,17 @@ class EnvironmentVariablesTest {
         return IgnoredVariables.warning(environment, settings, settings.brokerConfig());
     }
 
+    /** The script unsets them before it starts the server. */
+    private static List<String> variablesOfTheEntryScript() throws IOException {
+        return Files.readAllLines(Path.of("../../deploy/entrypoint.sh")).stream().filter(line -> line.startsWith("unset "))
+                .flatMap(Pattern.compile(" ")::splitAsStream).toList();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"deploy/Containerfile", "deploy/entrypoint.sh", "deploy/compose.yaml", "deploy/kubernetes/milena.yaml"})
     void everyVariableOfADeploymentFileNamesAConfig(String file) throws IOException {
         List<String> names = Pattern.compile("MILENA_\\w+").matcher(Files.readString(Path.of("../..", file))).results().map(MatchResult::group)
-                .toList();
+                .filter(Predicate.not(variablesOfTheEntryScript()::contains)).toList();
         assertThat(names).isNotEmpty();
         Map<String, String> environment = new HashMap<>();
         names.forEach(name -> environment.put(name, server.toString()));

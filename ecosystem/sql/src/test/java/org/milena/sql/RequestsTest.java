@@ -7,6 +7,8 @@ import static org.milena.sql.TestServer.ADMIN;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,8 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.milena.broker.api.access.Role;
 import org.milena.sql.rest.Response;
 import org.milena.testing.SecondTier;
@@ -60,6 +64,14 @@ class RequestsTest extends ServiceTestBase {
         engine.onExit().join();
         assertThat(server.call(ADMIN, "GET /results/" + lost).expect(200).get("message").asText()).contains("killed");
         server.run(ADMIN, "SELECT n FROM t").expect(200);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theKernelKillsTheEngineFirstIfMemoryRunsOut() throws Exception {
+        TestServer server = server();
+        server.run(ADMIN, "SELECT n FROM t").expect(200);
+        assertThat(Files.readAllLines(Path.of("/proc/" + server.engine().pid() + "/oom_score_adj"))).containsExactly("1000");
     }
 
     @Test

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +22,7 @@ import org.milena.sql.common.Threads;
 import org.milena.sql.process.Engine;
 import org.milena.sql.process.EngineCommand;
 import org.milena.sql.protocol.Json;
+import org.milena.testing.CertificateAuthority;
 
 /** Each setting reaches the engine. */
 class SettingsTest {
@@ -57,6 +61,23 @@ class SettingsTest {
                 .prepare();
         assertThat(command.command()).containsSubsequence("-Xmx2048m", "-XX:+ExitOnOutOfMemoryError", "-Da=1", "-Db=2", "-cp", "a.jar");
         assertThat(command.environment().keySet()).isSubsetOf("PATH", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "LD_LIBRARY_PATH", "MALLOC_ARENA_MAX");
+    }
+
+    @Test
+    void theChildTrustsWhatTheServerTrustsWithoutItsPassword() throws Exception {
+        CertificateAuthority authority = new CertificateAuthority();
+        Properties original = (Properties) System.getProperties().clone();
+        List<String> command;
+        try {
+            System.setProperty("javax.net.ssl.trustStore", authority.writePkcs12Truststore(dir.resolve("server.p12")).toString());
+            System.setProperty("javax.net.ssl.trustStorePassword", CertificateAuthority.PASSWORD);
+            command = new EngineCommand(settings(Map.of()), () -> "a.jar").prepare().command();
+        } finally {
+            System.setProperties(original);
+        }
+        Path copy = dir.resolve("sql/work/tmp/truststore.jks");
+        assertThat(command).contains("-Djavax.net.ssl.trustStore=" + copy).noneMatch(option -> option.contains(CertificateAuthority.PASSWORD));
+        assertThat(KeyStore.getInstance(copy.toFile(), (char[]) null).getCertificateAlias(authority.root().getCertificate())).isNotNull();
     }
 
     @Test

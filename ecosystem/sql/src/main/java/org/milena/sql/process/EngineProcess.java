@@ -54,6 +54,7 @@ public final class EngineProcess implements AutoCloseable {
     EngineProcess(ProcessBuilder command, Threads threads) throws IOException {
         process = command.start();
         try {
+            OomScore.raise(process.pid());
             pipes = List.of(threads.start("engine-requests", this::writeRequests), threads.start("engine-log", this::copyLog),
                     threads.start("engine-responses", this::readResponses));
         } catch (RuntimeException | Error e) {

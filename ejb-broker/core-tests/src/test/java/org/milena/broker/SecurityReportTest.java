@@ -40,6 +40,15 @@ class SecurityReportTest {
     }
 
     @Test
+    void anIpv6AddressIsShownAsClientsNeedIt() {
+        Map<String, String> config = Map.of("advertised.listeners", "PLAINTEXT://[::1]:9092");
+        try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), config)) {
+            assertThat(broker.broker().report().advertised()).containsExactly("[::1]:9092");
+            assertThat(new SecurityReport(broker.broker()).listeners().get(0).bootstrapServers()).containsExactly("[::1]:9092");
+        }
+    }
+
+    @Test
     void inAClusterOtherBrokersAreBootstrapServersButNoClients() throws Exception {
         try (Brokers brokers = new Brokers(dir); Admin client = Admin.create(brokers.broker(1).properties("client.id", "app"))) {
             SecurityReport report = new SecurityReport(brokers.broker(1).broker());

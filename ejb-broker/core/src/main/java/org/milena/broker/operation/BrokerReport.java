@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.CheckNames;
@@ -140,7 +141,7 @@ public final class BrokerReport {
     /** The {@code host:port} of this broker's first listener on each broker that has it, this broker first. */
     public List<String> advertised() {
         return brokers().limit(1).flatMap(first -> addresses(first.addresses().get(0).listener()).stream())
-                .map(address -> address.host() + ":" + address.port()).toList();
+                .map(address -> Utils.formatAddress(address.host(), address.port())).toList();
     }
 
     /** The advertised address of each broker that has this listener; this broker's comes first. */

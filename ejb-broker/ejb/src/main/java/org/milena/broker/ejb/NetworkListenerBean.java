@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.Broker;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.MetricsService;
@@ -61,7 +62,7 @@ public class NetworkListenerBean implements NetworkListener, MetricsService {
         String address = advertised().get(0);
         boolean isSecure = parts.get(BrokerConfig.class).listenerConfigs().stream().filter(listener -> listener.usesTls() || listener.usesSasl())
                 .flatMap(listener -> broker.report().addresses(listener.name()).stream())
-                .anyMatch(secure -> address.equals(secure.host() + ":" + secure.port()));
+                .anyMatch(secure -> address.equals(Utils.formatAddress(secure.host(), secure.port())));
         LOG.log(Level.INFO, """
             Welcome to Milena.
               Kafka clients connect to:  {0}

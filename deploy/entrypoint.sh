@@ -189,3 +189,6 @@ until wait "$server"; do
     status=$?
     is_running || exit "$status"
 done
+
+# standalone.sh reports success also for a JVM that was killed. Only a shutdown removes the marker.
+[ ! -e "$base/tmp/startup-marker" ] || fail "The server's JVM was killed. If the kernel did that, raise the container's memory limit."

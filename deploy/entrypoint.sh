@@ -41,6 +41,18 @@ add_resource_adapters() {
     fi
 }
 
+has_own_applications() {
+    [ -n "$(find "$deployments/" -mindepth 1 -maxdepth 1 ! -name README.txt ! -name milena-connect.war ! -name milena-sql.war)" ] \
+        || grep -q '<deployment ' "$base/configuration/standalone.xml"
+}
+
+# Connect and SQL use no resource adapter. Without a broker, an adapter would only fail each scan for XA branches.
+remove_jms_provider() {
+    sed -i -e '/<resource-adapter id="milena-jms/,/<\/resource-adapter>/d' -e 's|<lookup name="java:/JmsXA"[^>]*>||' \
+        -e 's| jms-connection-factory="java:jboss/DefaultJMSConnectionFactory"||' "$base/configuration/standalone.xml"
+    sed -i -z 's|<resource-adapters>\s*</resource-adapters>||' "$base/configuration/standalone.xml"
+}
+
 select_services() {
     [ -n "$services" ] || return 0
     [ "$services" != none ] || services=
@@ -66,6 +78,7 @@ select_broker() {
         true) required=milena.ear ;;
         false)
             rm -rf "$deployments/milena.ear"
+            JAVA_OPTS="-Dorg.milena.service.withoutBroker=true ${JAVA_OPTS:-}"
             required=$(find "$deployments/" -maxdepth 1 \( -name milena-connect.war -o -name milena-sql.war \) -exec basename {} \;)
             [ -n "$required" ] || fail "MILENA_BROKER is false and no service is selected, so nothing would run." \
                 "Check MILENA_SERVICES, and build the image with --build-arg SERVICES=\"connect sql\"." ;;
@@ -144,9 +157,13 @@ await_deployment() {
 }
 
 create_base
-add_resource_adapters
 select_services
 select_broker
+if [ "$broker" = true ] || has_own_applications; then
+    add_resource_adapters
+else
+    remove_jms_provider
+fi
 if [ -n "$tls_dir" ]; then
     known_checksum=$(certificate_checksum)
     https configure

@@ -2,6 +2,7 @@ package org.milena.service;
 
 import jakarta.servlet.ServletContext;
 import java.lang.System.Logger.Level;
+import org.apache.kafka.common.config.ConfigException;
 import org.milena.common.Build;
 import org.milena.common.config.services.ServiceKeys;
 
@@ -11,6 +12,11 @@ public final class ServiceDeployment {
     private static final System.Logger LOG = System.getLogger(ServiceDeployment.class.getName());
 
     private ServiceDeployment() {
+    }
+
+    /** Whether the server exists only for its services. The image's entry script declares that; an application server cannot know it. */
+    public static boolean isServerWithoutBroker() {
+        return Boolean.getBoolean("org.milena.service.withoutBroker");
     }
 
     /**
@@ -24,6 +30,10 @@ public final class ServiceDeployment {
         war.addListener(probe);
         LocalTls.use(probe);
         boolean remote = settings.find(ServiceKeys.BOOTSTRAP_SERVERS).or(() -> settings.find(ServiceKeys.MILENA_URL)).isPresent();
+        if (!remote && isServerWithoutBroker()) {
+            throw new ConfigException("This server has no broker, so it needs " + settings.fullKey(ServiceKeys.MILENA_URL) + " or "
+                    + settings.fullKey(ServiceKeys.BOOTSTRAP_SERVERS));
+        }
         return remote ? ServiceOperations.of(settings) : new MilenaOperations(settings, LocalBroker.inJndi(settings).notifying(listener));
     }
 }

@@ -33,7 +33,8 @@ import org.milena.sql.rest.Response;
 
 /**
  * Starts and stops the service with the WAR. An invalid setting does not fail the deployment, which at boot could take the broker's with it: the
- * service reports it in the log, on the overview and in every response.
+ * service reports it in the log, on the overview and in every response. On a server without a broker it does fail, so that a
+ * container exits.
  */
 @WebListener
 public final class SqlDeployment implements ServletContextListener {
@@ -55,6 +56,9 @@ public final class SqlDeployment implements ServletContextListener {
         } catch (ConfigException | NamingException e) {
             failure = "The SQL service is not running: " + e.getMessage() + ". Correct this and redeploy milena-sql.war.";
             LOG.log(Level.ERROR, failure);
+            if (ServiceDeployment.isServerWithoutBroker()) {
+                throw new IllegalStateException(failure, e);
+            }
         }
     }
 

@@ -64,17 +64,19 @@ class SettingsTest {
     }
 
     @Test
-    void theChildTrustsWhatTheServerTrustsWithoutItsPassword() throws Exception {
+    void theChildGetsTheServersAddressOrderAndAuthoritiesButNoPassword() throws Exception {
         CertificateAuthority authority = new CertificateAuthority();
         Properties original = (Properties) System.getProperties().clone();
         List<String> command;
         try {
+            System.setProperty("java.net.preferIPv6Addresses", "system");
             System.setProperty("javax.net.ssl.trustStore", authority.writePkcs12Truststore(dir.resolve("server.p12")).toString());
             System.setProperty("javax.net.ssl.trustStorePassword", CertificateAuthority.PASSWORD);
             command = new EngineCommand(settings(Map.of()), () -> "a.jar").prepare().command();
         } finally {
             System.setProperties(original);
         }
+        assertThat(command).contains("-Djava.net.preferIPv6Addresses=system");
         Path copy = dir.resolve("sql/work/tmp/truststore.jks");
         assertThat(command).contains("-Djavax.net.ssl.trustStore=" + copy).noneMatch(option -> option.contains(CertificateAuthority.PASSWORD));
         assertThat(KeyStore.getInstance(copy.toFile(), (char[]) null).getCertificateAlias(authority.root().getCertificate())).isNotNull();

@@ -20,6 +20,7 @@ import org.milena.sql.common.SqlSettings;
 public final class EngineCommand implements Engine.Launcher {
 
     private static final String MAIN_CLASS = "org.milena.sql.engine.EngineMain";
+    private static final String ADDRESS_ORDER = "java.net.preferIPv6Addresses";
     private static final String TRUSTSTORE = "javax.net.ssl.trustStore";
     private static final Set<String> INHERITED = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "LD_LIBRARY_PATH", "SYSTEMROOT");
 
@@ -46,6 +47,9 @@ public final class EngineCommand implements Engine.Launcher {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + settings.heapMb() + "m", "-XX:MaxDirectMemorySize=256m", "-XX:MaxMetaspaceSize=384m", "-XX:+ExitOnOutOfMemoryError",
                 "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary));
+        if (System.getProperty(ADDRESS_ORDER) != null) { // without IPv4, Kafka's clients never get past a name's IPv4 address
+            command.add("-D" + ADDRESS_ORDER + "=" + System.getProperty(ADDRESS_ORDER));
+        }
         if (System.getProperty(TRUSTSTORE) != null) {
             command.add("-D" + TRUSTSTORE + "=" + exportAuthorities(temporary.resolve("truststore.jks")));
         }

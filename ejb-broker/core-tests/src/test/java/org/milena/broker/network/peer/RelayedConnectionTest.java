@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -80,6 +81,21 @@ class RelayedConnectionTest {
         assertThat(brokers.server.clients()).singleElement()
                 .extracting(ConnectedClient::user, ConnectedClient::listener, ConnectedClient::clientId, ConnectedClient::software)
                 .containsExactly("(application)", "application", "bean", "adapter");
+    }
+
+    @Test
+    void requestsToASilentBrokerFailWhenItIsOffline() throws Exception {
+        connect();
+        CompletableFuture<?> relayed = heartbeat();
+        CompletableFuture<?> own = brokers.peers.send(CALLED, ApiKeys.HEARTBEAT, (short) 4, new HeartbeatRequestData().setGroupId("g"));
+        brokers.received.take();
+        brokers.received.take();
+
+        brokers.markOffline();
+
+        assertThatThrownBy(own::get).hasCauseInstanceOf(RetriableException.class).hasMessageContaining("it is offline");
+        assertThatThrownBy(relayed::get).hasCauseInstanceOf(IOException.class).hasMessageContaining("it is offline");
+        assertThat(closed).hasValue(1);
     }
 
     @Test

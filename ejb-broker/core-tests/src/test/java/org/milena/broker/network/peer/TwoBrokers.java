@@ -109,6 +109,11 @@ final class TwoBrokers implements AutoCloseable {
                 Map.of(), Map.of(), Map.of(), Map.of());
     }
 
+    /** Broker 1 learns that broker 2 is offline, although that has closed no connection. */
+    void markOffline() {
+        image = new MetadataImage(2, CLUSTER, CALLER, List.of(), Map.of(), Map.of(), Map.of(), Map.of());
+    }
+
     @Override
     public void close() throws InterruptedException {
         server.close();

@@ -2,6 +2,7 @@ package org.milena.broker.network.peer;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -44,6 +45,9 @@ final class Peer {
     private static final long MAX_BACKOFF_MS = 1_000;
     private static final Backoff BACKOFF = new Backoff(20, MAX_BACKOFF_MS);
 
+    /** The longest time between two sweeps. Requests to a silent broker fail within two of them after it has gone offline. */
+    private static final long SWEEP_INTERVAL_MS = 200;
+
     /** Whether the connections to the broker are encrypted and, if not, why. Each change is logged. */
     enum Protection {
         ENCRYPTED(Level.INFO, "encrypted"),
@@ -73,6 +77,7 @@ final class Peer {
     private long backoffUntilNanos = System.nanoTime();
     /** True after a connection has broken, while this peer keeps reconnecting to find out whether the other broker's process has ended. */
     private boolean isProbing;
+    private boolean wasOfflineAtLastSweep;
     private final LogThrottle warnings = new LogThrottle(Duration.ofMinutes(1));
 
     Peer(PeerClient client, int id, EventLoop loop) {
@@ -152,7 +157,7 @@ final class Peer {
     private void startSweeping() {
         if (sweeper == null) {
             // Several sweeps per request timeout, so that an overdue request fails soon after its deadline.
-            long period = Math.max(1, Math.min(1_000, client.settings().requestTimeoutMs() / 4));
+            long period = Math.max(1, Math.min(SWEEP_INTERVAL_MS, client.settings().requestTimeoutMs() / 4));
             sweeper = loop.scheduleWithFixedDelay(this::sweep, period, period, TimeUnit.MILLISECONDS);
         }
     }
@@ -162,6 +167,7 @@ final class Peer {
      * checks, for a handshake timeout and for a change to TLS, in {@link RelayedConnection#review}.
      */
     private void sweep() {
+        disconnectIfOffline();
         long now = System.nanoTime();
         for (PeerConnection connection : List.copyOf(connections)) {
             connection.failOverdue(now);
@@ -176,6 +182,19 @@ final class Peer {
         }
         List.copyOf(relays).forEach(relay -> relay.review(now));
         updateProtection();
+    }
+
+    /**
+     * A lost machine closes no connection, so its requests would wait for their timeout although its partitions have new leaders. Waiting for a
+     * second sweep lets a broker that is shutting down send its last responses.
+     */
+    private void disconnectIfOffline() {
+        boolean isOffline = client.route(id) == null;
+        if (isOffline && wasOfflineAtLastSweep) {
+            List.copyOf(connections).forEach(PeerConnection::closeAsOffline);
+            List.copyOf(relays).forEach(relay -> relay.end(new IOException("it is offline")));
+        }
+        wasOfflineAtLastSweep = isOffline;
     }
 
     private void updateProtection() {

@@ -39,7 +39,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         AUTH_FAILED,
         /** The connection failed after the handshake. */
         BROKEN,
-        /** This broker closed the connection, which it also does when a request times out. */
+        /** This broker closed the connection, which it also does when a request times out or the other broker is offline. */
         CLOSED
     }
 
@@ -228,6 +228,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     CompletableFuture<Void> close() {
         end(EndReason.CLOSED, null);
         return closed;
+    }
+
+    void closeAsOffline() {
+        end(EndReason.CLOSED, new IOException("it is offline"));
     }
 
     private void end(EndReason reason, Throwable cause) {

@@ -36,13 +36,19 @@ final class ConnectionPool {
 
     /** Returns a connection in auto-commit mode. Closing it returns it to the pool. */
     Connection borrow() throws SQLException {
-        Connection pooled;
-        synchronized (this) {
-            pooled = idle.poll();
-        }
+        Connection pooled = takeIdle();
         Connection connection = pooled == null ? opener.open() : pooled;
         return (Connection) Proxy.newProxyInstance(ConnectionPool.class.getClassLoader(), new Class<?>[] {Connection.class},
             new BorrowedConnection(connection)::call);
+    }
+
+    /** Skips connections that a failover has closed while they were idle. Returns null if none is left. */
+    private synchronized Connection takeIdle() throws SQLException {
+        Connection pooled = idle.poll();
+        while (pooled != null && pooled.isClosed()) {
+            pooled = idle.poll();
+        }
+        return pooled;
     }
 
     /** Ends pooling and drops the idle connections without closing them, for a database that is closed or about to be. */

@@ -3,6 +3,7 @@ package org.milena.persistence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Properties;
 
 /**
@@ -56,7 +57,9 @@ final class Connections implements PlainDataSource, AutoCloseable {
         }
         if (!h2) {
             properties.putAll(postgreSql.properties());
-            kept = new ConnectionPool(this::connectToPostgreSql, KEPT_TO_POSTGRESQL);
+            List<String> hosts = postgreSql.urlsOfHosts();
+            ConnectionPool.Opener opener = hosts.size() > 1 ? new PrimarySearch(hosts, this::connectToPostgreSql) : () -> connectToPostgreSql(url);
+            kept = new ConnectionPool(opener, KEPT_TO_POSTGRESQL);
         }
         try {
             if (h2) {
@@ -73,25 +76,25 @@ final class Connections implements PlainDataSource, AutoCloseable {
         return h2 ? connectToH2() : kept.borrow();
     }
 
-    private Connection connectToPostgreSql() throws SQLException {
-        Connection connection = connect();
+    private Connection connectToPostgreSql(String hostUrl) throws SQLException {
+        Connection connection = connect(hostUrl);
         if (!postgreSql.setsSocketTimeout()) {
             connection.setNetworkTimeout(Runnable::run, 0); // each loan sets its own
         }
         return connection;
     }
 
-    private Connection connect() throws SQLException {
-        Connection connection = driver.connect(url, properties);
+    private Connection connect(String target) throws SQLException {
+        Connection connection = driver.connect(target, properties);
         if (connection == null) {
-            throw new SQLException("no driver for " + Redaction.of(url));
+            throw new SQLException("no driver for " + Redaction.of(target));
         }
         return connection;
     }
 
     private void openH2() throws SQLException {
-        keptOpen = connect();
-        kept = new ConnectionPool(this::connect, KEPT_TO_H2);
+        keptOpen = connect(url);
+        kept = new ConnectionPool(() -> connect(url), KEPT_TO_H2);
         file = H2File.of(keptOpen);
     }
 

@@ -2,10 +2,13 @@ package org.milena.persistence;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A PostgreSQL URL as it is passed to the driver. The driver prints URLs in its log and its exceptions, so passwords are moved to the properties.
@@ -17,7 +20,11 @@ final class PostgreSqlUrl {
     private static final Pattern MISPLACED_CREDENTIALS =
         Pattern.compile("(?is)jdbc:postgresql:(//[^/?]*@|//[^/?:\\[,]*:(?!\\d+(,|/[^/?@]*(\\?|$)|/[^/?]*$)).*@|[^?]*password=).*");
 
-    /** Per host. Without it a host that accepts the connection and then stays silent would keep the driver from trying the next one. */
+    private static final Pattern HOSTS = Pattern.compile("(?s)(jdbc:postgresql://)([^/?]*)(/.*)");
+    /** Parameters with which the user asks for something else than the one primary. */
+    private static final Pattern DRIVER_CHOOSES_HOST = Pattern.compile("[?&](targetServerType=(?!primary|master)|loadBalanceHosts=(?i:true))");
+
+    /** Ends the attempt on a host that is silent, also if it has accepted the connection. */
     private static final String LOGIN_TIMEOUT_SECONDS = "10";
 
     private final String url;
@@ -65,6 +72,15 @@ final class PostgreSqlUrl {
 
     String url() {
         return url;
+    }
+
+    /** Returns one URL for each host among which the primary is to be found, or only this URL if that choice is the driver's. */
+    List<String> urlsOfHosts() {
+        Matcher parts = HOSTS.matcher(url);
+        if (!parts.matches() || DRIVER_CHOOSES_HOST.matcher(url).find()) {
+            return List.of(url);
+        }
+        return Stream.of(parts.group(2).split(",", -1)).distinct().map(host -> parts.group(1) + host + parts.group(3)).toList();
     }
 
     Properties properties() {

@@ -82,10 +82,10 @@ class PostgreSqlFaultsTest {
     @Test
     void writesAndHeartbeatsFollowThePrimaryOfAMultiHostUrl() throws Exception {
         try (PostgreSql standby = server.startStandby()) {
-            String url = "jdbc:postgresql://127.0.0.1:" + standby.port() + ",127.0.0.1:" + server.port() + "/postgres?hostRecheckSeconds=0";
+            String url = "jdbc:postgresql://127.0.0.1:" + standby.port() + ",127.0.0.1:" + server.port() + "/postgres";
             assertThatThrownBy(() -> Database.openNow(settings(standby.url()), Thread::new)).hasMessageContaining("read-only")
                 .matches(ConnectionFailure::isTransient, "a start waits for the promotion");
-            assertThatThrownBy(() -> Database.openNow(settings(url + "&targetServerType=any"), Thread::new), "the user's setting counts")
+            assertThatThrownBy(() -> Database.openNow(settings(url + "?targetServerType=any"), Thread::new), "the user's setting counts")
                 .hasMessageContaining("The server is read-only").matches(ConnectionFailure::isTransient, "a start waits for the promotion");
             try (Database database = Database.open(settings(url))) {
                 assertThat(portWrittenTo(database)).isEqualTo(server.port());

@@ -1,5 +1,6 @@
 package org.milena.jdbc;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.XAConnection;
 import org.postgresql.core.BaseConnection;
@@ -7,13 +8,19 @@ import org.postgresql.xa.PGXADataSource;
 
 /**
  * Replaces {@link PGXADataSource}, and has the same properties. It refuses to prepare a transaction that PostgreSQL has aborted, and it completes
- * a prepared branch on a new connection if its own connection fails. It needs PostgreSQL 10 or newer.
+ * a prepared branch on a new connection if its own connection fails. If it has several hosts, it follows their primary. It needs
+ * PostgreSQL 10 or newer.
  */
 public class GuardedPostgreSqlDataSource extends PGXADataSource {
 
     /** Creates a data source whose properties are still to be set. */
     public GuardedPostgreSqlDataSource() {
         super();
+    }
+
+    @Override
+    public Connection getConnection(String user, String password) throws SQLException {
+        return PrimaryWatch.appliesTo(this) ? PrimaryWatch.connect(this, user, password) : super.getConnection(user, password);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import javax.sql.DataSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,7 +22,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code bin/milena data-source}: checks the input and the database, and writes the script that the launcher then gives to jboss-cli. */
 @Command(name = "milena data-source", sortOptions = false, usageHelpWidth = 110,
-        customSynopsis = {"milena data-source NAME --url URL --user USER --password-file FILE", "       milena data-source --upgrade"},
+        customSynopsis = {"milena data-source NAME --url URL --user USER --password-file FILE [--transaction-log]",
+            "       milena data-source --upgrade"},
         description = "Defines a guarded XA data source for PostgreSQL in MILENA_BASE, which applications find as java:/jdbc/NAME.")
 public final class DataSourceCommand {
 
@@ -39,6 +42,10 @@ public final class DataSourceCommand {
 
     @Option(names = "--password-file", paramLabel = "FILE", description = "A file, or /dev/stdin, with the role's password in its first line.")
     Path passwordFile;
+
+    @Option(names = "--transaction-log", description = "Keeps the stopped server's transaction log in this database instead, so that a"
+            + " replacement can recover its XA branches.")
+    boolean transactionLog;
 
     @Option(names = "--upgrade", description = "Guards the existing XA data sources of PostgreSQL instead.")
     boolean upgrade;
@@ -72,7 +79,7 @@ public final class DataSourceCommand {
             return USAGE;
         }
         try {
-            List<String> commands = command.commands(new DataSources(configuration));
+            List<String> commands = command.commands(configuration, out);
             if (commands.isEmpty()) {
                 out.println("There is no unguarded XA data source of PostgreSQL.");
             } else {
@@ -91,7 +98,7 @@ public final class DataSourceCommand {
     private void validate() {
         List<Object> definition = Arrays.asList(name, url, user, passwordFile);
         if (upgrade) {
-            if (definition.stream().anyMatch(value -> value != null)) {
+            if (transactionLog || definition.stream().anyMatch(value -> value != null)) {
                 throw new SetupException("--upgrade takes no other argument.");
             }
             return;
@@ -110,19 +117,49 @@ public final class DataSourceCommand {
         }
     }
 
-    private List<String> commands(DataSources existing) {
+    private List<String> commands(Path configuration, PrintWriter out) {
+        DataSources existing = new DataSources(configuration);
         if (upgrade) {
             return existing.guardAll();
         }
         String password = InputFiles.password(passwordFile);
+        if (transactionLog) {
+            List<String> commands = existing.defineTransactionLog(name, url, user, password);
+            prepareLog(new TransactionLog(configuration.toAbsolutePath().getParent().getParent()), password, out);
+            return commands;
+        }
         List<String> commands = existing.define(name, url, user, password);
         checkDatabase(password);
         return commands;
     }
 
-    private void checkDatabase(String password) {
+    private void prepareLog(TransactionLog log, String password, PrintWriter out) {
+        log.requireMovable();
+        String serverName = log.serverName();
+        try (Connection connection = connect(password)) {
+            out.println(log.createSchema(connection) ? "The server " + serverName + " gets a new transaction log."
+                    : "The server " + serverName + " takes over the existing transaction log of that name. No other server may run with it.");
+        } catch (SQLException e) {
+            throw new SetupException("The database cannot be used: " + e.getMessage());
+        }
+    }
+
+    /** Finds the primary as the server will. The launcher puts the data source's jar on the class path. */
+    private Connection connect(String password) throws SQLException {
         DriverManager.setLoginTimeout(LOGIN_TIMEOUT_SECONDS);
-        try (Connection connection = DriverManager.getConnection(url, user, password); Statement statement = connection.createStatement();
+        try {
+            DataSource source = (DataSource) Class.forName(DataSources.FAILOVER_CLASS).getConstructor().newInstance();
+            source.getClass().getMethod("setUrl", String.class).invoke(source, url);
+            return source.getConnection(user, password);
+        } catch (InvocationTargetException e) {
+            throw new SetupException("--url is not a valid URL of PostgreSQL's driver.");
+        } catch (ReflectiveOperationException e) {
+            throw new SetupException("The installation is incomplete: archives/milena-postgresql.jar cannot be loaded (" + e + ").");
+        }
+    }
+
+    private void checkDatabase(String password) {
+        try (Connection connection = connect(password); Statement statement = connection.createStatement();
              ResultSet setting = statement.executeQuery("SHOW max_prepared_transactions")) {
             if (setting.next() && setting.getInt(1) == 0) {
                 throw new SetupException("PostgreSQL has prepared transactions turned off, so it cannot take part in XA. As its superuser, run"

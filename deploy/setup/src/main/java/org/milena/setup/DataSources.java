@@ -9,6 +9,8 @@ import org.w3c.dom.Element;
 /** The data sources in WildFly's {@code standalone.xml}, and the jboss-cli commands that change them. */
 final class DataSources {
 
+    static final String FAILOVER_CLASS = "org.milena.jdbc.FailoverPostgreSqlDataSource";
+
     private static final String GUARDED_CLASS = "org.milena.jdbc.GuardedPostgreSqlDataSource";
     private static final String UNGUARDED_CLASS = "org.postgresql.xa.PGXADataSource";
     private static final String DRIVER = "milena-postgresql";
@@ -22,18 +24,44 @@ final class DataSources {
 
     /** @throws SetupException if the name is taken, or a value cannot be stored */
     List<String> define(String name, String url, String user, String password) {
-        String jndiName = "java:/jdbc/" + name;
+        String address = SUBSYSTEM + "/xa-data-source=" + name;
+        return batch(List.of(
+                address + ":add(" + commonAttributes(name, user, password) + ", xa-datasource-class=" + GUARDED_CLASS + ")",
+                address + "/xa-datasource-properties=URL:add(value=" + quote(url, "The URL") + ")"),
+                "Applications find the data source as " + jndiName(name));
+    }
+
+    /** Defines a data source without JTA, and makes it the transaction manager's store. It fails like {@link #define}. */
+    List<String> defineTransactionLog(String name, String url, String user, String password) {
+        if (all("jdbc-store").findAny().isPresent()) {
+            throw new SetupException("The transaction log is already in a database. Change its data source with bin/milena cli.");
+        }
+        String address = SUBSYSTEM + "/data-source=" + name;
+        String write = "/subsystem=transactions:write-attribute(name=";
+        List<String> operations = new ArrayList<>(List.of(
+                address + ":add(" + commonAttributes(name, user, password) + ", datasource-class=" + FAILOVER_CLASS + ", jta=false, use-ccm=false)",
+                address + "/connection-properties=URL:add(value=" + quote(url, "The URL") + ")",
+                write + "jdbc-store-datasource, value=" + quote(jndiName(name), "NAME") + ")",
+                write + "use-jdbc-store, value=true)"));
+        for (String store : List.of("action", "communication", "state")) {
+            operations.add(write + "jdbc-" + store + "-store-table-prefix, value=\"" + TransactionLog.TABLE_PREFIX.replace("\"", "\\\"") + "\")");
+        }
+        return batch(operations, "The server keeps its transaction log in the database from its next start");
+    }
+
+    private static String jndiName(String name) {
+        return "java:/jdbc/" + name;
+    }
+
+    private String commonAttributes(String name, String user, String password) {
+        String jndiName = jndiName(name);
         if (Stream.concat(all("xa-datasource"), all("datasource"))
                 .anyMatch(each -> each.getAttribute("pool-name").equals(name) || each.getAttribute("jndi-name").equals(jndiName))) {
             throw new SetupException("The data source " + name + " exists. Choose another name, or change or remove it with bin/milena cli.");
         }
-        String address = SUBSYSTEM + "/xa-data-source=" + name;
-        return batch(List.of(
-                address + ":add(jndi-name=" + quote(jndiName, "NAME") + ", driver-name=" + DRIVER + ", xa-datasource-class=" + GUARDED_CLASS
-                        + ", user-name=" + quote(user, "The user") + ", password=" + quote(password, "The password") + ", validate-on-match=true"
-                        + ", valid-connection-checker-class-name=org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker)",
-                address + "/xa-datasource-properties=URL:add(value=" + quote(url, "The URL") + ")"),
-                "Applications find the data source as " + jndiName);
+        return "jndi-name=" + quote(jndiName, "NAME") + ", driver-name=" + DRIVER
+                + ", user-name=" + quote(user, "The user") + ", password=" + quote(password, "The password") + ", validate-on-match=true"
+                + ", valid-connection-checker-class-name=org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker";
     }
 
     /** Returns no commands if no data source is unguarded. */

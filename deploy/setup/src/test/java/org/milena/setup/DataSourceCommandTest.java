@@ -42,7 +42,7 @@ class DataSourceCommandTest {
 
     @BeforeEach
     void writeFiles() throws IOException {
-        configuration = Files.writeString(directory.resolve("standalone.xml"), CONFIGURATION);
+        configuration = Files.writeString(Files.createDirectories(directory.resolve("wildfly/configuration")).resolve("standalone.xml"), CONFIGURATION);
         script = directory.resolve("script.cli");
         Files.writeString(directory.resolve("password"), "secret\n");
     }
@@ -72,6 +72,7 @@ class DataSourceCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             new --url jdbc:postgresql:db --user u                                 | 2 | needs NAME
             new --upgrade                                                         | 2 | no other argument
+            --upgrade --transaction-log                                           | 2 | no other argument
             a:b --url jdbc:postgresql:db --user u --password-file FILE            | 2 | only letters
             new --url jdbc:h2:mem --user u --password-file FILE                   | 2 | must begin with
             new --url jdbc:postgresql:db?password=x --user u --password-file FILE | 2 | not in --url
@@ -81,6 +82,24 @@ class DataSourceCommandTest {
             """)
     void refusesAMistake(String arguments, int exitCode, String message) {
         assertThat(run(arguments)).isEqualTo(exitCode);
+
+        assertThat(output.toString()).contains(message);
+        assertThat(script).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            data/tx-object-store/defaultStore/AtomicAction/0_1 | decision                | has an unfinished transaction
+            data/tx-object-store/defaultStore/AtomicAction/0_1 | ''                      | must have the server's XA name
+            tx-node-id                                         | a"b                     | must have the server's XA name
+            configuration/standalone.xml                       | <a><jdbc-store/></a>    | already in a database
+            """)
+    void refusesToMoveTheTransactionLog(String file, String content, String message) throws IOException {
+        Path path = directory.resolve("wildfly").resolve(file);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, content);
+
+        assertThat(run("log --url jdbc:postgresql:db --user u --password-file FILE --transaction-log")).isOne();
 
         assertThat(output.toString()).contains(message);
         assertThat(script).doesNotExist();

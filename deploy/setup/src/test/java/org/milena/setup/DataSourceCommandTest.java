@@ -42,7 +42,8 @@ class DataSourceCommandTest {
 
     @BeforeEach
     void writeFiles() throws IOException {
-        configuration = Files.writeString(Files.createDirectories(directory.resolve("wildfly/configuration")).resolve("standalone.xml"), CONFIGURATION);
+        Path configurations = Files.createDirectories(directory.resolve("wildfly/configuration"));
+        configuration = Files.writeString(configurations.resolve("standalone.xml"), CONFIGURATION);
         script = directory.resolve("script.cli");
         Files.writeString(directory.resolve("password"), "secret\n");
     }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.postgresql.ds.common.BaseDataSource;
 
 /**
- * Follows the primary among the hosts of a data source. New connections go straight to it, and those to the former primary are aborted.
+ * Follows the primary among the hosts of a data source. New connections go straight to it, and those to a former or lost primary are aborted.
  *
  * <p>The driver alone does not survive a host that has gone silent. That host uses up the {@code connectTimeout} of all hosts, a statement on it
  * waits without a limit, and a pool's validation takes seconds for each idle connection. An application whose threads all wait in this way opens
@@ -193,7 +193,8 @@ final class PrimaryWatch {
         List<Connection> taken = new ArrayList<>(connections.keySet());
         connections.clear();
         if (!taken.isEmpty()) {
-            LOG.log(Level.WARNING, "Closing " + taken.size() + " connection(s) to PostgreSQL, because " + reason + ". Their open transactions roll back");
+            LOG.log(Level.WARNING, "Closing " + taken.size() + " connection(s) to PostgreSQL, because " + reason
+                    + ". The statements that wait on them fail");
         }
         return taken;
     }

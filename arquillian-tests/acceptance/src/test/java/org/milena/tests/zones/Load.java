@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -110,8 +110,8 @@ final class Load implements AutoCloseable {
 
     /** Waits until the surviving streams have resumed, and returns the figures. */
     String awaitResumption(long lostMs) throws Exception {
-        long failoverMs = awaitFirst("the database", lostMs, () -> probes.stream().flatMap(probe -> probe.writes().stream()).toList());
-        Map<String, Long> resumedMs = new LinkedHashMap<>();
+        long failoverMs = awaitFirst("the database", lostMs, () -> writesOf(probes));
+        Map<String, Long> resumedMs = new TreeMap<>();
         for (Stream stream : surviving()) {
             resumedMs.merge(stream.group(), awaitFirst(stream.group() + ", " + stream.name(), lostMs, stream.writes()), Math::max);
         }
@@ -119,9 +119,9 @@ final class Load implements AutoCloseable {
         for (Stream stream : surviving()) {
             longestMs = Math.max(longestMs, longestPauseMs(since(lostMs, stream.writes().call())));
         }
-        return "database %.1f s after the loss; after the database: %s; longest later pause %.1f s".formatted(seconds(failoverMs - lostMs),
-                resumedMs.entrySet().stream().sorted(Map.Entry.comparingByKey())
-                        .map(group -> "%s %.1f s".formatted(group.getKey(), seconds(group.getValue() - failoverMs))).collect(Collectors.joining("; ")),
+        String groups = resumedMs.entrySet().stream().map(group -> "%s %.1f s".formatted(group.getKey(), seconds(group.getValue() - failoverMs)))
+                .collect(Collectors.joining("; "));
+        return "database %.1f s after the loss; after the database: %s; longest later pause %.1f s".formatted(seconds(failoverMs - lostMs), groups,
                 seconds(longestMs));
     }
 
@@ -131,7 +131,8 @@ final class Load implements AutoCloseable {
 
     private static long awaitFirst(String what, long lostMs, Callable<List<Write>> writes) {
         long firstMs = Wait.forValue("a write of " + what, Cluster.TIMEOUT,
-                () -> since(lostMs, writes.call()).stream().map(Write::acknowledgedMs).min(Comparator.naturalOrder()), Optional::isPresent).orElseThrow();
+                () -> since(lostMs, writes.call()).stream().map(Write::acknowledgedMs).min(Comparator.naturalOrder()), Optional::isPresent)
+                .orElseThrow();
         ZoneCluster.log("Resumed %.1f s after the loss: %s".formatted(seconds(firstMs - lostMs), what));
         return firstMs;
     }
@@ -154,7 +155,15 @@ final class Load implements AutoCloseable {
     }
 
     List<String> acknowledgedRecords() {
-        return plainWriters.stream().flatMap(writer -> writer.writes().stream()).map(Write::id).toList();
+        return writesOf(plainWriters).stream().map(Write::id).toList();
+    }
+
+    List<String> acknowledgedProbes() {
+        return writesOf(probes).stream().map(Write::id).toList();
+    }
+
+    private static List<Write> writesOf(List<Writer> writers) {
+        return writers.stream().flatMap(writer -> writer.writes().stream()).toList();
     }
 
     @Override

@@ -34,6 +34,8 @@ final class Topics implements AutoCloseable {
 
     static final String PLAIN = "plain";
 
+    private static final Map<Integer, List<Integer>> REPLICAS = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
+
     private final Map<String, Object> config;
     private final Admin admin;
 
@@ -48,7 +50,7 @@ final class Topics implements AutoCloseable {
         for (String topic : List.of(PLAIN, OrderBean.TOPIC)) {
             retrying("the topic " + topic, () -> {
                 if (!admin.listTopics().names().get().contains(topic)) {
-                    admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))))).all().get();
+                    admin.createTopics(List.of(new NewTopic(topic, REPLICAS))).all().get();
                 }
                 return null;
             });

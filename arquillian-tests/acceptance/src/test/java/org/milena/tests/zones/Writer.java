@@ -19,6 +19,8 @@ final class Writer implements AutoCloseable {
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final List<Write> writes = new CopyOnWriteArrayList<>();
+    /** Only the first of consecutive failures is printed. Confined to the thread. */
+    private boolean isFailing;
 
     Writer(String name, Action action) {
         thread.scheduleWithFixedDelay(() -> write(name, action), 0, PAUSE_MS, TimeUnit.MILLISECONDS);
@@ -31,10 +33,12 @@ final class Writer implements AutoCloseable {
             if (action.write(id)) {
                 writes.add(new Write(id, beganMs, System.currentTimeMillis()));
             }
+            isFailing = false;
         } catch (Exception e) {
-            if (!thread.isShutdown()) {
+            if (!isFailing && !thread.isShutdown()) {
                 ZoneCluster.log("A write of " + name + " has failed: " + e);
             }
+            isFailing = true;
         }
     }
 

@@ -27,19 +27,25 @@ import org.milena.tests.zones.DatabaseMember.Role;
 
 /**
  * The three zones. Closing copies their logs to {@code target/servers}, and removes them. With {@code -Dzones.keep=DIRECTORY} they are left
- * running there instead, and the next run continues with them, in whatever state this one has left them.
+ * running there instead, and the next run continues with them, in whatever state this one has left them. {@code -Dzones.remove=true}
+ * ends that.
  */
 final class ZoneCluster implements AutoCloseable {
 
+    private static final String INSTALLED = "installed";
     private static final String KEEP = System.getProperty("zones.keep");
+    private static final boolean REMOVES = KEEP == null || Boolean.getBoolean("zones.remove");
 
     private final Path directory;
     private final List<Zone> zones;
 
     ZoneCluster() throws IOException {
         directory = (KEEP == null ? Files.createTempDirectory("milena-zones") : Files.createDirectories(Path.of(KEEP))).toRealPath();
+        if (!Files.exists(directory.resolve(INSTALLED)) && !run("ls", "-A", directory).isEmpty()) {
+            throw new IllegalStateException(directory + " is not empty, and has no complete installation. Name a new directory in zones.keep");
+        }
         zones = IntStream.rangeClosed(1, Machine.COUNT).mapToObj(number -> Zone.of(number, directory)).toList();
-        if (KEEP == null) { // The processes are detached, so Ctrl-C does not reach them.
+        if (REMOVES) { // The processes are detached, so Ctrl-C does not reach them.
             Runtime.getRuntime().addShutdownHook(new Thread(this::powerOff));
         }
     }
@@ -51,7 +57,7 @@ final class ZoneCluster implements AutoCloseable {
 
     void installUnlessKept() throws Exception {
         Machine.createBridge();
-        Path installed = directory.resolve("installed");
+        Path installed = directory.resolve(INSTALLED);
         if (!Files.exists(installed)) {
             run("install", "-d", "-m", "755", "-o", ApplicationServer.USER, directory);
             new ZoneInstallation(directory, zones).install(zoneWithLogInDatabase());
@@ -166,7 +172,7 @@ final class ZoneCluster implements AutoCloseable {
                 }
             }
         } finally {
-            if (KEEP == null) {
+            if (REMOVES) {
                 powerOff();
                 run("rm", "-r", directory);
             }

@@ -38,8 +38,10 @@ record ZoneInstallation(Path directory, List<Zone> zones) {
         writeApplication();
         startDatabase();
         Zone first = zones.get(0);
+        Map<String, String> values = Map.of("10.0.0.", Machine.SUBNET, "/etc/milena", directory.toString(),
+                "CLUSTER", directory.resolve("cluster").toString());
         first.machine().shell(ApplicationServer.USER, Map.of("JAVA_HOME", System.getProperty("java.home")), "cd " + ApplicationServer.home(directory)
-                + "\n" + Manual.block("postgresql.md", "cluster create", Map.of("10.0.0.", Machine.SUBNET, "/etc/milena", directory.toString())));
+                + "\n" + Manual.block("postgresql.md", "cluster create", values));
         createDatabases(first);
         List<ExternalProcess> scripts = new ArrayList<>();
         for (Zone zone : zones) {

@@ -69,13 +69,13 @@ class ZoneLossTest {
     Stream<DynamicTest> scenarios() {
         String selected = System.getProperty("zones.scenarios");
         return Stream.of(
-                scenario("kill-async", () -> lose("kill", Role.ASYNCHRONOUS_STANDBY, Machine::powerOff)),
-                scenario("kill-sync", () -> lose("kill", Role.SYNCHRONOUS_STANDBY, Machine::powerOff)),
-                scenario("kill-primary", () -> lose("kill", Role.PRIMARY, Machine::powerOff)),
+                scenario("replace-server", this::replaceServer),
                 scenario("cut-async", () -> lose("cut", Role.ASYNCHRONOUS_STANDBY, Machine::cutOff)),
                 scenario("cut-sync", () -> lose("cut", Role.SYNCHRONOUS_STANDBY, Machine::cutOff)),
                 scenario("cut-primary", () -> lose("cut", Role.PRIMARY, Machine::cutOff)),
-                scenario("replace-server", this::replaceServer))
+                scenario("kill-async", () -> lose("kill", Role.ASYNCHRONOUS_STANDBY, Machine::powerOff)),
+                scenario("kill-sync", () -> lose("kill", Role.SYNCHRONOUS_STANDBY, Machine::powerOff)),
+                scenario("kill-primary", () -> lose("kill", Role.PRIMARY, Machine::powerOff)))
                 .filter(test -> selected == null || List.of(selected.split(",")).contains(test.getDisplayName()));
     }
 
@@ -120,6 +120,8 @@ class ZoneLossTest {
             load.awaitProgress();
             log("All zones write");
         }
+        assertThat(without(load.acknowledgedProbes(), cluster.query("orders", "SELECT id FROM probes")))
+                .as("commits that PostgreSQL itself has lost; see Patroni's logs").isEmpty();
         try (Topics topics = new Topics(cluster, cluster.zones())) {
             assertRowsEqualRecords(topics);
             List<String> records = topics.committedValues(Topics.PLAIN);
@@ -142,10 +144,13 @@ class ZoneLossTest {
     }
 
     private void replaceServer() throws Exception {
-        ApplicationServer server = cluster.zoneWithLogInDatabase().server();
-        try (Connection database = cluster.zoneOf(Role.PRIMARY).database().connect("orders"); Topics topics = new Topics(cluster, cluster.zones())) {
+        Zone lost = cluster.zoneWithLogInDatabase();
+        ApplicationServer server = lost.server();
+        try (Connection database = cluster.zoneOf(Role.PRIMARY).database().connect("orders")) {
             killWithTwoDecisionsAndOneUndecided(server, database);
             assertThat(Database.query(database, PREPARED)).hasSize(LoadBean.PARTITIONS);
+        }
+        try (Topics topics = new Topics(cluster, cluster.zonesExcept(lost))) {
             Wait.untilAsserted("the broker's branches", () -> assertThat(topics.unfinishedTransactions()).hasSize(LoadBean.PARTITIONS));
             List<String> rowsBefore = rows();
 

@@ -148,7 +148,7 @@ public final class DataSourceCommand {
     private Connection connect(String password) throws SQLException {
         DriverManager.setLoginTimeout(LOGIN_TIMEOUT_SECONDS);
         try {
-            DataSource source = (DataSource) Class.forName(DataSources.FAILOVER_CLASS).getConstructor().newInstance();
+            DataSource source = (DataSource) Class.forName(DataSources.LOG_CLASS).getConstructor().newInstance();
             source.getClass().getMethod("setUrl", String.class).invoke(source, url);
             return source.getConnection(user, password);
         } catch (InvocationTargetException e) {

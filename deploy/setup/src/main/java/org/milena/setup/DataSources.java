@@ -9,7 +9,7 @@ import org.w3c.dom.Element;
 /** The data sources in WildFly's {@code standalone.xml}, and the jboss-cli commands that change them. */
 final class DataSources {
 
-    static final String FAILOVER_CLASS = "org.milena.jdbc.FailoverPostgreSqlDataSource";
+    static final String LOG_CLASS = "org.milena.jdbc.TransactionLogDataSource";
 
     private static final String GUARDED_CLASS = "org.milena.jdbc.GuardedPostgreSqlDataSource";
     private static final String UNGUARDED_CLASS = "org.postgresql.xa.PGXADataSource";
@@ -39,7 +39,7 @@ final class DataSources {
         String address = SUBSYSTEM + "/data-source=" + name;
         String write = "/subsystem=transactions:write-attribute(name=";
         List<String> operations = new ArrayList<>(List.of(
-                address + ":add(" + commonAttributes(name, user, password) + ", datasource-class=" + FAILOVER_CLASS + ", jta=false, use-ccm=false)",
+                address + ":add(" + commonAttributes(name, user, password) + ", datasource-class=" + LOG_CLASS + ", jta=false, use-ccm=false)",
                 address + "/connection-properties=URL:add(value=" + quote(url, "The URL") + ")",
                 write + "jdbc-store-datasource, value=" + quote(jndiName(name), "NAME") + ")",
                 write + "use-jdbc-store, value=true)"));

@@ -1,0 +1,138 @@
+package org.milena.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Wait;
+
+/** A decision is written as Narayana's JDBC store does it, and the connection fails at the commit. */
+@SecondTier
+@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class TransactionLogDataSourceTest {
+
+    private static final String OTHER_SESSIONS = " FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()";
+
+    private static PostgreSql database;
+
+    @BeforeAll
+    static void createLog() throws Exception {
+        database = PostgreSql.startOrSkip();
+        execute("CREATE TABLE log (StateType integer, Hidden integer, TypeName text, UidString text, ObjectState bytea, "
+                + "PRIMARY KEY (UidString, TypeName, StateType))");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (database != null) {
+            database.close();
+        }
+    }
+
+    @Test
+    void aDecisionThatTheDatabaseHasLostIsWrittenWhenItIsBack() throws Exception {
+        try (Connection log = insert("lost")) {
+            database.stopAtOnce();
+            FutureTask<Void> commit = startCommit(log);
+            Wait.until("the commit has failed", log::isClosed);
+            assertThat(commit).isNotDone();
+            database.restart();
+            commit.get();
+        }
+        assertThat(query("SELECT string_agg(encode(ObjectState, 'hex'), ',') FROM log WHERE UidString = 'lost'")).isEqualTo("0107");
+    }
+
+    @Test
+    void aDecisionWhoseResponseIsLostIsWrittenOnceAndWaitsForTheStandbyAgain() throws Exception {
+        try (Connection log = insert("unanswered")) {
+            setStandby("absent");
+            FutureTask<Void> commit = startCommit(log);
+            String first = awaitSessionThatWaitsForTheStandby("0");
+            execute("SELECT pg_terminate_backend(" + first + ")");
+            awaitSessionThatWaitsForTheStandby(first);
+            assertThat(commit).isNotDone();
+            setStandby("");
+            commit.get();
+        }
+        assertThat(query("SELECT count(*) FROM log WHERE UidString = 'unanswered'")).isEqualTo("1");
+    }
+
+    @Test
+    void aDecisionThatWasRolledBackIsNotWrittenByALaterFailure() throws Exception {
+        try (Connection log = insert("withdrawn"); Statement statement = log.createStatement()) {
+            log.rollback();
+            statement.execute("DELETE FROM log WHERE UidString = 'other'");
+            execute("SELECT pg_terminate_backend(pid)" + OTHER_SESSIONS);
+            Wait.until("the session has ended", () -> query("SELECT count(*)" + OTHER_SESSIONS).equals("0"));
+            assertThatThrownBy(log::commit).isInstanceOf(SQLException.class);
+        }
+        assertThat(query("SELECT count(*) FROM log WHERE UidString = 'withdrawn'")).isEqualTo("0");
+    }
+
+    private static Connection connect() throws SQLException {
+        TransactionLogDataSource source = new TransactionLogDataSource();
+        source.setUrl("jdbc:postgresql://127.0.0.1:" + database.port() + "/postgres");
+        return source.getConnection(database.user(), "");
+    }
+
+    private static Connection insert(String uid) throws SQLException {
+        Connection log = connect();
+        log.setAutoCommit(false);
+        try (PreparedStatement insert =
+                     log.prepareStatement("INSERT INTO log (TypeName, UidString, StateType, Hidden, ObjectState) VALUES (?, ?, ?, 0, ?)")) {
+            insert.setString(1, "AtomicAction");
+            insert.setString(2, uid);
+            insert.setInt(3, 1);
+            insert.setBytes(4, new byte[] {1, 7});
+            insert.executeUpdate();
+        }
+        return log;
+    }
+
+    private static FutureTask<Void> startCommit(Connection log) {
+        FutureTask<Void> commit = new FutureTask<>(() -> {
+            log.commit();
+            return null;
+        });
+        new Thread(commit, "commit").start();
+        return commit;
+    }
+
+    /** Commits wait for a standby only once the checkpointer has read the setting, which a checkpoint ensures. */
+    private static void setStandby(String name) throws Exception {
+        execute("ALTER SYSTEM SET synchronous_standby_names = '" + name + "'");
+        execute("SELECT pg_reload_conf()");
+        Wait.until("the setting applies", () -> query("SHOW synchronous_standby_names").equals(name));
+        execute("CHECKPOINT");
+    }
+
+    private static String awaitSessionThatWaitsForTheStandby(String except) throws SQLException {
+        String waiting = "SELECT coalesce(max(pid), 0)" + OTHER_SESSIONS + " AND wait_event = 'SyncRep' AND pid <> " + except;
+        Wait.until("a commit waits for the standby", () -> !query(waiting).equals("0"));
+        return query(waiting);
+    }
+
+    private static void execute(String sql) throws SQLException {
+        try (Connection connection = connect(); Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private static String query(String sql) throws SQLException {
+        try (Connection connection = connect(); Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(sql)) {
+            row.next();
+            return row.getString(1);
+        }
+    }
+}

@@ -1,5 +1,5 @@
 # A cluster of three brokers, for Kubernetes 1.28 or later. It needs a PostgreSQL database, the secret "milena" and your own copy of the image:
-# see docs/operate/containers.md.
+# see docs/operate/kubernetes.md. Its listener is open to anyone. For production, use the Helm chart in deploy/helm/milena.
 
 # Gives each broker its DNS name.
 apiVersion: v1
@@ -59,7 +59,8 @@ metadata:
 spec:
   serviceName: milena-brokers
   replicas: 3
-  # After an outage, all brokers start at once. An update still restarts one at a time.
+  # After an outage, all brokers start at once. An update restarts one at a time, from the highest id. Unless the feature gate
+  # MaxUnavailableStatefulSet is on, it continues while a broker with a lower id is down, and no disruption budget applies to it.
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:
@@ -76,6 +77,7 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
+        # On OpenShift, remove runAsUser and fsGroup.
         runAsUser: 185
         fsGroup: 185
         fsGroupChangePolicy: OnRootMismatch
@@ -90,7 +92,7 @@ spec:
                   app.kubernetes.io/name: milena
       containers:
         - name: milena
-          image: milena:0.1.0
+          image: milena:0.5.0
           ports:
             - name: kafka
               containerPort: 9092

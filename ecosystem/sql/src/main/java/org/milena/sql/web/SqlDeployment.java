@@ -48,8 +48,9 @@ public final class SqlDeployment implements ServletContextListener {
     @Override
     public void contextInitialized(ServletContextEvent event) {
         ServletContext war = event.getServletContext();
-        war.addFilter("login", new LoginFilter(this::operations)).addMappingForUrlPatterns(null, false, "/*");
+        war.addFilter("login", new LoginFilter(this::operations, HealthServlet::isHealthCheck)).addMappingForUrlPatterns(null, false, "/*");
         war.addServlet("sql", new SqlServlet(this::handle)).addMapping("/api/v1/*");
+        war.addServlet("health", new HealthServlet(this::status)).addMapping(HealthServlet.PATH);
         try {
             start(war);
         } catch (ConfigException | NamingException e) {

@@ -33,9 +33,10 @@ state_of() {
     fi
 }
 
-# Sets: down (names and states), down_count, blocked, and the outdated pods with the highest ids: last_ready, last_unready and last_unstarted.
+# Sets down (names and states), down_count, and the outdated pods with the highest ids: last_ready, last_unready and last_unstarted.
+# Sets unproven if the new revision may be the reason why a broker is down.
 inspect_pods() {
-    down='' down_count=0 blocked=false last_ready='' last_unready='' last_unstarted=''
+    down='' down_count=0 unproven=false updated_unready=false last_ready='' last_unready='' last_unstarted=''
     for id in $(seq 0 $((replicas - 1))); do
         state=missing
         if pod=$(api "$pods/$STATEFUL_SET-$id" 2> /dev/null); then
@@ -48,13 +49,17 @@ inspect_pods() {
         age=outdated
         [ "$(field metadata.labels.controller-revision-hash "$pod")" != "$revision" ] || age=updated
         case $age/$state in
-            # While the new revision has not shown that it can start, no further broker gets it.
-            */missing | */stopping | updated/not-started) blocked=true ;;
+            */missing | */stopping | updated/not-started) unproven=true ;;
+            updated/not-ready) updated_unready=true ;;
             outdated/not-started) last_unstarted=$pod ;;
             outdated/not-ready) last_unready=$pod ;;
             outdated/ready) last_ready=$pod ;;
         esac
     done
+    # If no broker is ready, an updated one may be waiting for the others.
+    if $updated_unready && [ $down_count != "$replicas" ]; then
+        unproven=true
+    fi
 }
 
 # replace evict|delete POD. An eviction obeys the disruption budget, which a drain of a node uses too. Neither acts if the pod has changed.
@@ -90,7 +95,7 @@ step() {
         return
     fi
     inspect_pods
-    if [ -n "$last_unstarted" ] && ! $blocked; then
+    if [ -n "$last_unstarted" ] && ! $unproven; then
         # It serves nothing. This is how a corrected revision reaches brokers that all fail to start, which the budget would forbid.
         replace delete "$last_unstarted"
     elif [ -n "$last_unready" ] && [ $down_count = 1 ]; then

@@ -43,8 +43,9 @@ final class Backends {
 
     void startBucket() throws IOException {
         Path config = Files.write(kubernetes.directory().resolve("s3proxy.properties"), List.of("s3proxy.endpoint=" + S3_ENDPOINT,
-                "s3proxy.authorization=aws-v2-or-v4", "s3proxy.identity=" + S3Server.ACCESS_KEY_ID, "s3proxy.credential=" + S3Server.SECRET_ACCESS_KEY,
-                "jclouds.provider=transient", "jclouds.identity=unused", "jclouds.credential=unused"));
+                "s3proxy.authorization=aws-v2-or-v4", "s3proxy.identity=" + S3Server.ACCESS_KEY_ID,
+                "s3proxy.credential=" + S3Server.SECRET_ACCESS_KEY, "jclouds.provider=transient",
+                "jclouds.identity=unused", "jclouds.credential=unused"));
         Path jar = Commands.CHECKOUT.resolve("arquillian-tests/support/target/s3proxy.jar");
         kubernetes.start(CheapJvm.command("-jar", jar.toString(), "--properties", config.toString()).toArray(String[]::new))
                 .await("S3Proxy", ExternalProcess.PATIENCE, lines -> s3("PUT", BUCKET).code() == 0);
@@ -57,6 +58,7 @@ final class Backends {
 
     private Commands.Result s3(String method, String url) {
         return kubernetes.run(List.of("curl", "-sS", "--fail-with-body", "--request", method, "--aws-sigv4", "aws:amz:us-east-1:s3", "--header",
-                "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--config", "-", url), "user = " + S3Server.ACCESS_KEY_ID + ":" + S3Server.SECRET_ACCESS_KEY);
+                "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--config", "-", url),
+                "user = " + S3Server.ACCESS_KEY_ID + ":" + S3Server.SECRET_ACCESS_KEY);
     }
 }

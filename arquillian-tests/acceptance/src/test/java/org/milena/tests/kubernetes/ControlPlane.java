@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.milena.testing.CertificateAuthority;
-import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 
 /** etcd, the API server with RBAC, the scheduler and the controllers that the chart relies on. The nodes and volumes exist only as objects. */
@@ -22,7 +21,7 @@ final class ControlPlane implements AutoCloseable {
     private static final List<String> ZONES = List.of("zone-a", "zone-a", "zone-a", "zone-a", "zone-b", "zone-c");
     private static final int VOLUMES = 50;
     private static final String SERVER = "https://kubernetes.default.svc";
-    private static final String CONTROLLERS = "statefulset,deployment,replicaset,job,disruption,serviceaccount,root-ca-certificate-publisher,"
+    private static final String CONTROLLERS = "statefulset,deployment,replicaset,job,disruption,serviceaccount,root-ca-cert-publisher,"
             + "endpointslice,persistentvolume-binder";
 
     private final Path directory;
@@ -107,7 +106,8 @@ final class ControlPlane implements AutoCloseable {
                   "labels": {"pod-security.kubernetes.io/enforce": "restricted", "pod-security.kubernetes.io/warn": "restricted"}}}
                 """.formatted(name)).ok();
         run("kubectl", "config", "set-context", "--current", "--namespace", name).ok();
-        Wait.until("the namespace's CA", () -> request("GET", "/api/v1/namespaces/" + name + "/configmaps/kube-root-ca.crt", "").code() == 0);
+        controllers.await("the CA of " + name, ExternalProcess.PATIENCE,
+                lines -> request("GET", "/api/v1/namespaces/" + name + "/configmaps/kube-root-ca.crt", "").code() == 0);
     }
 
     /** Starts a program outside the pods, until the control plane is closed. */

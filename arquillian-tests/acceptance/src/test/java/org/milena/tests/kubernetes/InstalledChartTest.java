@@ -221,7 +221,8 @@ class InstalledChartTest {
     @Test
     @Order(8)
     void prometheusCouldScrapeEveryPod() throws Exception {
-        String rendered = kubernetes.run("helm", "template", "milena", Commands.CHART, "-f", "values.yaml", "--set", "monitoring.prometheus=true").ok();
+        String rendered = kubernetes.run("helm", "template", "milena", Commands.CHART, "-f", "values.yaml", "--set", "monitoring.prometheus=true")
+                .ok();
         Map<String, String> metrics = new HashMap<>();
         for (JsonNode monitor : new YAMLMapper().readerFor(JsonNode.class).<JsonNode>readValues(rendered).readAll()) {
             if (monitor.path("kind").asText().equals("PodMonitor")) {
@@ -242,7 +243,8 @@ class InstalledChartTest {
         JsonNode secret = kubernetes.get("/api/v1/namespaces/kafka/secrets/" + credentials.get("name").asText()).get("data");
         String token = new String(Base64.getDecoder().decode(secret.get(credentials.get("key").asText()).asText()), StandardCharsets.UTF_8);
         String port = Commands.named(pod.at("/spec/containers/0/ports"), endpoint.get("port").asText()).get("containerPort").asText();
-        String url = endpoint.get("scheme").asText() + "://" + endpoint.at("/tlsConfig/serverName").asText() + ":" + port + endpoint.get("path").asText();
+        String host = endpoint.at("/tlsConfig/serverName").asText();
+        String url = endpoint.get("scheme").asText() + "://" + host + ":" + port + endpoint.get("path").asText();
         return httpsWith("Bearer " + token, url, "--connect-to", "::" + pod.at("/status/podIP").asText() + ":").ok();
     }
 
@@ -279,7 +281,8 @@ class InstalledChartTest {
     }
 
     private static Commands.Result upgrade(String... options) {
-        return kubernetes.run(Commands.concat(List.of("helm", "upgrade", "milena", Commands.CHART, "-f", "values.yaml", "-f", "test.yaml"), options), "");
+        List<String> upgrade = List.of("helm", "upgrade", "milena", Commands.CHART, "-f", "values.yaml", "-f", "test.yaml");
+        return kubernetes.run(Commands.concat(upgrade, options), "");
     }
 
     private static void createTopic(String name, String configs) throws IOException {

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.testing.LongRun;
 
 /** Installs, upgrades and scales the chart against the real control plane. The chart's scripts really run, and the brokers are simulated. */
@@ -142,25 +144,33 @@ class RolloutTest {
         assertThat(kubelet.takeStops()).containsExactly("milena-2", "milena-1", "milena-0");
     }
 
-    @Test
-    void aBadRevisionStopsOneBrokerUntilItIsRolledBack() {
+    @ParameterizedTest
+    @CsvSource({SimulatedBrokers.FAILS_TO_START + ", not-started", SimulatedBrokers.NEVER_READY + ", not-ready"})
+    void aBadRevisionStopsOneBrokerUntilItIsRolledBack(String config, String state) {
         install();
-        upgrade(config(SimulatedBrokers.FAILS_TO_START)).ok();
-        awaitWaitingFor("milena-2 (not-started)");
+        upgrade(config(config)).ok();
+        awaitWaitingFor("milena-2 (" + state + ")");
+        assertThat(kubelet.takeStops()).containsExactly("milena-2");
+        assertThat(evict("milena-1").out()).as("a drain of its node").contains("disruption budget");
+
         brokers.set("milena-0", Health.NOT_STARTED); // its container restarts, and must keep the revision that works
-        awaitWaitingFor("milena-0 (not-started), milena-2 (not-started)");
+        awaitWaitingFor("milena-0 (not-started), milena-2 (" + state + ")");
         brokers.set("milena-0", Health.READY);
         kubelet.awaitReady("milena-0");
-        assertThat(evict("milena-1").out()).as("a drain of its node").contains("disruption budget");
         kubernetes.run("helm", "rollback", "milena").ok();
         kubelet.awaitRollout();
-        assertThat(kubelet.takeStops()).containsExactly("milena-2", "milena-2 before its start");
+        assertThat(kubelet.takeStops()).singleElement().isIn("milena-2", "milena-2 before its start");
+    }
 
-        upgrade(config(SimulatedBrokers.NEVER_READY)).ok();
-        awaitWaitingFor("milena-2 (not-ready)");
-        kubernetes.run("helm", "rollback", "milena").ok();
+    @Test
+    void runningBrokersThatAreAllUnreadyGetACorrectionOnlyByHand() {
+        helm("install", config(SimulatedBrokers.NEVER_READY)).ok();
+        kubelet.await("three pods", () -> Stream.of(BROKERS).allMatch(broker -> kubelet.pod(broker).path("status").has("podIP")));
+        changeConfig();
+        awaitWaitingFor("milena-0 (not-ready), milena-1 (not-ready), milena-2 (not-ready)");
+        assertThat(kubelet.takeStops()).isEmpty();
+        kubernetes.run("kubectl", "delete", "pods", "milena-0", "milena-1", "milena-2").ok();
         kubelet.awaitRollout();
-        assertThat(kubelet.takeStops()).containsExactly("milena-2", "milena-2");
     }
 
     @Test

@@ -31,12 +31,12 @@ final class Backends {
             bin = versions.max(Comparator.naturalOrder()).orElseThrow().resolve("bin");
         }
         kubernetes.run("install", "--directory", "--owner=postgres", "postgresql").ok();
-        List<String> asOwner = List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups");
+        List<String> asOwner = List.of("unshare", "--ipc", "setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups");
         kubernetes.run(Commands.concat(asOwner, bin.resolve("initdb").toString(), "-D", "postgresql", "-U", DATABASE_USER, "-A", "scram-sha-256",
                 "--pwfile", passwordFile.toString(), "-E", "UTF8", "--no-sync"), "").ok();
         Files.writeString(kubernetes.directory().resolve("postgresql/pg_hba.conf"), "host all all samenet scram-sha-256\n");
         ExternalProcess server = kubernetes.start(Commands.concat(asOwner, bin.resolve("postgres").toString(), "-D", "postgresql", "-h",
-                Network.GATEWAY, "-k", "", "-F", "-c", "shared_memory_type=mmap", "-c", "dynamic_shared_memory_type=mmap").toArray(String[]::new));
+                Network.GATEWAY, "-k", "", "-F", "-c", "dynamic_shared_memory_type=mmap").toArray(String[]::new));
         server.await("PostgreSQL", ExternalProcess.PATIENCE,
                 lines -> kubernetes.run(bin.resolve("pg_isready").toString(), "-h", Network.GATEWAY).code() == 0);
     }

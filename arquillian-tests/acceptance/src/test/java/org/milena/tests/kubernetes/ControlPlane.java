@@ -143,7 +143,7 @@ final class ControlPlane implements AutoCloseable {
 
     /** Prints a line for each change of the resources. */
     ExternalProcess watch(String path) {
-        return ExternalProcess.start(Commands.concat(curl(path + "?watch=true"), "--no-buffer"), Map.of());
+        return ExternalProcess.start(Commands.concat(curl(path + "?watch=true&resourceVersion=0"), "--no-buffer"), Map.of());
     }
 
     private List<String> curl(String path) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,10 +22,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.testing.CertificateAuthority;
 import org.milena.testing.CheapJvm;
 import org.milena.testing.LongRun;
-import org.milena.testing.NeedsMachine;
 import org.milena.testing.process.S3Server;
 import org.milena.tests.acceptance.cluster.Installation;
 
@@ -35,7 +32,6 @@ import org.milena.tests.acceptance.cluster.Installation;
  * pod. The methods are the phases of one scenario.
  */
 @LongRun
-@NeedsMachine
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InstalledChartTest {
 
@@ -45,7 +41,6 @@ class InstalledChartTest {
     private static final String OUTSIDE = "kafka-1.example.test:9094";
     private static final String CONSOLE = "https://milena.kafka.svc:8443/milena";
     private static final String CHEAP_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
-    private static final CertificateAuthority INSIDE_CA = new CertificateAuthority();
 
     private static ControlPlane kubernetes;
     private static Kubelet kubelet;
@@ -95,26 +90,37 @@ class InstalledChartTest {
         write("database-password", PASSWORD);
         write("admin-password", PASSWORD);
         shell(Manual.block("--from-file=database-url"));
+        for (String authority : List.of("ca", "outside-ca")) {
+            createCertificate(authority);
+        }
         issueCertificate();
-        CertificateAuthority outsideCa = new CertificateAuthority();
-        outsideCa.writePemTruststore(directory.resolve("outside-ca.crt"));
-        X509Bundle outside = outsideCa.issue("CN=outside", builder -> builder.addSanDnsName("*.example.test"));
-        putSecret("outside", Map.of("tls.crt", outside.getCertificatePEM(), "tls.key", outside.getPrivateKeyPEM()));
+        putTlsSecret("outside", "outside-ca", Stream.of("*.example.test"));
         putSecret("milena-s3", Map.of("access-key-id", S3Server.ACCESS_KEY_ID, "secret-access-key", S3Server.SECRET_ACCESS_KEY));
         putSecret("variables", Map.of("MILENA_AUTO_CREATE_TOPICS_ENABLE", "false"));
         putSecret("lines", Map.of("orders", "first\nsecond\n"));
     }
 
     /** Does cert-manager's work for the manual's Certificate, and returns the new certificate. */
-    private static X509Bundle issueCertificate() throws Exception {
+    private static String issueCertificate() throws Exception {
         JsonNode request = new YAMLMapper().readTree(Manual.block("kind: Certificate")).get("spec");
-        X509Bundle certificate = INSIDE_CA.issue("CN=milena", builder -> {
-            request.get("dnsNames").forEach(name -> builder.addSanDnsName(name.asText()));
-            return builder;
-        });
-        putSecret(request.get("secretName").asText(), Map.of("tls.crt", certificate.getCertificatePEM(), "tls.key", certificate.getPrivateKeyPEM(),
-                "ca.crt", Files.readString(INSIDE_CA.writePemTruststore(directory.resolve("ca.crt")))));
-        return certificate;
+        return putTlsSecret(request.get("secretName").asText(), "ca", Commands.items(request.get("dnsNames")).map(JsonNode::asText));
+    }
+
+    private static String putTlsSecret(String name, String authority, Stream<String> hosts) throws IOException {
+        createCertificate(name, "-CA", authority + ".crt", "-CAkey", authority + ".key", "-addext", "basicConstraints=CA:FALSE",
+                "-addext", hosts.collect(Collectors.joining(",DNS:", "subjectAltName=DNS:", "")));
+        putSecret(name, Map.of("tls.crt", read(name + ".crt"), "tls.key", read(name + ".key"), "ca.crt", read(authority + ".crt")));
+        return read(name + ".crt").strip();
+    }
+
+    /** CertificateAuthority cannot issue wildcards. */
+    private static void createCertificate(String name, String... options) {
+        kubernetes.run(Commands.concat(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-noenc", "-days", "90", "-subj", "/CN=" + name,
+                "-keyout", name + ".key", "-out", name + ".crt"), options), "").ok();
+    }
+
+    private static String read(String file) throws IOException {
+        return Files.readString(directory.resolve(file));
     }
 
     @AfterAll
@@ -131,7 +137,9 @@ class InstalledChartTest {
         for (String broker : BROKERS) {
             assertThat(List.of("startupProbe", "readinessProbe", "livenessProbe"))
                     .allMatch(probe -> PodWorker.passes(kubernetes, kubelet.pod(broker), probe));
-            assertThat(kubelet.log(broker)).noneMatch(line -> line.contains("[org.milena.config]") || line.contains(PASSWORD));
+            assertThat(kubelet.log(broker).stream().filter(line -> line.contains(PASSWORD))).isEmpty();
+            assertThat(kubelet.log(broker).stream().filter(line -> line.contains("[org.milena.config]") || line.contains("Ignoring")))
+                    .as("warnings other than those about the test's awkward password").allMatch(line -> line.matches(".*password has quotes.*"));
         }
     }
 
@@ -251,7 +259,7 @@ class InstalledChartTest {
     @Test
     @Order(9)
     void aRenewedCertificateNeedsNoRestart() throws Exception {
-        String renewed = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(issueCertificate().getCertificate().getEncoded());
+        String renewed = issueCertificate();
         JsonNode pod = kubelet.pod("milena-0");
         new PodInputs(kubernetes, pod).writeVolume(Commands.named(pod.at("/spec/volumes"), "tls"));
         for (String port : List.of("9092", "8443")) {

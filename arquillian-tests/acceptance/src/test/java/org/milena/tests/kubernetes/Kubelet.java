@@ -1,5 +1,7 @@
 package org.milena.tests.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
@@ -65,6 +67,7 @@ final class Kubelet implements AutoCloseable {
         repeat(SYNC_INTERVAL_MS / 4, () -> {
             for (List<String> lines = watch.out(); seen.get() < lines.size(); seen.incrementAndGet()) {
                 JsonNode event = Commands.parse(lines.get(seen.get()));
+                assertThat(event.path("type").asText()).as("%s", event).isNotEqualTo("ERROR");
                 listener.accept(event.required("object"), event.get("type").asText().equals("DELETED"));
             }
         });

@@ -209,6 +209,9 @@ class RolloutTest {
         brokers.listMembers(members(7));
         assertThat(kubernetes.run("helm", "rollback", "milena", "1").code()).isNotZero();
         kubelet.awaitLog("milena-check", "Broker 3 has 7 replicas. Drain it first");
+        // Helm leaves a refused rollback pending. If this assertion fails, Helm no longer does, and the manual's remedy can go.
+        assertThat(upgrade("brokers.replicas=4").err()).contains("another operation");
+        kubernetes.run("helm", "rollback", "milena", "2").ok();
         assertThat(kubelet.takeStops()).isEmpty();
 
         brokers.listMembers(members(0));

@@ -46,7 +46,9 @@ final class Network implements AutoCloseable {
         hostsFile = Files.createFile(directory.resolve("hosts"));
         writeHosts();
         gateway = createHost(GATEWAY);
-        gateway.run("sh", "-ec", "ip link add pods type bridge; ip address add $0/24 dev pods; ip link set pods up", GATEWAY).ok();
+        // Without a MAC address of its own, the bridge would change it when a pod is added.
+        gateway.run("sh", "-ec", "ip link add pods address 02:00:00:00:00:01 type bridge; ip address add $0/24 dev pods; ip link set pods up",
+                GATEWAY).ok();
     }
 
     private Host createHost(String address) {

@@ -167,7 +167,7 @@ class ZoneLossTest {
     private static void killWithTwoDecisionsAndOneUndecided(ApplicationServer server, Connection database) throws Exception {
         String table = '"' + server.xaName() + "\".jbosststxtable";
         Database.execute(database, "DROP TRIGGER IF EXISTS gate ON " + table + "; CREATE CONSTRAINT TRIGGER gate AFTER INSERT ON " + table
-                + " INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION public.gate(" + LOG_GATE + ")");
+                + " INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.typename LIKE '%AtomicAction%') EXECUTE FUNCTION public.gate(" + LOG_GATE + ")");
         Database.execute(database, "SELECT pg_advisory_lock(" + LOG_GATE + ")");
         server.startLoad();
         List<String> waiting = Wait.forValue("three decisions", () -> Database.query(database, WAITING_AT_GATE),

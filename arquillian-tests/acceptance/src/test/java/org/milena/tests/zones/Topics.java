@@ -107,7 +107,9 @@ final class Topics implements AutoCloseable {
             try {
                 result.add(call.call());
             } catch (ExecutionException e) {
-                if (e.getCause() instanceof RetriableException) {
+                // Kafka's admin client fails in this way when a broker disconnects during a request to all brokers.
+                boolean hasLostBroker = e.getCause() instanceof IllegalArgumentException && e.getMessage().contains("Unexpected key set");
+                if (hasLostBroker || e.getCause() instanceof RetriableException) {
                     throw new AssertionError(e);
                 }
                 throw e;

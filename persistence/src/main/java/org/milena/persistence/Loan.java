@@ -70,8 +70,8 @@ final class Loan {
                 acquired.completeExceptionally(e);
             } finally {
                 if (!reusable) {
-                    abort(physical);
-                    abort(handle); // makes Payara remove it from the pool
+                    Abort.now(physical);
+                    Abort.now(handle); // makes Payara remove it from the pool
                 }
             }
         } catch (SQLException | RuntimeException | Error e) {
@@ -98,7 +98,7 @@ final class Loan {
             Long since = updatingSince;
             if (since != null && System.nanoTime() - since > TimeUnit.MILLISECONDS.toNanos(timeoutMs)) {
                 expired = true;
-                abort(physical);
+                Abort.now(physical);
             }
         }
         return released.join() && !expired;
@@ -116,16 +116,6 @@ final class Loan {
             handle.setNetworkTimeout(Runnable::run, configuredMs);
         }
         return true;
-    }
-
-    private static void abort(Connection connection) {
-        try {
-            if (connection != null) {
-                connection.abort(Runnable::run);
-            }
-        } catch (SQLException e) {
-            LOG.log(System.Logger.Level.DEBUG, "A connection to the metadata database could not be aborted", e);
-        }
     }
 
     /** @throws SQLTimeoutException the pool did not return a connection in time; the loan is over, as after any other exception */

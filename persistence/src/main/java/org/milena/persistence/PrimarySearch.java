@@ -88,7 +88,7 @@ final class PrimarySearch implements ConnectionPool.Opener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             if (!result.cancel(false)) {
-                result.thenAccept(found -> abort(found.connection()));
+                result.thenAccept(found -> Abort.now(found.connection()));
             }
             throw new SQLException("The search for the primary was interrupted", Loan.CONNECTION_FAILURE, e);
         }
@@ -132,7 +132,7 @@ final class PrimarySearch implements ConnectionPool.Opener {
         opened.forEach((connection, url) -> {
             boolean isReplaced = !url.equals(primary) && failedHosts.contains(url);
             if (isReplaced) {
-                abort(connection);
+                Abort.now(connection);
             }
         });
         opened.keySet().removeIf(PrimarySearch::isClosed);
@@ -143,14 +143,6 @@ final class PrimarySearch implements ConnectionPool.Opener {
             return connection.isClosed();
         } catch (SQLException e) {
             return true;
-        }
-    }
-
-    private static void abort(Connection connection) {
-        try {
-            connection.abort(Runnable::run);
-        } catch (SQLException e) {
-            LOG.log(System.Logger.Level.DEBUG, "A connection to the metadata database could not be aborted", e);
         }
     }
 }

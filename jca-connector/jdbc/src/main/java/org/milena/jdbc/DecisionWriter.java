@@ -89,7 +89,7 @@ final class DecisionWriter {
             if (decision == null) {
                 throw e;
             }
-            connection.abort(Runnable::run); // Its session may still lock the row.
+            Abort.now(connection); // Its session may still lock the row.
             LOG.log(Level.WARNING, "A decision may not have reached the transaction log: " + Xa.reason(e)
                     + ". Its transaction waits, with its branches prepared, until the database takes it");
             repeat(decision);

@@ -93,7 +93,7 @@ final class PrimaryWatch {
         PostgreSqlHost host = awaitPrimary();
         Connection connection = host.connectToPrimary();
         if (!register(host, connection)) {
-            connection.abort(Runnable::run);
+            Abort.now(connection);
             throw new SQLException(host + " is no longer the primary", UNABLE_TO_CONNECT);
         }
         return connection;
@@ -154,7 +154,7 @@ final class PrimaryWatch {
     private void checkWhileInUse(PostgreSqlHost host) {
         try (PostgreSqlHost.Probe probe = host.newProbe()) {
             do {
-                record(host, check(probe)).forEach(PrimaryWatch::abort);
+                record(host, check(probe)).forEach(Abort::now);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MS));
             } while (continueChecks(host));
         }
@@ -216,14 +216,6 @@ final class PrimaryWatch {
             return connection.isClosed();
         } catch (SQLException e) {
             return true;
-        }
-    }
-
-    private static void abort(Connection connection) {
-        try {
-            connection.abort(Runnable::run);
-        } catch (SQLException e) {
-            LOG.log(Level.DEBUG, "A connection to PostgreSQL could not be aborted", e);
         }
     }
 }

@@ -66,3 +66,13 @@ tests:
               description: "Unwritable partitions in the first 20 topics: bills (1) orders (1)"
               runbook: docs/operate/troubleshooting.md#the-metadata-database-is-unavailable
       - {alertname: MilenaPartitionsUnwritable, eval_time: 4m, exp_alerts: []}
+
+  - name: unwritable partitions raise the alert although heartbeats succeed, if all brokers report them
+    interval: 1m
+    input_series:
+      - {series: 'milena_metadata_heartbeat_failing{job="milena", instance="b1"}', values: 0x5}
+      - {series: 'milena_partitions_unwritable{job="milena", instance="b1", reason="leader_unreachable"}', values: 2x5}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="MilenaPartitionsUnwritable", alertstate="firing"})
+        eval_time: 2m
+        exp_samples: [{labels: '{}', value: 1}]

@@ -34,11 +34,12 @@ groups:
         annotations:
           summary: "The heartbeats of {{ $labels.instance }} do not reach the metadata database. Leaders cannot fail over."
           runbook: docs/operate/troubleshooting.md#the-metadata-database-is-unavailable
-      # If any broker still reaches the database, it repairs the partitions, and the others' reports are outdated.
+      # If a broker reaches the database and reports nothing, the partitions are repaired, and the others' reports are outdated.
       - alert: MilenaPartitionsUnwritable
         expr: >-
           max by (job, reason) (milena_partitions_unwritable{job=~"milena.*"}) > 0
-          and on (job) min by (job) (milena_metadata_heartbeat_failing{job=~"milena.*"}) == 1
+          and on (job) (min by (job) (milena_metadata_heartbeat_failing{job=~"milena.*"}) == 1
+          or min by (job) (sum by (job, instance) (milena_partitions_unwritable{job=~"milena.*"})) > 0)
         for: 30s
         labels:
           severity: critical

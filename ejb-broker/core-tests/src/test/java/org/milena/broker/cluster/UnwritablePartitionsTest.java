@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -102,6 +103,31 @@ class UnwritablePartitionsTest {
         assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("milena_partitions_unwritable{reason=\"follower_unreachable\"} 1.0",
                 "milena_partitions_unwritable{reason=\"no_leader\"} 0.0",
                 "milena_partition_unwritable{partition=\"0\",reason=\"follower_unreachable\",topic=\"orders\"} 1.0");
+    }
+
+    /** As on a primary without its synchronous standby, which then fails too. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aFailoverThatCannotBeStoredIsReportedAlthoughHeartbeatsSucceed(int lost) {
+        List<Integer> survivors = Stream.of(1, 2, 3).filter(id -> id != lost).toList();
+        topics.create("followed", survivors.get(0), survivors.get(1), lost);
+        topics.create("led", lost, survivors.get(0), survivors.get(1));
+        List<UnwritablePartition> expected =
+                List.of(unwritable("followed", Reason.FOLLOWER_UNREACHABLE, lost), unwritable("led", Reason.LEADER_UNREACHABLE, lost));
+        cluster.nodes.forEach(node -> node.store().failPartitionUpdatesWith(new IllegalStateException("no standby")));
+        cluster.node(lost).kill();
+        cluster.world.advance(2 * SETTLED_MS);
+        assertThat(survivors).allSatisfy(id -> assertThat(cluster.node(id).broker().report().heartbeatFailure()).isEmpty())
+                .allSatisfy(id -> assertThat(reportOf(id)).isEqualTo(expected));
+
+        setDatabaseUnavailable(true);
+        cluster.world.advance(SETTLED_MS);
+        assertThat(survivors).allSatisfy(id -> assertThat(reportOf(id)).isEqualTo(expected));
+
+        setDatabaseUnavailable(false);
+        cluster.nodes.forEach(node -> node.store().failPartitionUpdatesWith(null));
+        cluster.world.advance(SETTLED_MS);
+        assertThat(survivors).allSatisfy(id -> assertThat(reportOf(id)).isEmpty());
     }
 
     @Test

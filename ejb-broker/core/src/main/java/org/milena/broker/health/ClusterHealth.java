@@ -50,7 +50,7 @@ public interface ClusterHealth {
     /** Why heartbeats do not reach the metadata database; empty while they do. */
     Optional<String> heartbeatFailure();
 
-    /** The cluster's partitions that cannot take writes until heartbeats succeed again; see {@link UnwritablePartitions}. */
+    /** The cluster's partitions that cannot take writes until the metadata can change again; see {@link UnwritablePartitions}. */
     List<UnwritablePartition> unwritable();
 
     /** The replicas that readiness still waits for. Must be called periodically, so that the end of catching up does not depend on probes. */

@@ -2,6 +2,7 @@ package org.milena.broker.health;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +13,11 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
 import org.milena.broker.health.UnwritablePartition.Reason;
 import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.PartitionHealth;
@@ -25,11 +26,14 @@ import org.milena.broker.replication.PartitionNames;
 import org.milena.broker.replication.ReplicaManager;
 
 /**
- * Finds the cluster's partitions that cannot take writes while this broker's heartbeats fail. The metadata cannot change then, so it still lists a
- * failed broker as a leader and in its ISRs, and Kafka's gauges of offline and under-replicated partitions stay at 0.
+ * Finds the cluster's partitions that cannot take writes while the metadata cannot change. It then still lists a failed broker as a leader and in
+ * its ISRs, and Kafka's gauges of offline and under-replicated partitions stay at 0.
+ *
+ * <p>That is the case while this broker's heartbeats fail, and while a failover is overdue. Heartbeats do not wait for a synchronous standby, so
+ * they succeed on a primary that has none and commits nothing else.
  *
  * <p>Each broker judges all partitions by its last metadata and its own pings. Only the leader knows of a follower that responds but lags. A broker
- * that alone has lost the database may report partitions that the others have taken over. While heartbeats succeed, this class does nothing.
+ * that alone has lost the database may report partitions that the others have taken over. A healthy cluster gets no pings.
  *
  * <p>{@link #review} is called by one thread at a time; {@link #all} by any.
  */
@@ -37,16 +41,23 @@ public final class UnwritablePartitions {
 
     private static final System.Logger LOG = System.getLogger(UnwritablePartitions.class.getName());
 
+    /** A failover that is still pending after this many reviews is overdue. */
+    private static final int FAILOVER_REVIEWS = 5;
+
     private final ReplicaManager replicas;
     private final HeartbeatStatus heartbeats;
+    private final Supplier<List<MemberStatus>> members;
     private final Supplier<BrokerConfig> config;
     private final UnreachableBrokers unreachable;
     private volatile List<UnwritablePartition> found = List.of();
+    /** The number of consecutive reviews that have found a failover pending. */
+    private long pendingReviews;
 
-    public UnwritablePartitions(ReplicaManager replicas, HeartbeatStatus heartbeats, Supplier<BrokerConfig> config,
-                                IntFunction<CompletableFuture<?>> ping) {
+    public UnwritablePartitions(ReplicaManager replicas, HeartbeatStatus heartbeats, Supplier<List<MemberStatus>> members,
+                                Supplier<BrokerConfig> config, IntFunction<CompletableFuture<?>> ping) {
         this.replicas = replicas;
         this.heartbeats = heartbeats;
+        this.members = members;
         this.config = config;
         this.unreachable = new UnreachableBrokers(ping, replicas.clock(), config.get().brokerSessionTimeoutMs());
     }
@@ -59,15 +70,24 @@ public final class UnwritablePartitions {
     /** Called about once a second. No I/O. */
     public void review() {
         List<UnwritablePartition> before = found;
-        if (heartbeats.failure().isPresent()) {
+        pendingReviews = isFailoverPending() ? pendingReviews + 1 : 0;
+        if (heartbeats.failure().isPresent() || pendingReviews > FAILOVER_REVIEWS) {
             found = find();
         } else {
             unreachable.reset();
             found = List.of();
         }
         if (!causes(before).containsAll(causes(found))) {
-            LOG.log(Level.WARNING, "{0}. Restore the metadata database, and do not restart brokers meanwhile", describe(found));
+            LOG.log(Level.WARNING, "{0}. Restore the database or its synchronous standby, and do not restart brokers meanwhile", describe(found));
         }
+    }
+
+    /** Whether a partition that has a leader still has an offline broker in its ISR. */
+    private boolean isFailoverPending() {
+        Set<Integer> offline = members.get().stream().filter(status -> !status.isAlive()).map(status -> status.member().id())
+                .collect(Collectors.toSet());
+        return !offline.isEmpty() && replicas.metadata().topicsById().values().stream().flatMap(topic -> topic.partitions().stream())
+                .anyMatch(state -> state.leader() >= 0 && !Collections.disjoint(offline, state.isr()));
     }
 
     private static Set<String> causes(List<UnwritablePartition> partitions) {
@@ -85,7 +105,8 @@ public final class UnwritablePartitions {
 
     private List<UnwritablePartition> find() {
         MetadataImage image = replicas.metadata();
-        Set<Integer> silent = unreachable.among(image.brokers().stream().map(BrokerImage::id).filter(id -> id != replicas.broker()).toList());
+        Set<Integer> silent = unreachable.among(members.get().stream().map(status -> status.member().id())
+                .filter(id -> id != replicas.broker()).toList());
         List<TopicImage> topics = image.topicsByName().values().stream()
                 .sorted(Comparator.comparing((TopicImage topic) -> topic.name().startsWith("_")).thenComparing(TopicImage::name)).toList();
         List<UnwritablePartition> unwritable = new ArrayList<>();

@@ -12,6 +12,7 @@ public final class InMemoryMetadataStore extends MemoryMetadataStore {
     private RuntimeException failure;
     private String unlucky;
     private Error error;
+    private RuntimeException updateFailure;
     private boolean answersLost;
     private boolean nextAnswerLost;
 
@@ -31,6 +32,13 @@ public final class InMemoryMetadataStore extends MemoryMetadataStore {
     public void failWith(RuntimeException error) {
         synchronized (data) {
             failure = error;
+        }
+    }
+
+    /** Until null is set, no leader or ISR can be changed, but heartbeats succeed. */
+    public void failPartitionUpdatesWith(RuntimeException error) {
+        synchronized (data) {
+            updateFailure = error;
         }
     }
 
@@ -102,6 +110,9 @@ public final class InMemoryMetadataStore extends MemoryMetadataStore {
     @Override
     public boolean updatePartitions(List<PartitionUpdate> updates) {
         synchronized (data) {
+            if (updateFailure != null) {
+                throw updateFailure;
+            }
             boolean updated = super.updatePartitions(updates);
             if (updated && nextAnswerLost) {
                 nextAnswerLost = false;

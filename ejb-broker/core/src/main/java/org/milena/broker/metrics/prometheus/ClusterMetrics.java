@@ -60,7 +60,7 @@ final class ClusterMetrics implements MultiCollector {
     private void unwritable(Snapshots out) {
         List<UnwritablePartition> all = health.unwritable();
         for (Reason reason : Reason.values()) {
-            out.gauge("milena_partitions_unwritable", "Partitions of the cluster that cannot take writes while this broker's heartbeats fail",
+            out.gauge("milena_partitions_unwritable", "Partitions of the cluster that cannot take writes because the metadata cannot change",
                     all.stream().filter(each -> each.reason() == reason).count(), "reason", reason.label());
         }
         all.stream().limit(maxPartitionSeries.getAsInt()).forEach(each -> out.gauge("milena_partition_unwritable",

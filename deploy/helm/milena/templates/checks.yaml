@@ -15,8 +15,19 @@
   {{- if and .enabled (ne .type "NodePort") (not (contains "{id}" .host)) }}
     {{- fail "external.host needs {id}, as in kafka-{id}.example.com. Otherwise all brokers would advertise the same address." }}
   {{- end }}
+  {{- if hasSuffix "." .host }}
+    {{- fail "Remove the dot at the end of external.host. No certificate matches a name with it." }}
+  {{- end }}
+  {{- if and .enabled (eq .type "NodePort") (eq (int .port) 9094) }}
+    {{- fail "With external.type=NodePort, set external.port to a port in the range of node ports, such as 30090." }}
+  {{- end }}
   {{- if and .loadBalancerSourceRanges (ne .type "LoadBalancer") }}
     {{- fail "external.loadBalancerSourceRanges restricts only external.type=LoadBalancer. Remove it." }}
+  {{- end }}
+{{- end }}
+{{- range $key, $value := pick .Values.brokers.config "default.replication.factor" "min.insync.replicas" }}
+  {{- if gt (int $value) (int $.Values.brokers.replicas) }}
+    {{- fail (printf "brokers.config: %s is larger than brokers.replicas. Lower it, or add brokers." $key) }}
   {{- end }}
 {{- end }}
 {{- with .Values.tieredStorage }}

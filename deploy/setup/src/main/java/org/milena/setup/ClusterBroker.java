@@ -62,6 +62,13 @@ record ClusterBroker(int id, Host host, int port, String zone) {
             throw new SetupException("The brokers " + other.address() + " and " + address() + " cannot reach each other, because only one has a "
                     + "loopback address. Name each by an address that the other can connect to.");
         }
+        if (address().equals(other.address())) {
+            throw new SetupException(address() + " is already broker " + other.id + ", in zone " + other.zone + ". A broker cannot change its zone. "
+                    + "A further broker on that machine needs another port, as in --broker " + host.withPort(port + 100) + "=" + zone + ".");
+        }
+        if (zone.equalsIgnoreCase(other.zone) && !zone.equals(other.zone)) {
+            throw new SetupException("The zones " + other.zone + " and " + zone + " differ only in case, and would count as two. Spell them alike.");
+        }
         boolean sameMachine = host.equals(other.host) || host.isLoopback();
         if (sameMachine && !Collections.disjoint(ports(), other.ports())) {
             throw new SetupException("The brokers " + other + " and " + this + " would use the same port of one machine. "

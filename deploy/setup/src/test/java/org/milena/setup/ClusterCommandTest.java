@@ -79,7 +79,7 @@ class ClusterCommandTest {
     void neverAssignsAnIdTwice() throws Exception {
         cluster.run("create", "--broker one.test=a --broker two.test=b --database db");
         assertThat(cluster.run("add", "--broker two.test=b")).contains("already broker 2");
-        assertThat(cluster.refusal("add", "--broker two.test=c")).contains("the same port");
+        assertThat(cluster.refusal("add", "--broker two.test=c")).contains("already broker 2, in zone b");
 
         Files.writeString(cluster.path.resolve("cluster.properties"), cluster.read("cluster.properties").replace("broker.2=", "#"));
         cluster.run("add", "--broker two.test=c");
@@ -112,6 +112,7 @@ class ClusterCommandTest {
             --broker one.test=a --broker ONE.test=b --database db            | one.test:9192=b
             --broker one.test=a --broker one.test:9990=b --database db       | the same port
             --broker 127.0.0.1=a --broker 127.0.0.2=b --database db          | the same port
+            --broker one.test=a --broker two.test=A --database db            | differ only in case
             --broker localhost=a --broker two.test=b --database db           | cannot reach each other
             --broker one.test=a --database db1,                              | is not a host name
             --broker one.test=a --database db:70000                          | a port up to 65535

@@ -123,7 +123,7 @@ final class Clustered implements Topology {
         HeartbeatStatus status = new HeartbeatStatus(context.clock(), sessionTimeoutMs);
         followerQuota = ReplicationQuota.ofFollowers(context.config(), image, context.clock());
         replicas = newReplicaManager(logs, lease, timer);
-        unwritable = new UnwritablePartitions(replicas, status, this::members, context.config(), this::ping);
+        unwritable = new UnwritablePartitions(replicas, status, this::lastSeenMembers, context.config(), this::ping);
         health = new MemberHealth(replicas, status, unwritable);
         topics = administration.apply(replicas);
         cacheReplication = logs.caching().replicate(cacheLink, image, logs.manager());
@@ -189,6 +189,10 @@ final class Clustered implements Topology {
 
     @Override
     public List<MemberStatus> members() {
+        return lastSeenMembers().stream().map(seen -> unwritable.isLost(seen.member().id()) ? new MemberStatus(seen.member(), false) : seen).toList();
+    }
+
+    private List<MemberStatus> lastSeenMembers() {
         return membership.members();
     }
 

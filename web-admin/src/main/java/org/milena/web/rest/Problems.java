@@ -17,6 +17,8 @@ final class Problems {
      * may just have been created. REST clients need not, because this API responds to a create request only after the topic exists.
      */
     private static final int NOT_FOUND = 404;
+    /** An error with this status is always retriable, also BROKER_NOT_AVAILABLE, which Kafka does not mark so. */
+    private static final int UNAVAILABLE = 503;
 
     private Problems() {
     }
@@ -44,7 +46,8 @@ final class Problems {
             return problemException.problem();
         } else if (cause instanceof OperationException refused) {
             int status = HttpStatuses.of(refused);
-            return Problem.of(status, refused.getMessage()).withKafkaError(refused.error(), refused.retriable() && status != NOT_FOUND);
+            boolean isRetriable = status == UNAVAILABLE || (refused.retriable() && status != NOT_FOUND);
+            return Problem.of(status, refused.getMessage()).withKafkaError(refused.error(), isRetriable);
         } else if (cause instanceof InvalidFieldException invalid) {
             return Problem.of(400, invalid.getMessage()).withField(invalid.field());
         } else if (cause instanceof FieldException invalid) {

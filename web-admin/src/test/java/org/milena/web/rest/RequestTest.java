@@ -69,6 +69,7 @@ class RequestTest {
                         .hasValue(false));
         assertThat(problem("COORDINATOR_NOT_AVAILABLE", true)).returns(503, Problem::status)
                 .satisfies(problem -> assertThat(problem.retriable()).hasValue(true));
+        assertThat(problem("BROKER_NOT_AVAILABLE", false).retriable()).hasValue(true);
         assertThat(problem("UNKNOWN_SERVER_ERROR", false).status()).isEqualTo(500);
         assertThat(Problems.of(new CompletionException(new IllegalStateException("ours")))).isEmpty();
     }

@@ -105,6 +105,9 @@ class ChartTest {
             brokers: {config: {broker.rack: a}}                                             | the chart sets broker.rack
             external: {enabled: true, host: kafka.example.com}                              | external.host needs {id}
             {external: {enabled: true, host: "{id}.example.com"}, tls: {enabled: false}}    | needs tls.enabled
+            external: {enabled: true, host: "kafka-{id}.example.com."}                      | Remove the dot
+            external: {enabled: true, host: nodes.example.com, type: NodePort}              | range of node ports
+            brokers: {config: {default.replication.factor: 5}}                              | larger than brokers.replicas
             tieredStorage: {secret: s3}                                                     | Set tieredStorage.url
             """)
     void badValuesAreRefusedByName(String values, String causes) throws Exception {

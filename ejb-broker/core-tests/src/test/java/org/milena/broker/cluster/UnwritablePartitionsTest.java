@@ -18,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
+import org.milena.broker.api.operation.BrokerOperations.MemberState;
+import org.milena.broker.api.operation.Caller;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.UnwritablePartition;
 import org.milena.broker.health.UnwritablePartition.Reason;
@@ -76,7 +78,9 @@ class UnwritablePartitionsTest {
             assertThat(reportOf(survivor))
                     .containsExactly(unwritable("followed", Reason.FOLLOWER_UNREACHABLE, 3), unwritable("led", Reason.LEADER_UNREACHABLE, 3));
         }
+        var members = cluster.node(1).operations().brokers().members(new Caller("anna", Caller.Origin.CONSOLE, "192.0.2.7")).toCompletableFuture();
         assertThat(takesWrites("followed")).isFalse();
+        assertThat(members.getNow(null)).extracting(member -> member.state()).containsExactly(MemberState.UP, MemberState.UP, MemberState.AWAY);
         assertThat(takesWrites("spared")).isTrue();
 
         setDatabaseUnavailable(false);

@@ -35,7 +35,7 @@ import org.milena.broker.replication.ReplicaManager;
  * <p>Each broker judges all partitions by its last metadata and its own pings. Only the leader knows of a follower that responds but lags. A broker
  * that alone has lost the database may report partitions that the others have taken over. A healthy cluster gets no pings.
  *
- * <p>{@link #review} is called by one thread at a time; {@link #all} by any.
+ * <p>{@link #review} is called by one thread at a time; the other methods by any.
  */
 public final class UnwritablePartitions {
 
@@ -50,6 +50,7 @@ public final class UnwritablePartitions {
     private final Supplier<BrokerConfig> config;
     private final UnreachableBrokers unreachable;
     private volatile List<UnwritablePartition> found = List.of();
+    private volatile Set<Integer> silentBrokers = Set.of();
     /** The number of consecutive reviews that have found a failover pending. */
     private long pendingReviews;
 
@@ -67,6 +68,11 @@ public final class UnwritablePartitions {
         return found;
     }
 
+    /** Whether the broker responds to no ping while this broker's heartbeats fail, so that its last known liveness is outdated. */
+    public boolean isLost(int broker) {
+        return silentBrokers.contains(broker) && heartbeats.failure().isPresent();
+    }
+
     /** Called about once a second. No I/O. */
     public void review() {
         List<UnwritablePartition> before = found;
@@ -75,6 +81,7 @@ public final class UnwritablePartitions {
             found = find();
         } else {
             unreachable.reset();
+            silentBrokers = Set.of();
             found = List.of();
         }
         if (!causes(before).containsAll(causes(found))) {
@@ -107,6 +114,7 @@ public final class UnwritablePartitions {
         MetadataImage image = replicas.metadata();
         Set<Integer> silent = unreachable.among(members.get().stream().map(status -> status.member().id())
                 .filter(id -> id != replicas.broker()).toList());
+        silentBrokers = silent;
         List<TopicImage> topics = image.topicsByName().values().stream()
                 .sorted(Comparator.comparing((TopicImage topic) -> topic.name().startsWith("_")).thenComparing(TopicImage::name)).toList();
         List<UnwritablePartition> unwritable = new ArrayList<>();

@@ -32,4 +32,6 @@
   <Match><Class name="org.milena.broker.remote.RemoteRetention"/><Bug code="AT"/></Match>
   <!-- Flink serializes the factory, which creates the operator on the TaskManager. -->
   <Match><Class name="org.milena.sql.engine.expression.guard.GuardedOperator"/><Bug pattern="SE_TRANSIENT_FIELD_NOT_RESTORED"/></Match>
+  <!-- The servlet is registered as an instance, and never serialized. -->
+  <Match><Class name="org.milena.sql.web.HealthServlet"/><Bug pattern="SE_TRANSIENT_FIELD_NOT_RESTORED"/></Match>
 </FindBugsFilter>

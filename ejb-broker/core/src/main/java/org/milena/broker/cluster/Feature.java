@@ -46,7 +46,9 @@ public enum Feature {
     /** FinishRecords at other brokers, and marks of dead letters that are deflated or committed in a transaction. */
     FINISH_RECORDS(6),
     /** Version 2 of UpdateShareState. */
-    DEAD_LETTER_ATTEMPTS(6);
+    DEAD_LETTER_ATTEMPTS(6),
+    /** Leaders take part in recovery points, and keep remote objects for as long as those name them. */
+    RECOVERY_POINTS(6);
 
     private final int level;
 

@@ -56,6 +56,7 @@ public final class BrokerKeys {
         JmsKeys.defineBrokerKeys(KEYS);
         RemoteStorageKeys.defineBrokerKeys(KEYS);
         ObjectStoreKeys.define(KEYS);
+        BackupKeys.define(KEYS);
         StreamsKeys.define(KEYS);
         SchemaRegistryKeys.define(KEYS);
         ExternalRegistryKeys.define(KEYS);

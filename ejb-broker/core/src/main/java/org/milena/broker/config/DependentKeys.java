@@ -43,8 +43,9 @@ public final class DependentKeys {
             new Rule("milena[.]login[.]roles", PROXY_HEADER + " or " + OIDC_ISSUER,
                     config -> hasValue(config, PROXY_HEADER) || hasValue(config, OIDC_ISSUER)),
             needs("replica[.]selector[.]class", "broker.rack"),
-            new Rule("milena[.]remote[.](url|s3[.].+)", RemoteStorageKeys.SYSTEM_ENABLE + "=true",
-                    config -> config.flag(RemoteStorageKeys.SYSTEM_ENABLE)),
+            new Rule("milena[.]remote[.](url|s3[.].+)", RemoteStorageKeys.SYSTEM_ENABLE + "=true or " + BackupKeys.INTERVAL_MS,
+                    ObjectStoreKeys::isUsed),
+            new Rule("milena[.]backup[.]retention[.]ms", BackupKeys.INTERVAL_MS, BackupKeys::isEnabled),
             new Rule("milena[.]remote[.]s3[.].+", ObjectStoreKeys.URL + "=s3://...", config -> ObjectStoreKeys.directory(config).isEmpty()));
 
     private DependentKeys() {

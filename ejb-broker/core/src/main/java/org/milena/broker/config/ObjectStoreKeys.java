@@ -14,7 +14,7 @@ import org.milena.broker.objects.S3Settings;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 
-/** The static broker configs that say where the bucket of tiered storage is, and how to log in to it. */
+/** The static broker configs that say where the bucket of tiered storage and the backup is, and how to log in to it. */
 public final class ObjectStoreKeys {
 
     public static final String URL = "milena.remote.url";
@@ -38,8 +38,8 @@ public final class ObjectStoreKeys {
         keys.key(URL, Type.STRING, null, Scope.BROKER).readPath()
                 .require("s3://bucket, s3://bucket/prefix or file:/directory, without credentials",
                         url -> url.isBlank() || S3_URL.matcher(url).matches() || directory(url).isPresent())
-                .add("The bucket of tiered storage, the same on all brokers. The bucket or directory must exist. A directory must be shared by all "
-                        + "brokers, on a file system with hard links.");
+                .add("The bucket of tiered storage and of the backup, the same on all brokers. The bucket or directory must exist. A directory "
+                        + "must be shared by all brokers, on a file system with hard links.");
         keys.key(ENDPOINT, Type.STRING, null, Scope.BROKER)
                 .require("a URL without credentials, such as https://s3.example.com:9000", url -> url.isBlank() || isEndpoint(url))
                 .add("The URL of an S3-compatible server. Default: Amazon S3 in the region.");
@@ -58,14 +58,15 @@ public final class ObjectStoreKeys {
                 .add("The id or ARN of the KMS key with which S3 encrypts new objects (SSE-KMS). Default: the bucket's own encryption.");
     }
 
-    /** @throws ConfigException if tiered storage is enabled and these configs cannot be used; the message has no credentials */
+    /** @throws ConfigException if tiered storage or the backup is enabled and these configs cannot be used; the message has no credentials */
     static void check(BrokerConfig config) {
-        if (!config.flag(RemoteStorageKeys.SYSTEM_ENABLE)) {
+        if (!isUsed(config)) {
             return;
         }
-        if (text(config, URL) == null) {
-            throw new ConfigException(RemoteStorageKeys.SYSTEM_ENABLE + " is true, but " + URL + " is not set. Set it to s3://bucket/prefix or "
-                    + "file:/directory");
+        if (!isSet(config)) {
+            String user = config.flag(RemoteStorageKeys.SYSTEM_ENABLE) ? RemoteStorageKeys.SYSTEM_ENABLE + " is true"
+                    : BackupKeys.INTERVAL_MS + " is set";
+            throw new ConfigException(user + ", but " + URL + " is not set. Set it to s3://bucket/prefix or file:/directory");
         }
         if ((secret(config, ACCESS_KEY_ID) == null) != (secret(config, SECRET_ACCESS_KEY) == null)) {
             throw new ConfigException("Set both " + ACCESS_KEY_ID + " and " + SECRET_ACCESS_KEY + ", or neither");
@@ -73,6 +74,16 @@ public final class ObjectStoreKeys {
         if (secret(config, SESSION_TOKEN) != null && secret(config, ACCESS_KEY_ID) == null) {
             throw new ConfigException(SESSION_TOKEN + " has no effect without " + ACCESS_KEY_ID + ". Set both, or neither");
         }
+    }
+
+    /** Whether a broker with these configs uses the bucket. */
+    static boolean isUsed(BrokerConfig config) {
+        return config.flag(RemoteStorageKeys.SYSTEM_ENABLE) || BackupKeys.isEnabled(config);
+    }
+
+    /** Whether the configs name a bucket. */
+    public static boolean isSet(BrokerConfig config) {
+        return text(config, URL) != null;
     }
 
     /** The root of a {@code file:} store. Empty for S3. */

@@ -47,6 +47,14 @@ public final class MetadataKinds {
     public static final ResourceKind<String, Map<String, String>> DELETION_MARKS =
             declare(new ResourceKind<>("deletion", Codec.identity(), Codec.identity(), Backup.NONE));
 
+    /** The state of the cluster's recovery points. A restored database must not know the latest ones. */
+    public static final ResourceKind<String, BackupStatus> BACKUP =
+            declare(new ResourceKind<>("backup", Codec.identity(), new Codec<>(BackupStatus::encode, BackupStatus::decode), Backup.NONE));
+
+    /** The recovery point that the cluster was restored from. Without it, the cluster would take its own generation for a later one. */
+    public static final ResourceKind<String, Restore> RESTORE =
+            declare(new ResourceKind<>("restore", Codec.identity(), new Codec<>(Restore::encode, Restore::decode), Backup.LOG_DIRS));
+
     private MetadataKinds() {
     }
 

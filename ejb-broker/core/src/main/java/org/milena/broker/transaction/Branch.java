@@ -1,5 +1,7 @@
 package org.milena.broker.transaction;
 
+import org.milena.broker.metadata.Restore;
+
 /**
  * What makes a transaction the branch of a distributed one (XA): whose it is, what was kept back for its decision when it was
  * prepared, and what became of it. Part of {@link TransactionMetadata} from prepare (or a decision without one) until it is forgotten
@@ -77,6 +79,11 @@ public record Branch(BranchId xid, String resourceManager, long preparedTimeMs, 
 
     boolean is(BranchId otherXid, long otherProducerId, short epoch) {
         return xid.equals(otherXid) && isOf(otherProducerId, epoch);
+    }
+
+    /** Identifies the branch by the epoch of its records, which precedes the one that is reserved for the decision. */
+    Restore.Branch restoreKey() {
+        return new Restore.Branch(producerId, (short) (decisionEpoch - 1));
     }
 
     /** @param epoch of the branch's records */

@@ -76,3 +76,52 @@ tests:
       - expr: count(ALERTS{alertname="MilenaPartitionsUnwritable", alertstate="firing"})
         eval_time: 2m
         exp_samples: [{labels: '{}', value: 1}]
+
+  - name: a backup is stale after three intervals and five minutes, by the most recent view of its cluster
+    interval: 1m
+    input_series:
+      - {series: 'milena_backup_age_seconds{job="milena", instance="b1"}', values: 0+60x20}
+      - {series: 'milena_backup_age_seconds{job="milena", instance="b2"}', values: 0+60x20}
+      - {series: 'milena_backup_interval_seconds{job="milena", instance="b1"}', values: 10x20}
+      - {series: 'milena_backup_fenced{job="milena", instance="b1"}', values: 0x20}
+      - {series: 'milena_backup_age_seconds{job="milena-hourly", instance="h1"}', values: 7200+60x20}
+      - {series: 'milena_backup_interval_seconds{job="milena-hourly", instance="h1"}', values: 3600x20}
+      - {series: 'milena_backup_age_seconds{job="milena-cut-off", instance="c1"}', values: 0+60x20}
+      - {series: 'milena_backup_age_seconds{job="milena-cut-off", instance="c2"}', values: 5x20}
+      - {series: 'milena_backup_interval_seconds{job="milena-cut-off", instance="c2"}', values: 10x20}
+    alert_rule_test:
+      - {alertname: MilenaBackupStale, eval_time: 7m, exp_alerts: []}
+      - alertname: MilenaBackupStale
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: milena}
+            exp_annotations:
+              summary: milena has completed no recovery point for 10m 0s.
+              runbook: docs/operate/troubleshooting.md#the-backup-is-stale
+
+  - name: each lagging standby node has one alert, and a fenced cluster only its own
+    interval: 1m
+    input_series:
+      - {series: 'milena_backup_standby_lag_seconds{job="milena", instance="b1", standby="1"}', values: 20x10}
+      - {series: 'milena_backup_standby_lag_seconds{job="milena", instance="b1", standby="2"}', values: 1200x10}
+      - {series: 'milena_backup_standby_lag_seconds{job="milena", instance="b2", standby="2"}', values: 1200x10}
+      - {series: 'milena_backup_interval_seconds{job="milena", instance="b1"}', values: 10x10}
+      - {series: 'milena_backup_age_seconds{job="milena", instance="b1"}', values: 5x4 600x5}
+      - {series: 'milena_backup_fenced{job="milena", instance="b1"}', values: 0x4 1x5}
+    alert_rule_test:
+      - alertname: MilenaStandbyLagging
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: milena, standby: "2"}
+            exp_annotations:
+              summary: Standby node 2 of milena is 20m 0s behind, or has stopped reporting.
+              runbook: docs/operate/troubleshooting.md#a-standby-lags
+      - {alertname: MilenaStandbyLagging, eval_time: 10m, exp_alerts: []}
+      - {alertname: MilenaBackupStale, eval_time: 10m, exp_alerts: []}
+      - alertname: MilenaClusterFenced
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: milena}
+            exp_annotations:
+              summary: milena refuses writes, because another site has taken over its backup.
+              runbook: docs/operate/troubleshooting.md#the-cluster-is-fenced

@@ -182,6 +182,39 @@ groups:
           summary: "{{ $value }} segments of {{ $labels.topic }} on {{ $labels.instance }} wait, but nothing is uploaded."
           runbook: docs/operate/tiered-storage.md#the-upload-lag-grows
 
+  # Every broker reports the whole cluster, so the rules take the most recent view. A fenced cluster takes no points, and has only its own alert.
+  - name: milena-backup
+    rules:
+      - alert: MilenaBackupStale
+        expr: >-
+          min by (job) (milena_backup_age_seconds{job=~"milena.*"})
+          > clamp_min(3 * max by (job) (milena_backup_interval_seconds{job=~"milena.*"}), 300)
+          unless on (job) milena_backup_fenced{job=~"milena.*"} == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} has completed no recovery point for {{ $value | humanizeDuration }}."
+          runbook: docs/operate/troubleshooting.md#the-backup-is-stale
+      - alert: MilenaStandbyLagging
+        expr: >-
+          min by (job, standby) (milena_backup_standby_lag_seconds{job=~"milena.*"})
+          > on (job) group_left() clamp_min(3 * max by (job) (milena_backup_interval_seconds{job=~"milena.*"}), 900)
+          unless on (job) milena_backup_fenced{job=~"milena.*"} == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Standby node {{ $labels.standby }} of {{ $labels.job }} is {{ $value | humanizeDuration }} behind, or has stopped reporting."
+          runbook: docs/operate/troubleshooting.md#a-standby-lags
+      - alert: MilenaClusterFenced
+        expr: max by (job) (milena_backup_fenced{job=~"milena.*"}) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} refuses writes, because another site has taken over its backup."
+          runbook: docs/operate/troubleshooting.md#the-cluster-is-fenced
+
   - name: milena-clients
     rules:
       - alert: MilenaConsumerLagHigh

@@ -24,6 +24,7 @@
     <resource-bundle><base-name>org.milena.web.text.Transactions</base-name><var>transactionsText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Letters</base-name><var>lettersText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Brokers</base-name><var>brokersText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Backup</base-name><var>backupText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Health</base-name><var>healthText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Security</base-name><var>securityText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Users</base-name><var>usersText</var></resource-bundle>

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
+import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaValidatorSlot;
 import org.milena.broker.cache.SegmentCache;
@@ -157,7 +158,8 @@ public final class Broker implements AutoCloseable {
                 context.pulse(), listening.map(ListenerStage::self).stream().toList(),
                 partitions.ifStarted().map(stage -> stage.topology().health()).orElse(ClusterHealth.STANDALONE),
                 () -> housekeeping.ifStarted().map(stage -> TieredStorageAlerts.of(stage.remoteLogs(), context.clock().millis()))
-                        .orElse(TieredStorageAlerts.NONE));
+                        .orElse(TieredStorageAlerts.NONE),
+                () -> listening.map(stage -> stage.monitoring().backup()).orElse(BackupReport.OFF));
     }
 
     public FileLogManager logs() {

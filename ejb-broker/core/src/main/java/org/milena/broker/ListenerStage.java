@@ -14,6 +14,7 @@ import org.milena.broker.config.InterBrokerConfig;
 import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.group.ReportListenerHandler;
+import org.milena.broker.health.BackupHealth;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -116,9 +117,11 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         metrics.observe(encryption);
         BrokerMonitoring monitoring = new BrokerMonitoring(new BrokerMonitoring.Parts(context.metadata(), logs.manager(), partitions.replicas(),
                 logs.diskSpace(), logs.descriptors(), metrics.latestRequests(), server, encryption::certificates, groupListeners::changes,
-                () -> CordonedLogDirs.of(context.config().get()), remoteLogs.totalCounters()), context.clock());
+                () -> CordonedLogDirs.of(context.config().get()), remoteLogs.totalCounters(),
+                new BackupHealth(config, context.metadata()::image, context.clock())::report), context.clock());
         housekeeping.tasks().everySecond(monitoring::tick);
         metrics.observe(monitoring);
+        metrics.observeBackup(monitoring::backup, context.clock());
         housekeeping.tasks().everySecond(operations::tick);
         metrics.observeRetention(operations.retention()::local, operations.retention()::refusedBatches, context.clock());
         ServiceOperations services = context.resources().add(new ServiceOperations(access.control(), partitions.topics(),

@@ -40,6 +40,7 @@ import org.milena.broker.api.operation.RetentionStatus;
 import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations;
+import org.milena.web.backup.BackupPage;
 import org.milena.web.cluster.ClusterView;
 import org.milena.web.deadletters.DeadLetterCounts;
 import org.milena.web.jms.JmsLabels;
@@ -105,6 +106,8 @@ public class Attention {
     private DeadLetterCounts deadLetters;
     @Inject
     private JmsLabels jmsLabels;
+    @Inject
+    private BackupPage backup;
 
     /** Not final, so that a test can let a day pass. */
     private Clock clock = Clock.systemUTC();
@@ -158,6 +161,7 @@ public class Attention {
                 : CompletableFuture.completedStage(ByBroker.without(List.of()));
         TransactionPoints transactionPoints = new TransactionPoints(transactionList::address, clock.instant());
 
+        check(() -> BackupPoints.of(backup.getReport()));
         check(() -> brokerProblems(Await.result(reported)));
         List<BrokerProblem> problems = resultSoFar(reported, all -> all.rows((broker, own) -> own.stream()));
         if (getDatabaseFailure() == null) { // else the query would wait for its timeout

@@ -58,7 +58,7 @@ public class Menu {
                     new Entry("sql", Role.VIEWER, Set.of("sql-queries", "sql-lookup"), Set.of("sql-query", "sql-table")),
                     new Entry("migration", Role.ADMINISTRATOR, "new-migration", "migration-progress")),
             new Section("cluster",
-                    new Entry("brokers", Role.VIEWER, Set.of("broker-settings", "balance"), Set.of()),
+                    new Entry("brokers", Role.VIEWER, Set.of("broker-settings", "balance", "backup"), Set.of()),
                     new Entry("status", Role.VIEWER)),
             new Section("access",
                     new Entry("security", Role.ADMINISTRATOR, Set.of("acls", "acl-presets", "denials", "access-check", "quotas"), Set.of()),

@@ -194,6 +194,11 @@ public interface Monitoring {
                    long directBytes, long directMax, int threads, int threadsPeak, long files, long fileMax) {
     }
 
+    /** Returns the state of the cluster's recovery points, as this broker knows it. */
+    default BackupReport backup() {
+        return BackupReport.OFF;
+    }
+
     /** Returns the certificate that expires first for each TLS listener of this broker. */
     default List<Certificate> certificates() {
         return List.of();

@@ -12,6 +12,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.HealthWarning;
 import org.milena.broker.api.operation.Caller;
@@ -93,7 +94,7 @@ class AddReplicasTest {
             get(topics.create(ANNA, new NewTopic("bills", 1, 1, Map.of())));
             get(topics.create(ANNA, new NewTopic("pairs", 1, 2, Map.of())));
             new BrokerReport(cluster.node(1).metadata(), null, null, null, new Pulse(BrokerClock.SYSTEM), List.of(), ClusterHealth.STANDALONE,
-                    () -> TieredStorageAlerts.NONE).register(status);
+                    () -> TieredStorageAlerts.NONE, () -> BackupReport.OFF).register(status);
             assertThat(status.readiness().get("topics")).isEqualTo(new BrokerStatus.Check(true, Map.of(
                     "replication factor 1, so one disk failure loses their records", "bills. " + SingleReplicaTopics.ADVICE)));
             assertThat(status.readiness().get("topics").warnings()).containsExactly(new HealthWarning(HealthWarning.Code.SINGLE_REPLICA, "bills"));

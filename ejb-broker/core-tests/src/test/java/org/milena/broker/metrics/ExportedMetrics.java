@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,16 +36,19 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.config.RetentionKeys;
 import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.remote.RemoteLogStatus;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Tiering;
+import org.milena.broker.time.BrokerClock;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Wait;
 
@@ -118,13 +122,26 @@ final class ExportedMetrics {
                 Wait.untilAsserted("every metric is exported", () -> {
                     ListenerReports.send(first.broker().apis(), "billing", ListenerReports.RUNNING);
                     first.broker().operations().lagSampler().sample().join();
-                    healthy.set(textOf(first));
+                    healthy.set(textOf(first) + backupSeries());
                     ExportedMetrics exported = new ExportedMetrics(healthy.get());
                     assertThat(declared).allMatch(name -> name.equals(UNWRITABLE) || exported.hasNameStartingWith(name));
                 });
             }
             return new ExportedMetrics(healthy.get() + unwritableSeries(first, firstStore));
         }
+    }
+
+    /** Some exist only with a standby site, so they are made from a report. */
+    private static String backupSeries() throws IOException {
+        BackupReport report = new BackupReport(BackupReport.State.CURRENT, new BackupReport.Schedule(1, 1),
+                new BackupReport.Point("point", Instant.EPOCH, 1, 1, 1), 1, Instant.EPOCH, "",
+                List.of(new BackupReport.Standby(1, Instant.EPOCH, 0, false)), null);
+        BrokerMetrics metrics = new BrokerMetrics(() -> 0);
+        metrics.observeBackup(() -> report, BrokerClock.SYSTEM);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        metrics.scrape(out, "text/plain");
+        return out.toString(StandardCharsets.UTF_8).lines().filter(line -> line.contains("milena_backup_"))
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     /** The second broker has stopped, so its topic is offline. */

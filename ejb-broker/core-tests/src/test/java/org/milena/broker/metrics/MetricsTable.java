@@ -27,6 +27,7 @@ final class MetricsTable {
             new Section("Replication", "_replicamanager_|_replicafetchermanager_|^milena_replicas_|_unwritable"),
             new Section("Traffic", "_brokertopicmetrics_(?!remote)"),
             new Section("Tiered storage", "_brokertopicmetrics_remote|^milena_remote_log_"),
+            new Section("Backup", "^milena_backup_"),
             new Section("Consumer groups", "^kafka_consumergroup_|^kafka_coordinator_group_|^milena_consumer_group_"),
             new Section("Retention that waits for groups", "^milena_retention_"),
             new Section("Share groups", "^milena_share_"),

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Certificate;
 import org.milena.broker.api.Monitoring.Clients;
@@ -51,7 +52,7 @@ public final class BrokerMonitoring implements Monitoring {
      */
     public record Parts(MetadataCache metadata, LogManager logs, ReplicaManager replicas, DiskSpaceGuard space, DescriptorBudget descriptors,
                         RecentRequestTimes requests, Server server, Supplier<List<Certificate>> certificates, LongSupplier listenerChanges,
-                        Supplier<Set<Path>> cordonedDirs, RemoteCounters remote) {
+                        Supplier<Set<Path>> cordonedDirs, RemoteCounters remote, Supplier<BackupReport> backup) {
     }
 
     private final Parts parts;
@@ -94,9 +95,10 @@ public final class BrokerMonitoring implements Monitoring {
             offsetsHash += partition.log().logEndOffset() + partition.log().logStartOffset() * 31 + partition.highWatermark() * 17
                     + partition.log().localStartOffset() * 13;
         }
+        long backupAgeMinutes = TimeUnit.MILLISECONDS.toMinutes(backup().ageMs()); // A backup that stands still changes nothing else.
         return Objects.hash(offsetsHash, parts.metadata.image().version(), history.trafficHash(), parts.server.connectionsSoFar(),
                 parts.server.connectionCount(), parts.space.states().stream().map(DiskSpaceGuard.State::clientsMayWrite).toList(),
-                parts.listenerChanges.getAsLong(), parts.logs.futureLogs().size(), parts.remote.get(RemoteCounters.Event.COPY_BYTES));
+                parts.listenerChanges.getAsLong(), parts.logs.futureLogs().size(), parts.remote.get(RemoteCounters.Event.COPY_BYTES), backupAgeMinutes);
     }
 
     @Override
@@ -122,6 +124,11 @@ public final class BrokerMonitoring implements Monitoring {
     @Override
     public List<Integer> underusedBrokers() {
         return UnderusedBrokers.find(parts.metadata.image());
+    }
+
+    @Override
+    public BackupReport backup() {
+        return parts.backup.get();
     }
 
     @Override

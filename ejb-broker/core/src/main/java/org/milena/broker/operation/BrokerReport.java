@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
+import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.CheckNames;
@@ -19,6 +20,7 @@ import org.milena.broker.api.HealthWarning.Code;
 import org.milena.broker.api.LogManagement.Directory;
 import org.milena.broker.controller.config.UnknownSettings;
 import org.milena.broker.controller.recovery.LostPartitions;
+import org.milena.broker.health.BackupHealth;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.TieredStorageAlerts;
 import org.milena.broker.health.UnwritablePartition;
@@ -52,13 +54,15 @@ public final class BrokerReport {
     private final List<BrokerImage> self;
     private final ClusterHealth cluster;
     private final Supplier<TieredStorageAlerts> tiered;
+    private final Supplier<BackupReport> backup;
 
     /**
      * @param connections how many clients are connected
      * @param self        this broker, which its cluster may not know yet; empty before it listens
      */
     public BrokerReport(MetadataCache metadata, LogManager logs, DiskSpaceGuard diskSpace, IntSupplier connections, Pulse pulse,
-            List<BrokerImage> self, ClusterHealth cluster, Supplier<TieredStorageAlerts> tiered) {
+            List<BrokerImage> self, ClusterHealth cluster, Supplier<TieredStorageAlerts> tiered, Supplier<BackupReport> backup) {
+        this.backup = backup;
         this.tiered = tiered;
         this.cluster = cluster;
         this.metadata = metadata;
@@ -75,12 +79,15 @@ public final class BrokerReport {
         status.addReadiness(DISK_SPACE, this::diskSpace);
         status.addReadiness(TOPICS, this::topics);
         cluster.register(status);
+        if (backup.get().isEnabled()) {
+            status.addReadiness(CheckNames.BACKUP, () -> BackupHealth.check(backup.get()));
+        }
         status.addLiveness(THREADS, pulse::check);
     }
 
     /** Before the broker is closed. */
     public void unregister(BrokerStatus status) {
-        List.of(LOGS, DISK_SPACE, TOPICS, ClusterHealth.CHECK, THREADS).forEach(status::removeChecks);
+        List.of(LOGS, DISK_SPACE, TOPICS, ClusterHealth.CHECK, CheckNames.BACKUP, THREADS).forEach(status::removeChecks);
     }
 
     private Check logDirectories() {

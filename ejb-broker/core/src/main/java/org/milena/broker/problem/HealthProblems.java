@@ -61,6 +61,9 @@ public final class HealthProblems implements ProblemFinder {
         if (name.equals(CheckNames.DISK_SPACE)) {
             return Stream.of(); // DiskProblems reports each directory
         }
+        if (name.equals(CheckNames.BACKUP)) {
+            return Stream.of(); // Monitoring.backup reports it for the whole cluster
+        }
         List<Directory> offline = !name.equals(CheckNames.LOGS) ? List.of()
                 : report.directories().stream().filter(directory -> directory.failure() != null).toList();
         if (offline.isEmpty()) {

@@ -11,6 +11,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
 import org.milena.broker.Broker;
+import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.Monitoring;
 
 /** Exposes the broker's monitoring data to components in the same application server. */
@@ -55,6 +56,11 @@ public class MonitoringBean implements Monitoring {
     @Override
     public List<Integer> underusedBrokers() {
         return monitoring.underusedBrokers();
+    }
+
+    @Override
+    public BackupReport backup() {
+        return monitoring.backup();
     }
 
     @Override

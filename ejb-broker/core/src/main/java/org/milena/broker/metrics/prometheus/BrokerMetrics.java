@@ -13,6 +13,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.MetricsService;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.operation.RetentionStatus;
@@ -139,6 +140,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     public void observe(RemoteLogManager remoteLogs, BrokerClock clock) {
         registry.register(new TieredStorageMetrics(remoteLogs, clock));
+    }
+
+    public void observeBackup(Supplier<BackupReport> reports, BrokerClock clock) {
+        registry.register(new BackupMetrics(reports, clock));
     }
 
     public void observe(QuotaManager quotas) {

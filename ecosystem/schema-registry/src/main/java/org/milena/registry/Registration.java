@@ -111,7 +111,7 @@ final class Registration {
         if (Dependencies.of(state, sent).size() > SchemaLimits.MAX_DEPENDENCIES_OF_0_3) {
             change.requireUpgrade("Referring to more than " + SchemaLimits.MAX_DEPENDENCIES_OF_0_3 + " schemas");
         }
-        SchemaVersion version = mode == Mode.IMPORT ? imported() : next();
+        SchemaVersion version = mode == Mode.IMPORT ? imported() : next(change);
         if (!version.guid().equals(SchemaGuids.of(version.schema())) && state.versionsOf(SchemaId.of(version.guid())).isEmpty()) {
             change.requireUpgrade("Storing a GUID");
         }
@@ -119,7 +119,7 @@ final class Registration {
         return version;
     }
 
-    private SchemaVersion next() {
+    private SchemaVersion next(Change change) {
         int number = nextNumber();
         for (Integer demanded : Arrays.asList(request.version(), candidate.demandedVersion())) {
             if (demanded != null && demanded > 0 && demanded != number) {
@@ -144,7 +144,7 @@ final class Registration {
                 .or(() -> parser.find(state, state.versions(subject).descendingMap().values().stream()
                         .filter(version -> identical.test(version.schema().contract())).toList(), schema, normalize));
         return same.map(other -> new SchemaVersion(subject, number, other.id(), other.guid(), other.schema(), false))
-                .orElseGet(() -> new SchemaVersion(subject, number, nextId(), newGuid(stored), stored, false));
+                .orElseGet(() -> new SchemaVersion(subject, number, nextId(change), newGuid(stored), stored, false));
     }
 
     private Schema accept(ParsedSchema parsed, Compatibility result) {
@@ -216,8 +216,8 @@ final class Registration {
         return successor(state.latest(subject, true).map(SchemaVersion::version).orElse(0), "version numbers of this subject");
     }
 
-    private int nextId() {
-        return successor(state.highestId(sent.context()), "schema ids");
+    private int nextId(Change change) {
+        return successor(change.skipLostIds(sent.context()), "schema ids");
     }
 
     private static int successor(int highest, String what) {

@@ -55,7 +55,7 @@ public final class LogWriter {
         while (true) {
             RegistryState state = reader.catchUp(deadline);
             long end = state.nextOffset();
-            Change change = new Change(state, storage.isUpgradeFinished(), storage.canRefuseAmbiguous());
+            Change change = new Change(state, storage.isUpgradeFinished(), storage.canRefuseAmbiguous(), storage.restoreGeneration());
             T result;
             try {
                 result = plan.apply(change);

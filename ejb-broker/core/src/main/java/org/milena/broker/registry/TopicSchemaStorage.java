@@ -36,6 +36,7 @@ import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.Restore;
 import org.milena.broker.metadata.SchemaTopic;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.replication.ReplicaManager;
@@ -95,6 +96,11 @@ public final class TopicSchemaStorage implements SchemaStorage {
     @Override
     public boolean isUpgradeFinished() {
         return topics.features().isFinal(Feature.SCHEMA_CONTEXTS);
+    }
+
+    @Override
+    public long restoreGeneration() {
+        return Restore.generationOf(topics.image());
     }
 
     @Override

@@ -51,6 +51,11 @@ public class SchemaStorageBean implements SchemaStorage {
     }
 
     @Override
+    public long restoreGeneration() {
+        return storage.restoreGeneration();
+    }
+
+    @Override
     public boolean canRefuseAmbiguous() {
         return storage.canRefuseAmbiguous();
     }

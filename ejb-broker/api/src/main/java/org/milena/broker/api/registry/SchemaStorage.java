@@ -31,6 +31,11 @@ public interface SchemaStorage {
         return false;
     }
 
+    /** Grows with each restore of the cluster from a recovery point, and is 0 before the first. */
+    default long restoreGeneration() {
+        return 0;
+    }
+
     /** Creates the topic, owned by this cluster. Succeeds if it exists. */
     CompletionStage<Void> create();
 

@@ -10,9 +10,15 @@ import java.util.Optional;
  * @param registry          the schema registry, if there is one
  * @param replicationFactor for internal topics; -1 stands for the broker's default
  * @param authorization     this login as an {@code Authorization} header; that of the service's own login is for calls between its servers
+ * @param restoredPoint     the recovery point from which the cluster was last restored
  */
 public record ClientAccess(Map<String, String> properties, Optional<RegistryAccess> registry, short replicationFactor,
-        Optional<String> authorization) {
+        Optional<String> authorization, Optional<String> restoredPoint) {
+
+    /** For a cluster that was never restored. */
+    public ClientAccess(Map<String, String> properties, Optional<RegistryAccess> registry, short replicationFactor, Optional<String> authorization) {
+        this(properties, registry, replicationFactor, authorization, Optional.empty());
+    }
 
     public ClientAccess {
         properties = Map.copyOf(properties);

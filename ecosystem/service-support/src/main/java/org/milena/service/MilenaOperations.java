@@ -82,7 +82,8 @@ final class MilenaOperations implements ServiceOperations {
         String user = (String) result.get("username");
         String password = (String) result.get("password");
         return new ClientAccess(properties, registryUrl.or(broker::registryUrl).map(url -> new RegistryAccess(url, user, password)),
-                ((Number) result.get("replicationFactor")).shortValue(), Optional.of(Urls.basic(user, password)));
+                ((Number) result.get("replicationFactor")).shortValue(), Optional.of(Urls.basic(user, password)),
+                Optional.ofNullable((String) result.get("restoredPoint")));
     }
 
     @Override

@@ -58,6 +58,11 @@ public record Access(ServiceOperations operations) {
         requireTopics(query.grant(), AclOperation.READ, List.of(query.sink())); // the sink finds its open transactions with DescribeProducers
     }
 
+    /** The recovery point from which the cluster was last restored, or null. */
+    String restoredPoint() {
+        return operations.client().restoredPoint().orElse(null);
+    }
+
     /** Returns whether the brokers now issue logins that end with their queries. */
     boolean bindLogins() {
         return operations.jobLogins().bind() != JobLogins.Stage.UNBOUND;

@@ -57,7 +57,8 @@ public final class Queries {
             QueryOptions options = statement.queryOptions().asLive().withDeadLetterTopic(deadLetters);
             String id = newId(name);
             QueryDefinition draft = new QueryDefinition(id, name, statement.sql(), caller.name(), caller.grant(), System.currentTimeMillis(),
-                    checked.sources(), sink, statement.onError().text(), deadLetters, options, null, null, caller.address(), null, null, null);
+                    checked.sources(), sink, statement.onError().text(), deadLetters, options, null, null, caller.address(), null, null, null,
+                    access.restoredPoint());
             admit(before, draft);
             store.prepare();
             Session session = access.session(caller.grant(), id, before.tableCorrections());

@@ -226,7 +226,7 @@ final class QueryJob {
     }
 
     private void start(StoredQuery stored) {
-        if (!authorHasRights() || !topicsAreUnchanged()) {
+        if (!isNewerThanRestore() || !authorHasRights() || !topicsAreUnchanged()) {
             return;
         }
         boundLogin = context.access().bindLogins();
@@ -257,6 +257,21 @@ final class QueryJob {
         status = status.asStarted();
         startedNanos = System.nanoTime();
         process = engine;
+    }
+
+    /** A checkpoint on a shared directory may be ahead of the restored topics. The query would then skip records, and its results would lack rows. */
+    private boolean isNewerThanRestore() {
+        String point = context.access().restoredPoint();
+        if (!query.predatesRestore(point)) {
+            return true;
+        }
+        if (mayBeRunning()) {
+            context.engine().call(new EngineRequest.Stop(query.id()));
+        }
+        String cause = "The cluster was restored from recovery point " + point + ", which does not include the query's checkpoints. Drop the query, "
+                + "delete its result topic, and create the query again.";
+        change(State.FAILED, ErrorCode.NO_CHECKPOINT, cause, cause);
+        return false;
     }
 
     /** A broker that has just started may not know the feature level yet, so the query remembers it. */

@@ -25,11 +25,12 @@ import org.milena.sql.protocol.QueryOptions;
  * @param exactPlan       takes its place since release 0.5. Earlier releases would misread the plan; without one, they fail to start the query
  *                        before they have touched anything
  * @param warnings        those of the statement
+ * @param restoredPoint   the recovery point from which the cluster had last been restored when the query was created; null if none
  */
 public record QueryDefinition(String id, String name, String sql, String author, String grant, long created, List<String> sources, String sink,
                               String onError, String deadLetterTopic, QueryOptions options, String plan, Map<String, String> topicIds,
                               String authorAddress, String withheldPlan, String exactPlan,
-                              @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Warning> warnings) {
+                              @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Warning> warnings, String restoredPoint) {
 
     public QueryDefinition {
         topicIds = topicIds == null ? Map.of() : Map.copyOf(topicIds);
@@ -38,7 +39,12 @@ public record QueryDefinition(String id, String name, String sql, String author,
 
     public QueryDefinition withPlan(Planned compiled, Map<String, String> ids) {
         return new QueryDefinition(id, name, sql, author, grant, created, sources, sink, onError, deadLetterTopic, options, null, ids, authorAddress,
-                null, compiled.plan(), compiled.warnings());
+                null, compiled.plan(), compiled.warnings(), restoredPoint);
+    }
+
+    /** @param lastRestoredPoint of the cluster; null if it was never restored */
+    public boolean predatesRestore(String lastRestoredPoint) {
+        return lastRestoredPoint != null && !lastRestoredPoint.equals(restoredPoint);
     }
 
     public String planToRun() {

@@ -271,7 +271,7 @@ public final class QueryStore implements AutoCloseable {
 
     private void follow(StoreClients clients, Uuid topicId, Candidate candidate) throws IOException {
         clients.requireCompacted();
-        View loaded = new View(clients, new StoreState(), true);
+        View loaded = new View(clients, new StoreState(clients.restoredPoint()), true);
         long end = clients.endOffset(IsolationLevel.READ_COMMITTED);
         KafkaConsumer<String, byte[]> reader = clients.newReader();
         try (Candidacy candidacy = new Candidacy(clients, candidate)) {

@@ -54,7 +54,12 @@ final class StoreClients implements AutoCloseable {
     }
 
     boolean uses(ClientAccess other) {
-        return access.properties().equals(other.properties());
+        return access.properties().equals(other.properties()) && access.restoredPoint().equals(other.restoredPoint());
+    }
+
+    /** Null if the cluster was never restored. */
+    String restoredPoint() {
+        return access.restoredPoint().orElse(null);
     }
 
     Future<TopicDescription> describe() {

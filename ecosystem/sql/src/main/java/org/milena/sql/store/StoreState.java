@@ -40,8 +40,18 @@ public final class StoreState {
     private final Set<String> drops = new HashSet<>();
     private final Map<String, QueryStatus> statuses = new HashMap<>();
     private final Map<String, Correction> corrections = new HashMap<>();
+    private final String restoredPoint;
     private Heartbeat heartbeat;
     private long heartbeatNanos;
+
+    public StoreState() {
+        this(null);
+    }
+
+    /** @param restoredPoint the recovery point from which the cluster was last restored, or null */
+    StoreState(String restoredPoint) {
+        this.restoredPoint = restoredPoint;
+    }
 
     /** Ignores keys of unknown types, which a later version may write. */
     synchronized void replay(String key, byte[] value, long offset) throws IOException {
@@ -106,9 +116,10 @@ public final class StoreState {
         return queries().stream().filter(query -> query.name().equals(name)).findFirst();
     }
 
-    /** Whether the checkpoints of all queries are in the directory with this id. */
+    /** Whether the checkpoints of all queries are in the directory with this id. A query that predates a restore needs none. */
     public boolean isStoredIn(String storage) {
-        return queries().stream().allMatch(query -> query.status() == null || storage.equals(query.status().storage()));
+        return queries().stream().filter(query -> !query.definition().predatesRestore(restoredPoint))
+                .allMatch(query -> query.status() == null || storage.equals(query.status().storage()));
     }
 
     /** The users' corrections of inferred columns, by topic. */

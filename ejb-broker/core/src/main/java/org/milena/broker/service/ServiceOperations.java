@@ -35,6 +35,7 @@ import org.milena.broker.config.ListenerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.handler.audit.Outcome;
+import org.milena.broker.metadata.Restore;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -108,6 +109,10 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
 
     private Map<String, Object> client(Service service, Arguments arguments) {
         topics.features().require(Feature.SERVICES, "Using milena-" + service.key());
+        if (Restore.isRehearsal(topics.image())) {
+            throw ServiceException.unavailable("This cluster is the rehearsal of a restore. It runs no connectors and no SQL queries, because they "
+                    + "could change the systems that the original cluster uses");
+        }
         Grant grant = arguments.optional("grant") == null ? null : arguments.grant();
         if (grant != null) {
             user(grant);
@@ -116,9 +121,11 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
         int replicas = new Placement(topics.image(), topics.registeredBrokers(), broker -> 0)
                 .replicationFactor(clients.config().get(), "offsets.topic.replication.factor");
         ListenerConfig listener = clients.listener(arguments.optional("listener"));
-        return Map.of("properties", clients.of(login, listener), "username", login.name(), "password", login.password(),
-                "replicationFactor", replicas, "clusterId", topics.image().clusterId(),
-                "certificateRequired", ClientProperties.requiresCertificate(listener));
+        Map<String, Object> result = new LinkedHashMap<>(Map.of("properties", clients.of(login, listener), "username", login.name(),
+                "password", login.password(), "replicationFactor", replicas, "clusterId", topics.image().clusterId(),
+                "certificateRequired", ClientProperties.requiresCertificate(listener)));
+        Restore.of(topics.image()).ifPresent(restore -> result.put("restoredPoint", restore.point()));
+        return result;
     }
 
     private Map<String, Object> jobs(Service service) {

@@ -10,7 +10,7 @@ public record ServiceResultView(Optional<Map<String, String>> properties, Option
                                 Optional<String> grant, Optional<List<String>> rights, Optional<String> origin, Optional<String> address,
                                 Optional<List<String>> allowed, Optional<String> error, Optional<String> message, Optional<Long> retryAfterMs,
                                 Optional<Boolean> certificateRequired, Optional<String> stage, Optional<List<Integer>> olderBrokers,
-                                Optional<Boolean> keyOrigins, Optional<List<String>> jobs) {
+                                Optional<Boolean> keyOrigins, Optional<List<String>> jobs, Optional<String> restoredPoint) {
 
     public static ServiceResultView of(Map<String, Object> result) {
         return new ServiceResultView(member(result, "properties"), member(result, "username"), member(result, "password"),
@@ -18,7 +18,7 @@ public record ServiceResultView(Optional<Map<String, String>> properties, Option
                 member(result, "grant"), member(result, "rights"), member(result, "origin"), member(result, "address"),
                 member(result, "allowed"), member(result, "error"), member(result, "message"), member(result, "retryAfterMs"),
                 member(result, "certificateRequired"), member(result, "stage"), member(result, "olderBrokers"), member(result, "keyOrigins"),
-                member(result, "jobs"));
+                member(result, "jobs"), member(result, "restoredPoint"));
     }
 
     @SuppressWarnings("unchecked")

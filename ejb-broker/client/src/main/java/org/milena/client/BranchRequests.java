@@ -1,6 +1,7 @@
 package org.milena.client;
 
 import java.util.List;
+import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.apache.kafka.common.protocol.Errors;
@@ -97,11 +98,12 @@ final class BranchRequests {
      * All branches of this resource manager that a transaction manager has to hear of.
      *
      * @param patient ask for {@code delivery.timeout.ms}, not only a few seconds
+     * @param decided what the transaction manager is completing. A branch that a restore of the cluster left in doubt is listed only if it is named
      * @throws ClientException not all coordinators could be asked
      */
-    List<BranchName> recover(boolean patient) throws ClientException {
+    List<BranchName> recover(boolean patient, BranchXid... decided) throws ClientException {
         try {
-            List<BranchName> branches = listed(patient).stream().map(BranchMessages.Answer::branch).toList();
+            List<BranchName> branches = listed(patient, decided).stream().map(BranchMessages.Answer::branch).toList();
             checkAccess(branches);
             accessFailures.ended();
             return branches;
@@ -134,14 +136,15 @@ final class BranchRequests {
                 .map(BranchMessages.Answer::branch).toList();
     }
 
-    private List<BranchMessages.Answer> listed(boolean patient) throws ClientException {
-        Struct request = BranchMessages.request(Action.RECOVER, process);
+    private List<BranchMessages.Answer> listed(boolean patient, BranchXid... decided) throws ClientException {
+        BranchName[] named = Stream.of(decided).map(xid -> new BranchName("", -1, (short) -1, xid)).toArray(BranchName[]::new);
+        Struct request = BranchMessages.request(Action.RECOVER, process, named);
         Deadline all = Deadline.after(cluster.config().deliveryTimeoutMs());
         BranchMessages.Response response = relayed(patient ? all : all.within(RECOVER_MS), patience ->
                 repeat(patience, deadline -> check(send(cluster.relay(deadline), request, deadline))));
         if (response.code() == XAException.XAER_DUPID) {
             takeName(patient ? all : Deadline.after(NAME_MS));
-            return listed(patient);
+            return listed(patient, decided);
         }
         if (response.code() != XAResource.XA_OK) {
             throw ClientException.of("The broker refused to list the branches of " + process.server() + ": XA code " + response.code(),

@@ -360,13 +360,13 @@ public final class ResourceManager {
     /** @throws XAException XAER_NOTA: the broker does not list it; XAER_RMFAIL: nobody can tell now */
     private BranchName inDoubt(Cluster cluster, Xid xid) throws XAException {
         BranchXid wanted = BranchXid.of(xid);
-        return listed(cluster, false).stream().filter(each -> each.xid().equals(wanted)).findFirst()
+        return listed(cluster, false, wanted).stream().filter(each -> each.xid().equals(wanted)).findFirst()
                 .orElseThrow(() -> failure(XAException.XAER_NOTA, "The broker lists no branch " + wanted + " of " + name(), null));
     }
 
-    private List<BranchName> listed(Cluster cluster, boolean patient) throws XAException {
+    private List<BranchName> listed(Cluster cluster, boolean patient, BranchXid... decided) throws XAException {
         try {
-            return requests(cluster).recover(patient);
+            return requests(cluster).recover(patient, decided);
         } catch (ClientException e) {
             throw failure(XAException.XAER_RMFAIL, "The branches of " + name() + " can't be listed: " + e.getMessage(), e);
         }

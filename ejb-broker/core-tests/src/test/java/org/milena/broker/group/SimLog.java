@@ -223,6 +223,7 @@ public final class SimLog implements CoordinatorLog {
         } else if (fate == Fate.FAIL) {
             callback.completed(-1, new KafkaStorageException("the disk fails, as the test wants it"));
         } else {
+            MemoryRecords.readableRecords(batches.duplicate()).batches().forEach(batch -> batch.setPartitionLeaderEpoch(leaderEpoch));
             store(partition, batches);
             boolean report = fate == Fate.COMMIT;
             callback.completed(ends.get(partition) - 1, report ? null : new KafkaStorageException("written, but who knows"));

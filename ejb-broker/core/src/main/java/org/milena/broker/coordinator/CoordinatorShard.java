@@ -1,5 +1,7 @@
 package org.milena.broker.coordinator;
 
+import java.util.List;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.record.internal.Record;
 
@@ -17,6 +19,10 @@ public interface CoordinatorShard {
         throw new UnsupportedOperationException("This coordinator does not support transactional records");
     }
 
+    /** The following calls of {@link #load} are for a batch that was appended in this leader epoch. */
+    default void beginBatch(int leaderEpoch) {
+    }
+
     /**
      * Replays a record read from the log; unknown kinds are skipped.
      *
@@ -30,6 +36,11 @@ public interface CoordinatorShard {
 
     /** Everything is replayed: the shard goes to work. Timers may be set from here on. */
     void loaded();
+
+    /** The writes that end what was in progress at the cluster's recovery point. They run after {@link #loaded}, before any request. */
+    default List<Supplier<Result<Void>>> afterRestore() {
+        return List.of();
+    }
 
     /** The state is dropped (resignation, failed append, shutdown): whoever waits inside it gets {@code error}. Timers are cancelled already. */
     void unloaded(ApiException error);

@@ -29,6 +29,7 @@ final class LogReplay implements Consumer<ByteBuffer> {
     public void accept(ByteBuffer batches) {
         long count = records;
         for (MutableRecordBatch batch : MemoryRecords.readableRecords(batches).batches()) {
+            shard.beginBatch(batch.partitionLeaderEpoch());
             try (CloseableIterator<Record> all = batch.streamingIterator(BufferSupplier.NO_CACHING)) { // else a batch is decompressed whole
                 while (all.hasNext()) {
                     count++;

@@ -136,6 +136,7 @@ final class ShardRunner<S extends CoordinatorShard> {
         phase = Phase.ACTIVE;
         retryMs = FIRST_RETRY_MS;
         shard.loaded();
+        shard.afterRestore().forEach(operation -> perform(same -> operation.get()));
         // there are fifty of them, and most of most brokers are empty
         LOG.log(replay.records() == 0 ? Level.DEBUG : Level.INFO, "Coordinator {0} is active in leader epoch {1}: {2} records read in {3} ms", name,
                 String.valueOf(leaderEpoch), replay.records(), nowMs() - startMs);

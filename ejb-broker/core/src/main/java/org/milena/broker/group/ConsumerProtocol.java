@@ -53,8 +53,8 @@ public interface ConsumerProtocol {
 
     Result<LeaveGroupResponseData> leaveGroup(RequestInfo info, LeaveGroupRequestData request);
 
-    /** Removes all members of a group at once. They find out by their next request, and join again. */
-    Result<Void> removeAll(String groupId);
+    /** Removes all members of a group at once, and raises its epoch by the step. They find out by their next request, and join again. */
+    Result<Void> removeAll(String groupId, int epochStep);
 
     /** Replays a ConsumerGroup* record. Creates the group where it is missing (replacing an empty simple classic one), removes it by its tombstone. */
     void replay(GroupRecord record);

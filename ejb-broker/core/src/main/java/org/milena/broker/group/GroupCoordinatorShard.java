@@ -33,6 +33,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.milena.broker.coordinator.CoordinatorRecord;
 import org.milena.broker.coordinator.CoordinatorShard;
+import org.milena.broker.coordinator.Inheritance;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.group.classic.ClassicGroup;
 import org.milena.broker.group.classic.ClassicGroups;
@@ -58,6 +59,7 @@ import org.milena.common.retry.Backoff;
 /** The groups and offsets of one partition of {@code __consumer_offsets}: leads requests to the protocol a group speaks. */
 public final class GroupCoordinatorShard implements CoordinatorShard {
 
+    private static final System.Logger LOG = System.getLogger(GroupCoordinatorShard.class.getName());
     private static final String EXPIRY = "expiry";
     /** One round of expiry changes at most this many groups, so that nobody waits long behind it. */
     private static final int EXPIRY_RECORDS = 1_000;
@@ -79,6 +81,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     private final ShareStates shareStates;
     private final ShareOffsets shareOffsets;
     private final StreamsGroups streamsGroups;
+    private final InheritedMembers inherited;
 
     public GroupCoordinatorShard(ShardContext context, ConsumerProtocol.Factory consumers, Supplier<String> uniqueIds) {
         this.context = context;
@@ -92,6 +95,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         this.shareOffsets = new ShareOffsets(context, shareStates);
         this.shareGroups = new ShareGroups(context, shareOffsets);
         this.streamsGroups = new StreamsGroups(context, classic);
+        this.inherited = new InheritedMembers(Inheritance.of(context.metadata().get(), OffsetsTopic.NAME));
     }
 
     // ---- durable state
@@ -102,10 +106,17 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     @Override
+    public void beginBatch(int leaderEpoch) {
+        inherited.beginBatch(leaderEpoch);
+    }
+
+    @Override
     public void load(Record record, long producerId) {
         GroupKey key = record.hasKey() ? GroupRecordCodec.decodeKey(record.key()) : null;
         if (key != null) {
-            replay(new GroupRecord(key, GroupRecordCodec.decodeValue(key, record.value())), producerId, record.timestamp());
+            GroupRecord decoded = new GroupRecord(key, GroupRecordCodec.decodeValue(key, record.value()));
+            inherited.loaded(decoded);
+            replay(decoded, producerId, record.timestamp());
         } else {
             shareStates.load(record);
         }
@@ -163,6 +174,28 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
             askForPromised(FIRST_RETRY_MS);
         }
         scheduleExpiry(context.config().get().offsets().retentionCheckIntervalMs());
+    }
+
+    @Override
+    public List<Supplier<Result<Void>>> afterRestore() {
+        return inherited.takeGroupIds().stream().map(context.groups()::get).filter(group -> group != null && group.memberCount() > 0)
+                .<Supplier<Result<Void>>>map(group -> () -> removeInheritedMembers(group)).toList();
+    }
+
+    private Result<Void> removeInheritedMembers(Group group) {
+        String reason = "the cluster was restored from a recovery point";
+        LOG.log(System.Logger.Level.INFO, "Group {0} starts without its {1} members, because {2}", group.groupId(), group.memberCount(), reason);
+        return removeAll(group, InheritedMembers.EPOCH_GAP, reason).inParts();
+    }
+
+    /** @param epochStep by how much the epoch of a consumer group or Streams group rises */
+    private Result<Void> removeAll(Group group, int epochStep, String reason) {
+        return switch (group.type()) {
+            case CLASSIC -> classic.removeAll((ClassicGroup) group, reason);
+            case CONSUMER -> consumer.removeAll(group.groupId(), epochStep);
+            case SHARE -> shareGroups.removeAll(group.groupId(), reason);
+            case STREAMS -> streamsGroups.removeAll(group.groupId(), epochStep, reason);
+        };
     }
 
     /** Until it is known, all that is pending counts as promised. */
@@ -301,9 +334,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         if (empty) {
             return Result.of(done, records);
         }
-        return (group instanceof ClassicGroup classicGroup ? classic.removeAll(classicGroup)
-                : isStreamsGroup(group) ? streamsGroups.removeAll(reset.groupId()) : consumer.removeAll(reset.groupId()))
-                .with(records).answering(done);
+        return removeAll(group, 1, "its offsets are reset").with(records).answering(done);
     }
 
     /**

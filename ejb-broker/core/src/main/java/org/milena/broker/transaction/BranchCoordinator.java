@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.ApiException;
@@ -139,13 +140,21 @@ public final class BranchCoordinator {
 
     /**
      * The branches of a resource manager that are in doubt, or heuristically completed and not forgotten. Fails unless every
-     * coordinator could say: a missed branch would be taken for a completed one (rules 16).
+     * coordinator could say: a missed branch would be taken for a completed one (rules 16). Only operators see those that a restore left in doubt.
      *
      * @param resourceManager null: all, for operators. Nothing is concluded from their list, so it makes no {@code __transaction_state}
      */
     public CompletableFuture<List<RecoveredBranch>> recover(String resourceManager) {
+        return recover(resourceManager, Set.of());
+    }
+
+    /** @param decided Xids for which the transaction manager has a decision; their branches are included even if a restore left them in doubt */
+    public CompletableFuture<List<RecoveredBranch>> recover(String resourceManager, Set<BranchId> decided) {
+        Predicate<RecoveredBranch> isVisible =
+                each -> resourceManager == null || !each.isHiddenFromRecovery() || decided.contains(each.branch().xid());
         CompletableFuture<?> known = resourceManager == null ? CompletableFuture.completedFuture(null) : knownStateTopic();
-        return known.thenCompose(done -> overAll(partitions -> queries.branches(resourceManager, partitions)));
+        return known.thenCompose(done -> overAll(partitions -> queries.branches(resourceManager, partitions)))
+                .thenApply(found -> found.stream().filter(isVisible).toList());
     }
 
     /** Whether the cluster has {@code __transaction_state} only the metadata store can say: this broker may not have heard of a new one yet. */

@@ -58,7 +58,7 @@ final class ShardBranches {
         if (value == null || value.branch() == null) {
             return;
         }
-        RecoveredBranch branch = new RecoveredBranch(transactionalId, value.branch(), value.partitions());
+        RecoveredBranch branch = new RecoveredBranch(transactionalId, value.branch(), value.partitions(), value.restored());
         if (value.isBound()) {
             waiting.put(transactionalId, branch);
         }
@@ -104,7 +104,7 @@ final class ShardBranches {
         prepared.forEach((id, since) -> {
             RecoveredBranch each = waiting.get(id);
             Branch branch = each.branch();
-            if (now - since >= LONG_IN_DOUBT_MS && reported.add(id)) {
+            if (now - since >= LONG_IN_DOUBT_MS && !each.isHiddenFromRecovery() && reported.add(id)) {
                 LOG.log(Level.WARNING, "XA branch {0} of {1} (transactional id {2}, producer {3}, epoch {4,number,#}) has been in doubt for {5} s "
                         + "and blocks read_committed consumers of {6} until its transaction manager recovers it. If the transaction manager is "
                         + "permanently lost, run milena-transactions commit or rollback --xid {0}, or roll the branch back with kafka-transactions "

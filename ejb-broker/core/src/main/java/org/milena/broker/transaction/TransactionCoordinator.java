@@ -29,6 +29,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.coordinator.CoordinatorLog;
 import org.milena.broker.coordinator.CoordinatorRuntime;
+import org.milena.broker.coordinator.Inheritance;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.metadata.MetadataImage;
@@ -79,7 +80,8 @@ public final class TransactionCoordinator implements TransactionAdmission {
         this.runtime = new CoordinatorRuntime<>(log, threads, timer, clock, settings, (partition, leaderEpoch, shardTimer) ->
                 new TransactionCoordinatorShard(new ShardContext(leaderEpoch, config, clock, shardTimer, markers,
                         operation -> again(partition, operation), this::timeOut,
-                        id -> highestProducerId.accumulateAndGet(id, Math::max), () -> durability.flushState(partition))));
+                        id -> highestProducerId.accumulateAndGet(id, Math::max), () -> durability.flushState(partition),
+                        Inheritance.of(metadata.get(), TransactionTopic.NAME))));
         this.others = others;
         this.queries = new TransactionQueries(runtime, this::partitionFor, clock, partition -> durability.flushState(partition), others);
         this.branches = new BranchCoordinator(this, queries, durability, others);
@@ -376,7 +378,8 @@ public final class TransactionCoordinator implements TransactionAdmission {
     }
 
     private void timeOut(String transactionalId, TransactionMetadata seen) {
-        fenceHere(transactionalId, seen, "it took more than " + seen.timeoutMs() + " ms");
+        fenceHere(transactionalId, seen, seen.restored() ? "it was open at the recovery point from which this cluster was restored"
+                : "it took more than " + seen.timeoutMs() + " ms");
     }
 
     /** What an operation came to. An error is an answer like any other: it waits until what it rests on is committed and confirmed. */

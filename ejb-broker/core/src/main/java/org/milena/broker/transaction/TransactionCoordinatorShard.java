@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
@@ -36,11 +37,13 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
     private final Set<String> inherited = new HashSet<>();
     private final ShardBranches branches;
     private final TransactionAges ages;
+    private final RestoredTransactions restored;
 
     TransactionCoordinatorShard(ShardContext context) {
         this.context = context;
         this.branches = new ShardBranches(context.clock());
         this.ages = new TransactionAges(context.clock());
+        this.restored = new RestoredTransactions(context.inheritance());
         this.markers = new MarkerWriter(context.markers(), context.coordinatorEpoch(), context.timer(),
                 operation -> context.again().accept(shard -> shard == this ? operation.get() : Result.of(null)), this::complete,
                 context.flushState());
@@ -68,6 +71,11 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
     }
 
     @Override
+    public void beginBatch(int leaderEpoch) {
+        restored.beginBatch(leaderEpoch);
+    }
+
+    @Override
     public void load(Record record, long producerId) {
         String transactionalId = record.hasKey() ? TransactionLogCodec.decodeKey(record.key()) : null;
         if (transactionalId == null) {
@@ -80,7 +88,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
                 context.producerIdSeen().accept(value.branch().nextProducerId());
             }
         }
-        apply(new TransactionRecord(transactionalId, value));
+        apply(new TransactionRecord(transactionalId, restored.marked(value)));
     }
 
     /** The coordinator's own records belong to no transaction. */
@@ -101,6 +109,20 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         });
         schedule(TIMEOUTS, context.config().get().timeoutCheckIntervalMs());
         schedule(EXPIRY, context.config().get().expirationCheckIntervalMs());
+    }
+
+    /** Open transactions are aborted like those that time out, which retries until it succeeds. Their producers are fenced meanwhile. */
+    @Override
+    public List<Supplier<Result<Void>>> afterRestore() {
+        List<Supplier<Result<Void>>> operations = new ArrayList<>();
+        transactions.forEach((id, transaction) -> {
+            if (transaction.restored() && transaction.isInDoubt()) {
+                operations.add(() -> change(id, restored.withOriginalOutcome(id, transaction, now()), null));
+            } else if (transaction.isInterruptedByRestore()) {
+                schedule(TIMEOUTS, 0);
+            }
+        });
+        return operations;
     }
 
     /** Who waits for a transaction to end comes again, and is told where to go. */
@@ -281,7 +303,8 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
     private Result<Void> findTimedOut() {
         schedule(TIMEOUTS, context.config().get().timeoutCheckIntervalMs());
         transactions.forEach((id, transaction) -> {
-            if (ages.isTimedOut(id, transaction) && !pending.contains(id)) {
+            boolean isOverdue = transaction.isInterruptedByRestore() || ages.isTimedOut(id, transaction);
+            if (isOverdue && !pending.contains(id)) {
                 context.timedOut().accept(id, transaction);
             }
         });

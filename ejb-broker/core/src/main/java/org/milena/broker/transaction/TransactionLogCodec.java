@@ -18,6 +18,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
  * written in version 1 of the value, read in 0 and 1. Tags that are not known are passed over, as KIP-915 wants; so Kafka passes
  * over ours: those of {@link BranchTags}, so that it sees an open transaction in a prepared one (rules 22), and {@value #LAST_PRODUCER_EPOCH}, the
  * epoch before (a version, which is 0, and an int16), without which a retried InitProducerId is fenced after a restart, as Kafka's are.
+ * Tag {@value #RESTORED} is empty, and present if {@link TransactionMetadata#restored} is set.
  */
 final class TransactionLogCodec {
 
@@ -29,6 +30,7 @@ final class TransactionLogCodec {
     private static final int CLIENT_TRANSACTION_VERSION = 2;
     private static final int LAST_PRODUCER_EPOCH = 10_003;
     private static final byte LAST_PRODUCER_EPOCH_VERSION = 0;
+    private static final int RESTORED = 10_004;
 
     private TransactionLogCodec() {
     }
@@ -110,7 +112,8 @@ final class TransactionLogCodec {
         boolean next = value.nextProducerId() != TransactionMetadata.NO_PRODUCER_ID;
         boolean version = value.clientTransactionVersion() != 0;
         boolean last = value.lastProducerEpoch() != TransactionMetadata.NO_EPOCH;
-        out.writeUnsignedVarint((previous ? 1 : 0) + (next ? 1 : 0) + (version ? 1 : 0) + branch.length + (last ? 1 : 0));
+        out.writeUnsignedVarint((previous ? 1 : 0) + (next ? 1 : 0) + (version ? 1 : 0) + branch.length + (last ? 1 : 0)
+                + (value.restored() ? 1 : 0));
         if (previous) {
             writeTag(out, PREVIOUS_PRODUCER_ID, Long.BYTES);
             out.writeLong(value.previousProducerId());
@@ -131,6 +134,9 @@ final class TransactionLogCodec {
             writeTag(out, LAST_PRODUCER_EPOCH, 1 + Short.BYTES);
             out.writeByte(LAST_PRODUCER_EPOCH_VERSION);
             out.writeShort(value.lastProducerEpoch());
+        }
+        if (value.restored()) {
+            writeTag(out, RESTORED, 0);
         }
     }
 
@@ -169,6 +175,7 @@ final class TransactionLogCodec {
         long next = TransactionMetadata.NO_PRODUCER_ID;
         short clientVersion = 0;
         short last = TransactionMetadata.NO_EPOCH;
+        boolean restored = false;
         BranchTags branch = new BranchTags();
         for (int tags = flexible ? in.readUnsignedVarint() : 0; tags > 0; tags--) {
             int tag = in.readUnsignedVarint();
@@ -178,11 +185,12 @@ final class TransactionLogCodec {
                 case NEXT_PRODUCER_ID -> next = content.readLong();
                 case CLIENT_TRANSACTION_VERSION -> clientVersion = content.readShort();
                 case LAST_PRODUCER_EPOCH -> last = readLastEpoch(content);
+                case RESTORED -> restored = true;
                 default -> branch.read(tag, content);
             }
         }
         return new TransactionMetadata(producerId, previous, next, epoch, last, timeoutMs, state, partitions,
-                startTimeMs, lastUpdateTimeMs, clientVersion, branch.branch());
+                startTimeMs, lastUpdateTimeMs, clientVersion, branch.branch(), restored);
     }
 
     /** A later version is passed over: it costs a retry its answer, no more. */

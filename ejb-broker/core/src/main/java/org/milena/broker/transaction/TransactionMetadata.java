@@ -20,10 +20,12 @@ import org.apache.kafka.common.TopicPartition;
  * @param lastUpdateTimeMs         when a client or the coordinator last changed it
  * @param clientTransactionVersion of the client that began or ended the transaction; from {@value #EPOCH_BUMP} on each has its own epoch
  * @param branch                   of a distributed transaction, prepared or ended; or null
+ * @param restored                 the producer id predates the cluster's restore from a recovery point. Its producer may have written records that
+ *                                 are lost, under any later epoch, so it is fenced. Only a new producer id clears this
  */
 public record TransactionMetadata(long producerId, long previousProducerId, long nextProducerId, short producerEpoch,
                                   short lastProducerEpoch, int timeoutMs, TransactionState state, Set<TopicPartition> partitions,
-                                  long startTimeMs, long lastUpdateTimeMs, short clientTransactionVersion, Branch branch) {
+                                  long startTimeMs, long lastUpdateTimeMs, short clientTransactionVersion, Branch branch, boolean restored) {
 
     static final long NO_PRODUCER_ID = -1;
     static final short NO_EPOCH = -1;
@@ -40,6 +42,13 @@ public record TransactionMetadata(long producerId, long previousProducerId, long
         Set<TopicPartition> sorted = new TreeSet<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         sorted.addAll(partitions);
         return sorted;
+    }
+
+    TransactionMetadata(long producerId, long previousProducerId, long nextProducerId, short producerEpoch, short lastProducerEpoch,
+                        int timeoutMs, TransactionState state, Set<TopicPartition> partitions, long startTimeMs, long lastUpdateTimeMs,
+                        short clientTransactionVersion, Branch branch) {
+        this(producerId, previousProducerId, nextProducerId, producerEpoch, lastProducerEpoch, timeoutMs, state, partitions, startTimeMs,
+                lastUpdateTimeMs, clientTransactionVersion, branch, false);
     }
 
     /** Of no distributed transaction. */
@@ -77,6 +86,16 @@ public record TransactionMetadata(long producerId, long previousProducerId, long
                 clientTransactionVersion, branch);
     }
 
+    /** The first InitProducerId after a restore. */
+    TransactionMetadata initialisedAfterRestore(long newProducerId, int newTimeoutMs, long nowMs) {
+        return initialised(newProducerId, (short) 0, NO_EPOCH, newTimeoutMs, nowMs).withRestored(false);
+    }
+
+    TransactionMetadata withRestored(boolean isRestored) {
+        return isRestored == restored ? this : new TransactionMetadata(producerId, previousProducerId, nextProducerId, producerEpoch,
+                lastProducerEpoch, timeoutMs, state, partitions, startTimeMs, lastUpdateTimeMs, clientTransactionVersion, branch, isRestored);
+    }
+
     /** InitProducerId again, as its answer was lost. What tells such a request stays, for the next one. */
     TransactionMetadata initialisedAgain(int newTimeoutMs, long nowMs) {
         return state == TransactionState.EMPTY && timeoutMs == newTimeoutMs ? this : new TransactionMetadata(producerId, previousProducerId,
@@ -108,7 +127,7 @@ public record TransactionMetadata(long producerId, long previousProducerId, long
     /** The transaction manager needs the outcome no more. */
     TransactionMetadata forgotten(long nowMs) {
         return new TransactionMetadata(producerId, previousProducerId, nextProducerId, producerEpoch, lastProducerEpoch, timeoutMs, state,
-                partitions, startTimeMs, nowMs, clientTransactionVersion, null);
+                partitions, startTimeMs, nowMs, clientTransactionVersion, null, restored);
     }
 
     /**
@@ -141,7 +160,7 @@ public record TransactionMetadata(long producerId, long previousProducerId, long
                     + " of " + this);
         }
         return new TransactionMetadata(newProducerId, producerId, newNextProducerId, epoch, lastEpoch, newTimeoutMs, next, newPartitions,
-                newStartTimeMs, nowMs, version, newBranch);
+                newStartTimeMs, nowMs, version, newBranch, restored);
     }
 
     // ---- questions
@@ -172,6 +191,11 @@ public record TransactionMetadata(long producerId, long previousProducerId, long
     /** Kafka writes the largest timeout for producers of KIP-939, whose transactions only their owner ends. */
     boolean mayTimeOut() {
         return state == TransactionState.ONGOING && branch == null && timeoutMs != Integer.MAX_VALUE;
+    }
+
+    /** Whether the transaction was open, and not prepared, at the recovery point. */
+    boolean isInterruptedByRestore() {
+        return restored && state == TransactionState.ONGOING && branch == null;
     }
 
     boolean mayExpire() {

@@ -44,10 +44,13 @@ final class Transitions {
             TransactionMetadata created = TransactionMetadata.created(needed(freshProducerId), timeoutMs, nowMs);
             return created.initialised(created.producerId(), (short) 0, NO_EPOCH, timeoutMs, nowMs);
         }
+        boolean resuming = expectedId != NO_PRODUCER_ID;
+        if (resuming && current.restored()) {
+            throw Errors.PRODUCER_FENCED.exception();
+        }
         if (isOthers(current)) {
             throw Errors.CONCURRENT_TRANSACTIONS.exception();
         }
-        boolean resuming = expectedId != NO_PRODUCER_ID;
         // A retry whose first attempt used up the epochs of the producer id before names that one.
         if (resuming && expectedId != current.producerId()
                 && !(expectedId == current.previousProducerId() && TransactionMetadata.isExhausted(expectedEpoch))) {
@@ -55,6 +58,9 @@ final class Transitions {
         }
         if (current.state() == TransactionState.ONGOING) {
             return fence(current, freshProducerId, nowMs);
+        }
+        if (current.restored()) {
+            return current.initialisedAfterRestore(needed(freshProducerId), timeoutMs, nowMs);
         }
         short epoch = current.producerEpoch();
         short last = (short) Math.max(epoch, heardOf);
@@ -92,6 +98,9 @@ final class Transitions {
         if (current == null) {
             return Errors.INVALID_PRODUCER_ID_MAPPING;
         }
+        if (current.restored()) {
+            return Errors.PRODUCER_FENCED;
+        }
         if (isNext(current, producerId)) {
             return Errors.CONCURRENT_TRANSACTIONS;
         }
@@ -116,7 +125,7 @@ final class Transitions {
 
     /** The same for EndTxn, which with transaction version 2 may be repeated from the epoch before. */
     static void checkEnding(TransactionMetadata current, long producerId, short epoch, short transactionVersion) {
-        if (transactionVersion < EPOCH_BUMP || current == null || !isRepeated(current, producerId, epoch)) {
+        if (transactionVersion < EPOCH_BUMP || current == null || current.restored() || !isRepeated(current, producerId, epoch)) {
             check(holder(current, producerId, epoch));
         }
     }

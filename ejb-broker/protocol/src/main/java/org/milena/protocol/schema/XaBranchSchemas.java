@@ -36,7 +36,7 @@ public final class XaBranchSchemas {
 
     public static final Field BRANCHES = new Field("branches",
             new ArrayOf(new Schema(TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID, QUALIFIER, RECORDS, OFFSETS)),
-            "Empty for RECOVER and TAKE_NAME");
+            "Empty for TAKE_NAME. For RECOVER, only the Xids count: their branches are listed even if a restore left them in doubt");
     public static final Field RESULTS = new Field("branches",
             new ArrayOf(new Schema(CODE, TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID, QUALIFIER, PREPARED_TIME, OUTCOME)),
             "In the order of the request; for RECOVER, the branches found");

@@ -228,11 +228,11 @@ public final class ClassicGroups implements ClassicProtocol {
                 .answering(response);
     }
 
-    /** All members go at once, by an operator's will. Whoever has an id, but has not joined yet, may still come in. */
-    public Result<Void> removeAll(ClassicGroup group) {
+    /** All members go at once. Whoever has an id, but has not joined yet, may still come in. */
+    public Result<Void> removeAll(ClassicGroup group, String reason) {
         GroupMetadataValue empty = new GroupMetadataValue(group.protocolType(), group.generationId() + 1, null, null, context.clock().millis(), List.of());
         return Result.<Void>of(null, List.of(new GroupRecord(new GroupKey.GroupMetadata(group.groupId()), empty)))
-                .whenReplayed(() -> rebalances.removeAll(group));
+                .whenReplayed(() -> rebalances.removeAll(group, reason));
     }
 
     private Errors leave(ClassicGroup group, MemberIdentity identity) {

@@ -252,8 +252,8 @@ final class Rebalances {
     }
 
     /** The record of an empty generation was replayed: whoever is a member learns that it is none, now or by its next request. */
-    void removeAll(ClassicGroup group) {
-        LOG.log(Level.INFO, "Removing all {1} members of group {0} to reset its offsets; they may rejoin", group.groupId(), group.memberCount());
+    void removeAll(ClassicGroup group, String reason) {
+        LOG.log(Level.INFO, "Removing all {1} members of group {0} because {2}; they may rejoin", group.groupId(), group.memberCount(), reason);
         context.timer().cancel(joinKey(group));
         context.timer().cancel(syncKey(group));
         List.copyOf(group.members()).forEach(member -> forget(group, member));

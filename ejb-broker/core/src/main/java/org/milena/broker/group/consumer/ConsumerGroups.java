@@ -124,10 +124,10 @@ public final class ConsumerGroups implements ConsumerProtocol {
      * commits from before would pass for new ones.
      */
     @Override
-    public Result<Void> removeAll(String groupId) {
+    public Result<Void> removeAll(String groupId, int epochStep) {
         ConsumerGroup group = existing(context, groupId);
-        int epoch = group.epoch() + 1; // as the removal has it
-        return membership.<Void>remove(group, List.copyOf(group.members().values()), null).with(List.of(ConsumerRecords.targetEpoch(groupId, epoch, 0)));
+        return membership.<Void>remove(group, List.copyOf(group.members().values()), epochStep, null)
+                .with(List.of(ConsumerRecords.targetEpoch(groupId, group.epoch() + epochStep, 0)));
     }
 
     @Override

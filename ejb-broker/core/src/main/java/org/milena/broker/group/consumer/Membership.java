@@ -147,6 +147,10 @@ final class Membership {
 
     /** Members leave, or are made to; the group gets a new epoch, or, if only classic members stay, becomes a classic group. */
     <T> Result<T> remove(ConsumerGroup group, Collection<ConsumerMember> leaving, T response) {
+        return remove(group, leaving, 1, response);
+    }
+
+    <T> Result<T> remove(ConsumerGroup group, Collection<ConsumerMember> leaving, int epochStep, T response) {
         if (migration.downgrades(group, leaving, 0)) {
             return downgrade(group, leaving, null, response);
         }
@@ -159,7 +163,7 @@ final class Membership {
         }
         Regexes.removed(group, staying.values(), records);
         long hash = TopicMetadata.hash(context.metadata().get(), Rebalance.topics(group, staying.values()));
-        records.add(ConsumerRecords.group(groupId, group.epoch() + 1, hash));
+        records.add(ConsumerRecords.group(groupId, group.epoch() + epochStep, hash));
         return Result.of(response, records).whenReplayed(() -> leaving.forEach(member -> timeouts.cancelAll(groupId, member.memberId())));
     }
 

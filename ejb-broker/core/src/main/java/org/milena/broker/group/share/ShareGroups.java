@@ -85,7 +85,12 @@ public final class ShareGroups {
     }
 
     public Result<Void> evict(String groupId, Predicate<String> members) {
-        return context.groups().get(groupId) instanceof ShareGroup group ? heartbeats.evict(group, members) : Result.of(null);
+        return context.groups().get(groupId) instanceof ShareGroup group
+                ? heartbeats.evict(group, members, "its JMS subscription has a new consumer") : Result.of(null);
+    }
+
+    public Result<Void> removeAll(String groupId, String reason) {
+        return heartbeats.evict(existing(context, groupId), member -> true, reason);
     }
 
     public DescribedGroup describe(String groupId) {

@@ -216,11 +216,11 @@ final class ShareHeartbeats {
                 ? remove(group, memberId, reason) : Result.of(null);
     }
 
-    Result<Void> evict(ShareGroup group, Predicate<String> selected) {
+    Result<Void> evict(ShareGroup group, Predicate<String> selected, String reason) {
         List<String> members = group.members().stream().map(ShareMember::memberId).filter(selected).toList();
         return Result.<Void>of(null, members.stream().flatMap(member -> group.removal(member).stream()).toList()).whenReplayed(() -> {
             members.forEach(member -> timers.cancelAll(group.groupId(), member));
-            LOG.log(INFO, "Members {0} are removed from share group {1}: its JMS subscription has a new consumer", members, group.groupId());
+            LOG.log(INFO, "Members {0} are removed from share group {1}: {2}", members, group.groupId(), reason);
         });
     }
 

@@ -109,12 +109,12 @@ public final class StreamsGroups {
     }
 
     /**
-     * Removes all members for a reset of the offsets. They rejoin under their old ids, so the assignment gets an epoch that none of them has had.
-     * Otherwise a commit from before the reset could pass for a new one.
+     * Removes all members for a reset or a restore. They rejoin under their old ids, so the assignment gets an epoch that none of them has had.
+     * Otherwise a commit from before could pass for a new one.
      */
-    public Result<Void> removeAll(String groupId) {
+    public Result<Void> removeAll(String groupId, int epochStep, String reason) {
         StreamsGroup group = existing(context, groupId);
-        return membership.remove(group, group.members(), "its offsets are reset")
-                .with(List.of(StreamsRecords.targetEpoch(groupId, new TargetEpoch(group.metadata().epoch() + 1))));
+        return membership.remove(group, group.members(), epochStep, reason)
+                .with(List.of(StreamsRecords.targetEpoch(groupId, new TargetEpoch(group.metadata().epoch() + epochStep))));
     }
 }

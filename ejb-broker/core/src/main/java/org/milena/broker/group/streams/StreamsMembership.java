@@ -76,12 +76,16 @@ final class StreamsMembership {
 
     /** Removes members and starts a new group epoch. The next heartbeat of another member computes the assignment. */
     Result<Void> remove(StreamsGroup group, Collection<StreamsMember> members, String reason) {
+        return remove(group, members, 1, reason);
+    }
+
+    Result<Void> remove(StreamsGroup group, Collection<StreamsMember> members, int epochStep, String reason) {
         List<String> memberIds = members.stream().map(StreamsMember::memberId).toList();
         List<GroupRecord> records = new ArrayList<>();
         memberIds.forEach(memberId -> records.addAll(StreamsRecords.memberTombstones(group.groupId(), memberId)));
         Metadata metadata = group.metadata();
         records.add(StreamsRecords.metadata(group.groupId(),
-                new Metadata(metadata.epoch() + 1, metadata.metadataHash(), metadata.validatedTopologyEpoch())));
+                new Metadata(metadata.epoch() + epochStep, metadata.metadataHash(), metadata.validatedTopologyEpoch())));
         return Result.<Void>of(null, records).whenReplayed(() -> memberIds.forEach(memberId -> {
             stopWatching(group.groupId(), memberId);
             LOG.log(INFO, "Member {0} is removed from Streams group {1}: {2}", memberId, group.groupId(), reason);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Operation;
@@ -22,6 +23,7 @@ import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchCoordinator;
+import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.PrivateApiKey;
@@ -117,15 +119,16 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
                     ? answer(action, named.get(i), BranchMessages.acknowledged(struct, i)) : CompletableFuture.completedFuture(XaAnswer.UNAVAILABLE),
                     answers -> BranchMessages.response(named, answers));
         } else {
-            names.claim(resourceManager, process, context, taken -> answer(context, action, resourceManager, taken));
+            names.claim(resourceManager, process, context, taken -> answer(context, action, resourceManager, named, taken));
         }
     }
 
     /** @param taken whether the process that asks has the name now */
-    private void answer(RequestContext context, Action action, String resourceManager, boolean taken) {
+    private void answer(RequestContext context, Action action, String resourceManager, List<BranchRequest> named, boolean taken) {
         String request = BranchReplies.name("", action);
         if (action == Action.RECOVER && taken) {
-            replies.reply(context, request, branches.recover(resourceManager), BranchMessages::response);
+            Set<BranchId> decided = named.stream().map(BranchRequest::xid).collect(Collectors.toSet());
+            replies.reply(context, request, branches.recover(resourceManager, decided), BranchMessages::response);
         } else {
             replies.reply(context, request, taken ? XaAnswer.OK : XaAnswer.NAME_TAKEN);
         }

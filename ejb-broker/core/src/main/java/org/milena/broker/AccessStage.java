@@ -16,7 +16,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.ReplicaManager;
 
 /** The sixth stage: users, their permissions, and the audit. */
-record AccessStage(AccessControl control) {
+record AccessStage(AccessControl control, AccessStore store) {
 
     static AccessStage start(BrokerContext context, PartitionStage partitions, GroupStage groups, AccessStore store, String consolePath) {
         RequestInfo internal = new RequestInfo(ApiKeys.OFFSET_FETCH.latestVersion(), "", "");
@@ -29,7 +29,7 @@ record AccessStage(AccessControl control) {
         context.observe((before, after) -> protectReservedNames(control.authorizer(), before, after));
         control.start();
         partitions.topology().followUsers(control);
-        return new AccessStage(control);
+        return new AccessStage(control, store);
     }
 
     /** The image has the stored ACLs by now, and the listeners open later, so no client is served without them. */

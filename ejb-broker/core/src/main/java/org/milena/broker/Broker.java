@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
@@ -11,6 +12,8 @@ import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaValidatorSlot;
+import org.milena.broker.backup.format.BackupException;
+import org.milena.broker.backup.restore.RestoreImport;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.config.DependentKeys;
@@ -28,6 +31,7 @@ import org.milena.broker.network.Server;
 import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.statistics.ActivitySources;
+import org.milena.broker.platform.Resources;
 import org.milena.broker.registry.TopicSchemaStorage;
 import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.replication.ReplicaManager;
@@ -69,8 +73,24 @@ public final class Broker implements AutoCloseable {
         logs.set(LogStage.start(context));
     }
 
+    /**
+     * If the log directories were restored from a recovery point, puts its metadata into the empty database. Called between {@link #openLogs} and
+     * {@link #lead}. It blocks on the database and the bucket.
+     *
+     * @return the node that has to import the point, if that is another one and it has not finished; the caller then repeats the call
+     * @throws BackupException names the reason why this broker must not start
+     */
+    public OptionalInt importRestore(Supplier<AccessStore> users) {
+        BrokerEnvironment environment = environment();
+        try (Resources temporary = new Resources()) {
+            return new RestoreImport(config().get(), environment.platform().disk(), context.clock(), environment.store(), users,
+                    () -> environment.members().get().isPresent(), () -> environment.platform().openObjectStore(config().get(), temporary)).run();
+        }
+    }
+
     /** Loads the metadata and reconciles it with the logs. A standalone broker becomes the leader of every partition; any other joins its cluster. */
     public void lead() {
+        RestoreImport.ensureImported(environment().platform().disk(), config().get());
         partitions.set(PartitionStage.start(context, logs.get(), transactionHooks));
     }
 

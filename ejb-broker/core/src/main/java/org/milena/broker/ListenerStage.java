@@ -91,6 +91,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
                 () -> BrokerShare.of(remoteLogs, partitions.replicas(), context.clock().millis())));
         operations.registerFinishRecords(apis, shares.browsers());
         topology.registerInterBrokerApis(apis, operations, transactions);
+        BackupSetup.start(context, logs, partitions, remoteLogs, access.store(), apis);
         ReplyTopicCleanup replyTopics = new ReplyTopicCleanup(context.metadata()::image, operations.topics(), operations.records());
         access.control().onUserDeleted(user -> replyTopics.afterDeletionOf(user).join());
 

@@ -1,6 +1,7 @@
 package org.milena.broker;
 
 import java.util.concurrent.Executor;
+import org.milena.broker.backup.restore.RehearsalStore;
 import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.RemoteStorageKeys;
@@ -26,8 +27,7 @@ final class TieredStorageSetup {
         // In the reverse order, the store fails its calls first, and their callbacks still find the executors.
         Scheduler scheduler = context.resources().add("remote-log", context.threads().scheduler("remote-log"));
         Executor disk = context.pool("remote-log-disk", config.intValue(RemoteStorageKeys.COPY_THREADS) + SPARE_DISK_THREADS);
-        ObjectStore store = config.flag(RemoteStorageKeys.SYSTEM_ENABLE)
-                ? context.environment().platform().openObjectStore(config, context.resources()) : new DisabledStore();
+        ObjectStore store = config.flag(RemoteStorageKeys.SYSTEM_ENABLE) ? open(context) : new DisabledStore();
         TopicAdministration topics = partitions.topics();
         RemoteLogManager manager = context.resources().add(new RemoteLogManager(
                 new RemoteLogManager.Parts(context.config(), context.metadata(), logs.manager(), partitions.replicas(), store,
@@ -37,5 +37,10 @@ final class TieredStorageSetup {
                         () -> topics.controller().isLocalController() && topics.features().isSupported(Feature.TIERED_STORAGE))));
         context.observe(manager);
         return manager;
+    }
+
+    private static ObjectStore open(BrokerContext context) {
+        ObjectStore store = context.environment().platform().openObjectStore(context.config().get(), context.resources());
+        return RehearsalStore.ifRehearsal(store, context.metadata().image());
     }
 }

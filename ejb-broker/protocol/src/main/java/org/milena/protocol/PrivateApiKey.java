@@ -30,6 +30,7 @@ import org.milena.protocol.schema.ListenerSchemas;
 import org.milena.protocol.schema.OffsetResetSchemas;
 import org.milena.protocol.schema.PartitionSchemas;
 import org.milena.protocol.schema.ProblemSchemas;
+import org.milena.protocol.schema.RecoveryPointSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
 import org.milena.protocol.schema.RetentionSchemas;
 import org.milena.protocol.schema.SchemaTopicSchemas;
@@ -160,7 +161,9 @@ public enum PrivateApiKey {
     /** Lists the warnings about a broker's static configs. */
     LIST_CONFIG_WARNINGS(30_129, "ListConfigWarnings", BROKER, new Version(StatisticsSchemas.REQUEST, ConfigWarningSchemas.RESPONSE)),
     /** Returns a broker's throughput, listeners, certificates, clients or unfinished transactions. */
-    DESCRIBE_BROKER_ACTIVITY(30_130, "DescribeBrokerActivity", BROKER, new Version(ActivitySchemas.REQUEST, ActivitySchemas.RESPONSE));
+    DESCRIBE_BROKER_ACTIVITY(30_130, "DescribeBrokerActivity", BROKER, new Version(ActivitySchemas.REQUEST, ActivitySchemas.RESPONSE)),
+    /** Has a leader take a step of a recovery point. */
+    TAKE_RECOVERY_POINT(30_140, "TakeRecoveryPoint", BROKER, new Version(RecoveryPointSchemas.REQUEST, RecoveryPointSchemas.RESPONSE));
 
     /** Private requests and responses use Kafka's headers, in the last versions without tagged fields. */
     public static final short REQUEST_HEADER_VERSION = 1;
@@ -173,7 +176,7 @@ public enum PrivateApiKey {
             RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
-            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS, FINISH_RECORDS);
+            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS, FINISH_RECORDS, TAKE_RECOVERY_POINT);
     private static final Set<PrivateApiKey> FORWARDED = EnumSet.of(LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, LIST_DISPLACED_RECORDS,
             EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, FINISH_RECORDS, JMS_CATALOG);
     private static final PrivateApiKey[] BY_ID = indexById();

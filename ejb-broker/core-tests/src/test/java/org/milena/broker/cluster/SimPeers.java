@@ -37,7 +37,7 @@ record SimPeers(int from, SimThreads process, PeerListener listener, SimCluster 
     @Override
     public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
         if (api.isOptional() && api != PrivateApiKey.UPDATE_SHARE_STATE && api != PrivateApiKey.RETENTION_OFFSETS
-                && api != PrivateApiKey.FETCH_CACHED_CHUNK && api != PrivateApiKey.RECONCILE_PARTITIONS) {
+                && api != PrivateApiKey.FETCH_CACHED_CHUNK && api != PrivateApiKey.RECONCILE_PARTITIONS && api != PrivateApiKey.TAKE_RECOVERY_POINT) {
             return CompletableFuture.failedFuture(new UnsupportedVersionException("The simulated network carries no optional requests"));
         }
         boolean isCarried = cluster.privateRequestFilter.test(new SimCluster.PrivateRequest(from, broker, api, request));

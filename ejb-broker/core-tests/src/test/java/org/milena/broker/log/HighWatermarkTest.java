@@ -49,7 +49,8 @@ class HighWatermarkTest {
 
     @Test
     void compactionStopsThere() {
-        assertThat(new LogCompaction(fixture.log(), fixture.log().directory(), log -> true).stableOffset()).isEqualTo(25);
+        assertThat(new LogCompaction(fixture.log(), fixture.log().directory(), log -> true, log -> Long.MAX_VALUE).stableOffset())
+                .isEqualTo(25);
     }
 
     @Test

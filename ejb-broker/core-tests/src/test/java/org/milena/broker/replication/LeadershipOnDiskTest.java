@@ -122,7 +122,7 @@ class LeadershipOnDiskTest {
                 (broker, topicId, index, leaderEpoch, end) -> CompletableFuture.completedFuture(null), neverExpires, ReplicationQuota.NONE,
                 () -> true);
         Partition partition = new Partition(ID, alone.log(), new PartitionImage(0, -1, 1, both, both), AppendGate.OPEN, alone.counters(),
-                context);
+                context, new CommitHold());
         DurableAppend replicated = DurableAppend.to(partition);
         partition.reported(new Follower(2, 1), 0, 1);
         assertThat(replicated.recoveryPoint).isCompletedWithValue(0L);

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InconsistentTopicIdException;
@@ -562,6 +563,11 @@ public final class FileLogManager implements LogManager {
     @Override
     public void removeTombstonesWhile(Predicate<PartitionLog> isFullyReplicated) {
         upkeep.removeTombstonesWhile(isFullyReplicated);
+    }
+
+    /** From now on a compaction that begins covers only the segments that end at or below a log's limit. The function must not block. */
+    public void compactBelow(ToLongFunction<PartitionLog> limit) {
+        upkeep.compactBelow(limit);
     }
 
     @Override

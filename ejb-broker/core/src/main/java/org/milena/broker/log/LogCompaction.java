@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.log.clean.AbortedTransaction;
 import org.milena.broker.log.clean.CleanableLog;
@@ -19,11 +20,13 @@ final class LogCompaction implements CleanableLog {
 
     private final SegmentedLog log;
     private final Predicate<PartitionLog> isFullyReplicated;
+    private final ToLongFunction<PartitionLog> limit;
     private final FileLogDirectory directory;
     private final LogLocation.Place place;
 
     /** @param directory that of the cleaner */
-    LogCompaction(SegmentedLog log, FileLogDirectory directory, Predicate<PartitionLog> isFullyReplicated) {
+    LogCompaction(SegmentedLog log, FileLogDirectory directory, Predicate<PartitionLog> isFullyReplicated, ToLongFunction<PartitionLog> limit) {
+        this.limit = limit;
         this.log = log;
         this.directory = directory;
         this.place = log.location().place();
@@ -100,7 +103,8 @@ final class LogCompaction implements CleanableLog {
 
     @Override
     public long stableOffset() {
-        return log.stableOffset();
+        long stableOffset = log.stableOffset(); // First, so that a limit which is set meanwhile is not below it.
+        return Math.min(stableOffset, limit.applyAsLong(log));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.time.BrokerClock;
 
@@ -17,6 +18,7 @@ final class LogUpkeep {
     private final BrokerClock clock;
     private volatile Predicate<PartitionLog> isFullyReplicated = log -> true;
     private volatile Predicate<PartitionLog> hasCurrentConfig = log -> true;
+    private volatile ToLongFunction<PartitionLog> compactionLimit = log -> Long.MAX_VALUE;
 
     LogUpkeep(Function<LogDirectory, List<SegmentedLog>> logsOf, BrokerClock clock) {
         this.logsOf = logsOf;
@@ -83,6 +85,11 @@ final class LogUpkeep {
         isFullyReplicated = test;
     }
 
+    /** See {@link FileLogManager#compactBelow}. */
+    void compactBelow(ToLongFunction<PartitionLog> limit) {
+        compactionLimit = limit;
+    }
+
     /** See {@link LogManager#cleanOnce}. */
     boolean cleanOnce(FileLogDirectory directory) throws InterruptedException {
         LogCleaner cleaner = directory.cleaner();
@@ -90,7 +97,8 @@ final class LogUpkeep {
             return false;
         }
         try {
-            return cleaner.cleanOnce(online(directory).stream().map(log -> new LogCompaction(log, directory, isFullyReplicated)).toList());
+            return cleaner.cleanOnce(online(directory).stream().map(log -> new LogCompaction(log, directory, isFullyReplicated, compactionLimit))
+                    .toList());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "Compaction in " + directory.path() + " failed and will be retried", e);
             return false;

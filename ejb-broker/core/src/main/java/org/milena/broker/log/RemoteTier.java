@@ -285,12 +285,17 @@ public final class RemoteTier {
         if (attached == null || !isEmpty && fetchOffset >= localFrom || !log.config().remote().isEnabled()) {
             return fetchOffset < localFrom ? localFrom : -1;
         }
-        LogSegment first = log.segmentBefore(Math.min(attached.verifiedEndOffset(), log.stableOffset()) + 1);
-        long start = Math.max(localFrom, first == null ? 0 : first.baseOffset());
+        long start = lastStartBy(Math.min(attached.verifiedEndOffset(), log.stableOffset()));
         return start > fetchOffset ? start : -1;
     }
 
-    /** @param offset a result of {@link #startForFollower} */
+    /** The base offset of the last segment that begins at or before this offset; that of the first if there is none. No I/O. */
+    public long lastStartBy(long offset) {
+        LogSegment segment = log.segmentBefore(offset + 1);
+        return Math.max(localFrom, segment == null ? 0 : segment.baseOffset());
+    }
+
+    /** @param offset a result of {@link #startForFollower} or {@link #lastStartBy} */
     public ReplicaStart replicaStart(long offset) {
         long logStartOffset = Math.min(log.logStartOffset(), offset);
         try {

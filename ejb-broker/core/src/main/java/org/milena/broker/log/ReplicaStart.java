@@ -33,20 +33,27 @@ public record ReplicaStart(long logStartOffset, long offset, EpochHistory epochs
     }
 
     public void addTo(PartitionData response) {
+        response.unknownTaggedFields().add(new RawTaggedField(TAG, toBytes()));
+    }
+
+    /** Also stored in recovery points. */
+    public byte[] toBytes() {
         ByteBuffer out = ByteBuffer.allocate(sizeInBytes()).putLong(logStartOffset).putLong(offset).putInt(epochs.entries().size());
         epochs.entries().forEach(entry -> out.putInt(entry.epoch()).putLong(entry.startOffset()));
-        response.unknownTaggedFields().add(new RawTaggedField(TAG, out.put(producerSnapshot.duplicate()).array()));
+        return out.put(producerSnapshot.duplicate()).array();
     }
 
     public static Optional<ReplicaStart> in(PartitionData response) {
-        return Optional.ofNullable(TaggedFields.find(response, TAG)).map(ByteBuffer::wrap).map(in -> {
-            long logStartOffset = in.getLong();
-            long offset = in.getLong();
-            List<EpochHistory.Entry> epochs = new ArrayList<>();
-            for (int count = in.getInt(); count > 0; count--) {
-                epochs.add(new EpochHistory.Entry(in.getInt(), in.getLong()));
-            }
-            return new ReplicaStart(logStartOffset, offset, new EpochHistory(epochs), in.slice());
-        });
+        return Optional.ofNullable(TaggedFields.find(response, TAG)).map(ByteBuffer::wrap).map(ReplicaStart::read);
+    }
+
+    public static ReplicaStart read(ByteBuffer in) {
+        long logStartOffset = in.getLong();
+        long offset = in.getLong();
+        List<EpochHistory.Entry> epochs = new ArrayList<>();
+        for (int count = in.getInt(); count > 0; count--) {
+            epochs.add(new EpochHistory.Entry(in.getInt(), in.getLong()));
+        }
+        return new ReplicaStart(logStartOffset, offset, new EpochHistory(epochs), in.slice());
     }
 }

@@ -1,6 +1,7 @@
 package org.milena.broker.objects;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -22,6 +23,11 @@ public interface ObjectStore extends AutoCloseable {
 
     /** Reads a small object as a whole. Fails with {@link ObjectMissingException} if there is none. */
     CompletableFuture<byte[]> read(String key);
+
+    /** As {@link #read(String)}, but completes with nothing if there is no such object. */
+    default CompletableFuture<Optional<byte[]>> readIfExists(String key) {
+        return ObjectMissingException.unlessMissing(read(key));
+    }
 
     /**
      * Reads exactly {@code length} bytes, or fails. Fails with {@link ObjectMissingException} only if the bucket exists and has no such object, and

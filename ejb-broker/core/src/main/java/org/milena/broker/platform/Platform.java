@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.milena.broker.access.AccessControl;
+import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.LastShutdown;
@@ -35,9 +36,14 @@ public interface Platform {
     /** Creates the segment cache and adds it to {@code resources}. */
     Caching openCache(Supplier<BrokerConfig> config, Resources resources);
 
-    /** Opens the bucket of tiered storage without a request to it, and adds it to {@code resources}. Called only if tiered storage is enabled. */
+    /** Opens the bucket without a request to it, and adds it to {@code resources}. Tiered storage and the backup each call it if they are enabled. */
     default ObjectStore openObjectStore(BrokerConfig config, Resources resources) {
         throw new UnsupportedOperationException("This platform has no object store");
+    }
+
+    /** Tests use smaller sizes. */
+    default BackupSizes backupSizes() {
+        return BackupSizes.DEFAULT;
     }
 
     /** Called before the logs are opened. A broker whose start matters more than its throughput loads nothing. */

@@ -1,20 +1,26 @@
 package org.milena.broker.remote;
 
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /** The checksum of everything in the bucket: CRC-32C. */
-final class Checksums {
+public final class Checksums {
 
     private Checksums() {
     }
 
-    static int of(byte[] bytes) {
+    public static int of(byte[] bytes) {
         return of(bytes, bytes.length);
     }
 
-    static int of(byte[] bytes, int length) {
+    public static int of(byte[] bytes, int length) {
+        return of(ByteBuffer.wrap(bytes, 0, length));
+    }
+
+    /** Leaves the buffer's position unchanged. */
+    public static int of(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
+        crc.update(bytes.duplicate());
         return (int) crc.getValue();
     }
 }

@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.config.BackupKeys;
 import org.milena.broker.metadata.RemoteDeletions;
 import org.milena.broker.objects.ObjectContent;
 import org.milena.broker.objects.ObjectStore;
@@ -27,6 +30,7 @@ final class DeletedTopicCleanup {
 
     private static final int BATCH = 1_000;
     private static final Pattern TOPIC_ID = Pattern.compile("[\\w-]{22}");
+    private static final Pattern TIMED_MARKER = Pattern.compile("\\S+ (\\d{1,18})");
 
     private final RemoteEnvironment environment;
     private final ControllerMetadata metadata;
@@ -36,6 +40,8 @@ final class DeletedTopicCleanup {
     private final String markers;
     /** The time from which the delay of each marker counts. */
     private final Map<Uuid, Long> markedMs = Collections.synchronizedMap(new LinkedHashMap<>());
+    /** The wall-clock time of each marker. */
+    private final Map<Uuid, Long> deletedAtMs = new ConcurrentHashMap<>();
     private volatile Set<Uuid> withLogs = Set.of();
     private volatile boolean hasListed;
 
@@ -70,22 +76,39 @@ final class DeletedTopicCleanup {
     }
 
     private CompletableFuture<Void> listMarkers() {
-        return hasListed ? CompletableFuture.completedFuture(null) : store.list(markers, Integer.MAX_VALUE).thenAccept(keys -> {
-            keys.stream().map(key -> key.substring(markers.length())).filter(TOPIC_ID.asMatchPredicate()).sorted().map(Uuid::fromString)
-                    .forEach(this::marked);
-            hasListed = true;
-        });
+        return hasListed ? CompletableFuture.completedFuture(null) : store.list(markers, Integer.MAX_VALUE).thenCompose(keys -> {
+            List<Uuid> ids = keys.stream().map(key -> key.substring(markers.length())).filter(TOPIC_ID.asMatchPredicate()).sorted()
+                    .map(Uuid::fromString).toList();
+            ids.forEach(this::marked);
+            return inTurn(BackupKeys.isEnabled(environment.config()) ? ids : List.of(), this::readTime);
+        }).thenRun(() -> hasListed = true);
+    }
+
+    /** A marker of release 0.4 has no time. */
+    private CompletableFuture<Void> readTime(Uuid topicId) {
+        return store.readIfExists(markers + topicId).thenAccept(content -> content.map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .map(TIMED_MARKER::matcher).filter(Matcher::matches).ifPresent(marker -> deletedAtMs.put(topicId, Long.valueOf(marker.group(1)))));
+    }
+
+    private ObjectContent marker(Uuid topicId) {
+        return ObjectContent.of((topicId + " " + environment.clock().millis()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The backup's retention counts from the marker's own time, because restarts would otherwise postpone its end forever. */
+    private boolean isInRecoveryPoints(Uuid topicId) {
+        return BackupKeys.isEnabled(environment.config())
+                && environment.clock().millis() - deletedAtMs.get(topicId) < environment.garbageDelayMs();
     }
 
     private void marked(Uuid topicId) {
         markedMs.putIfAbsent(topicId, environment.clock().monotonicMillis());
+        deletedAtMs.putIfAbsent(topicId, environment.clock().millis());
     }
 
     private CompletableFuture<Void> createMarkers() {
         List<Uuid> recorded = RemoteDeletions.of(environment.image());
         return recorded.isEmpty() ? CompletableFuture.completedFuture(null) : metadata.confirmDeleted(recorded).thenCompose(deleted ->
-                inTurn(deleted, id -> store.create(markers + id, ObjectContent.of(id.toString().getBytes(StandardCharsets.UTF_8)))
-                        .thenRun(() -> marked(id)))
+                inTurn(deleted, id -> store.create(markers + id, marker(id)).thenRun(() -> marked(id)))
                         .thenCompose(done -> metadata.forgetDeletions(deleted, recorded.stream().filter(id -> !deleted.contains(id)).toList())));
     }
 
@@ -94,7 +117,7 @@ final class DeletedTopicCleanup {
         long latestMs = environment.clock().monotonicMillis() - environment.deleteDelayMs();
         synchronized (markedMs) {
             return markedMs.entrySet().stream().filter(marker -> marker.getValue() <= latestMs).map(Map.Entry::getKey)
-                    .filter(id -> environment.image().topic(id) == null).toList();
+                    .filter(id -> environment.image().topic(id) == null && !isInRecoveryPoints(id)).toList();
         }
     }
 
@@ -118,6 +141,7 @@ final class DeletedTopicCleanup {
             if (keys.isEmpty()) {
                 return store.delete(List.of(markers + topicId)).thenRun(() -> {
                     markedMs.remove(topicId);
+                    deletedAtMs.remove(topicId);
                     LOG.log(Level.DEBUG, "The bucket has no objects of the deleted topic with id {0} any more", topicId);
                 });
             }

@@ -55,7 +55,7 @@ final class Displacement {
     private CompletableFuture<Manifest> displace(long first, long nextEnd) {
         List<RemoteSegment> segments = manifest.overlapping(first, manifest.endOffset());
         long nowMs = environment.clock().millis();
-        long dueMs = nowMs + environment.deleteDelayMs();
+        long dueMs = nowMs + environment.garbageDelayMs();
         CompletableFuture<Manifest> keeping = segments.isEmpty() ? CompletableFuture.completedFuture(manifest)
                 : remote.manifests().writePage(segments).thenApply(page -> manifest.with(new Manifest.Displaced(page, first, nowMs)));
         return keeping.thenApply(kept -> first <= manifest.logStartOffset() ? kept.emptyAt(nextEnd, dueMs)

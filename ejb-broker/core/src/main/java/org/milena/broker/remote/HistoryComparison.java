@@ -21,6 +21,7 @@ import org.milena.broker.log.EpochHistory;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.Reconciliation;
+import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.replication.Partition;
 
 /**
@@ -152,7 +153,7 @@ final class HistoryComparison {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         ByteBuffer local = batchAt(offset);
-        return ObjectReads.unlessMissing(remote.objects().read(segmentAt(offset), offset, 1)).thenApply(uploaded -> uploaded.map(read ->
+        return ObjectMissingException.unlessMissing(remote.objects().read(segmentAt(offset), offset, 1)).thenApply(uploaded -> uploaded.map(read ->
                 isUncompacted(local, offset) && isUncompacted(read.bytes(), offset) && !local.equals(read.bytes())));
     }
 

@@ -46,7 +46,7 @@ final class LeaderManifest {
     private void set(Manifest manifest) {
         current = manifest;
         if (partition.online()) {
-            remote.verified(manifest.endOffset());
+            remote.verified(partition, manifest);
         }
     }
 

@@ -164,6 +164,12 @@ record Manifest(Id id, Writer writer, long logStartOffset, long endOffset, Epoch
         return keeping(offset, offset, EpochHistory.EMPTY, List.of(), List.of(), dueMs);
     }
 
+    /** Has the records of an earlier manifest instead of its own. Those of their objects that were garbage are so no longer. */
+    Manifest restoredTo(Manifest earlier, long dueMs) {
+        return keeping(earlier.logStartOffset, earlier.endOffset, earlier.epochs, List.of(), earlier.segments, dueMs)
+                .withoutGarbage(earlier.liveNames().collect(Collectors.toSet()));
+    }
+
     private Manifest keeping(long start, long end, EpochHistory history, List<Page> keptPages, List<RemoteSegment> kept, long dueMs) {
         return becoming(new Manifest(id, writer, start, end, history, keptPages, List.copyOf(kept), garbage, displaced), dueMs);
     }

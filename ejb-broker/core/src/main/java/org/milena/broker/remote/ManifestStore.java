@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
@@ -36,7 +37,9 @@ final class ManifestStore {
     private static final int KEPT = 3;
     private static final int READ_ATTEMPTS = 3;
 
-    private final RemoteEnvironment environment;
+    private final Slots slots;
+    private final LongSupplier randomIds;
+    private final Runnable onLoad;
     private final ObjectStore store;
     private final String partition;
     private final String manifests;
@@ -44,8 +47,14 @@ final class ManifestStore {
 
     /** @param partition the prefix of the partition's keys */
     ManifestStore(RemoteEnvironment environment, String partition) {
-        this.environment = environment;
-        this.store = environment.store();
+        this(environment.store(), environment.manifestSlots(), environment::randomId, environment::manifestLoaded, partition);
+    }
+
+    ManifestStore(ObjectStore store, Slots slots, LongSupplier randomIds, Runnable onLoad, String partition) {
+        this.store = store;
+        this.slots = slots;
+        this.randomIds = randomIds;
+        this.onLoad = onLoad;
         this.partition = partition;
         this.manifests = partition + "manifest/";
     }
@@ -73,14 +82,14 @@ final class ManifestStore {
 
     /** Finds the latest manifest. */
     CompletableFuture<Manifest> load() {
-        return environment.manifestSlots().run(() -> load(READ_ATTEMPTS));
+        return slots.run(() -> load(READ_ATTEMPTS));
     }
 
     private CompletableFuture<Manifest> load(int attempts) {
         Manifest before = known;
         return numbers().thenApply(BucketLayout::highest).thenCompose(number -> number == 0 ? CompletableFuture.completedFuture(Manifest.NONE)
                 : read(number, Objects.requireNonNullElse(before, Manifest.NONE))).thenApply(manifest -> {
-                    environment.manifestLoaded();
+                    onLoad.run();
                     return remember(manifest, before);
                 }).exceptionallyCompose(error -> {
                     if (!(Errors.maybeUnwrapException(error) instanceof ObjectMissingException missing)) {
@@ -120,14 +129,14 @@ final class ManifestStore {
      * @param changed still has the id of the manifest that it is based on
      */
     CompletableFuture<Manifest> write(Manifest changed, Manifest.Writer writer) {
-        return environment.manifestSlots().run(() -> verifyBase(changed.id()).thenCompose(verified -> paged(changed))
+        return slots.run(() -> verifyBase(changed.id()).thenCompose(verified -> paged(changed))
                 .thenCompose(paged -> create(paged.as(new Manifest.Id(paged.number() + 1, 0), writer))));
     }
 
     /** The next number is also free if the bucket has lost the manifests, or has others by now. */
     private CompletableFuture<Void> verifyBase(Manifest.Id base) {
         return base.number() == 0 ? CompletableFuture.completedFuture(null)
-                : ObjectReads.unlessMissing(store.read(manifests + base.number())).thenAccept(bytes -> {
+                : store.readIfExists(manifests + base.number()).thenAccept(bytes -> {
                     if (bytes.filter(stored -> ManifestFormat.idOf(base.number(), stored).equals(base)).isEmpty()) {
                         throw new ConflictException("Manifest " + manifests + base.number() + " is no longer the one that this leader has read");
                     }
@@ -143,7 +152,7 @@ final class ManifestStore {
 
     /** If the key is taken, an earlier attempt of the same call should have created the object. */
     CompletableFuture<Manifest.Page> writePage(List<RemoteSegment> segments) {
-        Manifest.Page page = new Manifest.Page(environment.randomId(), List.copyOf(segments));
+        Manifest.Page page = new Manifest.Page(randomIds.getAsLong(), List.copyOf(segments));
         return store.create(key(page.name()), ObjectContent.of(ManifestFormat.encode(page)))
                 .thenCompose(created -> created ? CompletableFuture.completedFuture(page) : readPage(page.objectId()));
     }

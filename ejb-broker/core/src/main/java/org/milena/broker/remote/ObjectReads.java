@@ -1,14 +1,14 @@
 package org.milena.broker.remote;
 
+import static org.milena.broker.objects.ObjectMissingException.unlessMissing;
+
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.ClosedSegment;
 import org.milena.broker.log.RemoteRead;
-import org.milena.broker.objects.ObjectMissingException;
 
 /** Reads a given object of a partition from the bucket itself, whatever the cache and the latest manifest have. Thread-safe; nothing blocks. */
 final class ObjectReads {
@@ -69,10 +69,5 @@ final class ObjectReads {
 
     private CompletableFuture<SegmentIndex> index(RemoteSegment segment) {
         return downloads.download(segment, segment.recordBytes(), segment.index().length(), segment.index().checksum()).thenApply(SegmentIndex::new);
-    }
-
-    static <T> CompletableFuture<Optional<T>> unlessMissing(CompletableFuture<T> read) {
-        return read.thenApply(Optional::ofNullable).exceptionallyCompose(error -> Errors.maybeUnwrapException(error) instanceof ObjectMissingException
-                ? CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(error));
     }
 }

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.MetadataImage;
@@ -125,6 +126,11 @@ final class RemoteEnvironment {
 
     long deleteDelayMs() {
         return Math.min(config().longValue(RemoteStorageKeys.DELETE_DELAY_MS), Long.MAX_VALUE / 4);
+    }
+
+    /** How long an object stays after it has left its log. Recovery points name it for as long as they are kept. */
+    long garbageDelayMs() {
+        return deleteDelayMs() + (BackupKeys.isEnabled(config()) ? BackupKeys.retentionMs(config()) + BackupKeys.intervalMs(config()) : 0);
     }
 
     boolean isClosed() {

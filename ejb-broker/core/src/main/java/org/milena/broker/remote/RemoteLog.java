@@ -19,6 +19,7 @@ import org.milena.broker.log.RemoteHistory.RetentionPermit;
 import org.milena.broker.log.RemoteRead;
 import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.log.RemoteTier;
+import org.milena.broker.replication.Partition;
 
 /**
  * The remote half of one replica's log: its manifests, and the reads from them. It lives as long as the log is open on this broker, whether that
@@ -31,6 +32,9 @@ final class RemoteLog implements RemoteHistory {
 
     /** What a look at the bucket has found for a range of offsets: it has the records below {@code foundEnd}. */
     private record Inspection(long from, long end, long foundEnd) {
+    }
+
+    private record Verified(Partition leader, Manifest manifest) {
     }
 
     private final RemoteEnvironment environment;
@@ -46,7 +50,7 @@ final class RemoteLog implements RemoteHistory {
     private final AtomicReference<Inspection> inspection = new AtomicReference<>();
     private long firstAskedMs;
     private Long lastAskedMs;
-    private volatile long verifiedEndOffset = -1;
+    private volatile Verified verified;
     /** The number of times that this broker's role has changed, and that number when the manifest was last read. */
     private final AtomicLong role = new AtomicLong();
     private volatile long roleOfManifest = -1;
@@ -179,7 +183,7 @@ final class RemoteLog implements RemoteHistory {
 
     /** This broker has become a leader or a follower, so the manifest that it knows may be far behind. */
     void roleChanged() {
-        verifiedEndOffset = -1;
+        verified = null;
         role.incrementAndGet();
     }
 
@@ -196,8 +200,13 @@ final class RemoteLog implements RemoteHistory {
         return roleOfManifest == role.get();
     }
 
-    void verified(long endOffset) {
-        verifiedEndOffset = endOffset;
+    void verified(Partition leader, Manifest manifest) {
+        verified = new Verified(leader, manifest);
+    }
+
+    /** The last manifest that this leader has found to continue its log. */
+    Optional<Manifest> verifiedBy(Partition leader) {
+        return Optional.ofNullable(verified).filter(last -> last.leader() == leader).map(Verified::manifest);
     }
 
     boolean hasRetentionPermit() {
@@ -230,7 +239,8 @@ final class RemoteLog implements RemoteHistory {
 
     @Override
     public long verifiedEndOffset() {
-        return verifiedEndOffset;
+        Verified last = verified;
+        return last == null ? -1 : last.manifest().endOffset();
     }
 
     @Override

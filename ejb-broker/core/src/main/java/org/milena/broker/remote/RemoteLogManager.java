@@ -170,6 +170,16 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
         });
     }
 
+    /** The remote records of a partition that this broker leads. Empty while its leader has not compared its log with them. No I/O. */
+    public Optional<RemoteRecords> recordsOf(Partition leader) {
+        PartitionLog log = leader.log();
+        if (!log.config().remote().isEnabled() && log.localStartOffset() <= log.logStartOffset()) {
+            return Optional.of(RemoteRecords.NONE);
+        }
+        return Optional.ofNullable(replicas.get(leader.topicPartition())).flatMap(replica -> replica.remote().verifiedBy(leader))
+                .map(manifest -> new RemoteRecords(environment.layout().partition(leader.topicId(), leader.topicPartition().partition()), manifest));
+    }
+
     // ---- displaced records
 
     /**

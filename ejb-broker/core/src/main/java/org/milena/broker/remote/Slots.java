@@ -7,19 +7,19 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Limits how many asynchronous tasks run at a time. The others start in their order of arrival. Thread-safe; nothing blocks. */
-final class Slots {
+public final class Slots {
 
     private final Executor executor;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private int free;
 
     /** @param executor starts the tasks that had to wait, so that tasks which complete at once do not nest */
-    Slots(int count, Executor executor) {
+    public Slots(int count, Executor executor) {
         this.free = count;
         this.executor = executor;
     }
 
-    <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> task) {
+    public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> task) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         CompletableFuture<T> result = turn.thenCompose(started -> task.get()).whenComplete((done, error) -> release());
         synchronized (this) {

@@ -21,6 +21,9 @@ sealed interface CommitProtocol permits LocalCommit, IsrCommit {
     /** Never decreases. */
     long highWatermark();
 
+    /** See {@link Partition#heldHighWatermark}. */
+    long heldHighWatermark();
+
     /** Whether the high watermark has reached the first offset of this leader epoch. */
     boolean hasCommittedEpochStart();
 

@@ -30,19 +30,27 @@ final class IsrCommit implements CommitProtocol {
     private final long epochStartOffset;
     private final ReplicatedCommits commits;
     private final LowWatermarkTracker deleted = new LowWatermarkTracker();
+    private final Runnable afterHold = this::advanceAfterHold;
 
     /**
      * @param consumers woken when the high watermark advances
      * @param followers woken when the log end offset advances
      */
-    IsrCommit(Partition partition, PartitionImage state, LeaderContext context, Waiters consumers, Waiters followers) {
+    IsrCommit(Partition partition, PartitionImage state, LeaderContext context, Waiters consumers, Waiters followers, CommitHold hold) {
         this.partition = partition;
         this.log = partition.log();
         this.context = context;
         this.consumers = consumers;
         this.followers = followers;
         this.epochStartOffset = log.logEndOffset();
-        this.commits = new ReplicatedCommits(context, state, epochStartOffset, log.lastHighWatermark(), () -> log.config().minInsyncReplicas());
+        this.commits = new ReplicatedCommits(context, state, epochStartOffset, log.lastHighWatermark(), () -> log.config().minInsyncReplicas(),
+                () -> hold.isHeld() && hold.defer(afterHold));
+    }
+
+    private void advanceAfterHold() {
+        if (commits.advance()) {
+            consumers.wake();
+        }
     }
 
     @Override
@@ -53,6 +61,11 @@ final class IsrCommit implements CommitProtocol {
     @Override
     public long highWatermark() {
         return commits.highWatermark();
+    }
+
+    @Override
+    public long heldHighWatermark() {
+        return commits.heldHighWatermark();
     }
 
     @Override

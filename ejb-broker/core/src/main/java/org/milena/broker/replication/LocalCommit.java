@@ -1,7 +1,5 @@
 package org.milena.broker.replication;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,26 +11,18 @@ import org.milena.broker.replication.Partition.CommitListener;
 
 /**
  * Commits the appends of a partition whose leader is its only replica. The high watermark follows the log end offset. If an append must be flushed,
- * the high watermark passes it only once it is on disk, so that consumers do not read records that a power failure can remove. Lock-free.
+ * the high watermark passes it only once it is on disk, so that consumers do not read records that a power failure can remove.
  */
 final class LocalCommit implements CommitProtocol {
 
-    private static final VarHandle HIGH_WATERMARK;
-
-    static {
-        try {
-            HIGH_WATERMARK = MethodHandles.lookup().findVarHandle(LocalCommit.class, "highWatermark", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
-
     private final PartitionLog log;
     private final Waiters consumers;
+    private final CommitHold hold;
     private volatile long highWatermark;
 
     /** @param consumers woken when the high watermark advances */
-    LocalCommit(PartitionLog log, Waiters consumers) {
+    LocalCommit(PartitionLog log, Waiters consumers, CommitHold hold) {
+        this.hold = hold;
         this.log = log;
         this.consumers = consumers;
         this.highWatermark = log.logEndOffset();
@@ -44,11 +34,15 @@ final class LocalCommit implements CommitProtocol {
     }
 
     @Override
+    public synchronized long heldHighWatermark() {
+        return highWatermark;
+    }
+
+    @Override
     public void commit(LogAppendInfo info, boolean flush, int acks, CommitListener listener) {
         long end = info.lastOffset() + 1;
         if (!flush && !info.duplicate()) {
-            advanceHighWatermark(end);
-            listener.committed(null);
+            complete(end, listener);
         } else if (end <= highWatermark && (info.duplicate() || end <= log.recoveryPoint())) { // other appends may advance it without a flush
             listener.committed(null);
         } else {
@@ -69,21 +63,27 @@ final class LocalCommit implements CommitProtocol {
     private void commitAfterFlush(long end, CommitListener listener) {
         log.directory().groupCommit().await(log, end - 1, error -> {
             if (error == null) {
-                advanceHighWatermark(end);
+                complete(end, listener);
+            } else {
+                listener.committed(error);
             }
-            listener.committed(error);
         });
     }
 
-    private void advanceHighWatermark(long offset) {
-        long current;
-        do {
-            current = highWatermark;
-            if (offset <= current) {
+    /** Advances the high watermark and then calls the listener, after a hold if there is one. */
+    private void complete(long end, CommitListener listener) {
+        boolean advances;
+        synchronized (this) {
+            advances = end > highWatermark;
+            if (advances && hold.isHeld() && hold.defer(() -> complete(end, listener))) {
                 return;
             }
-        } while (!HIGH_WATERMARK.compareAndSet(this, current, offset));
-        consumers.wake();
+            highWatermark = Math.max(highWatermark, end);
+        }
+        if (advances) {
+            consumers.wake();
+        }
+        listener.committed(null);
     }
 
     @Override

@@ -58,6 +58,7 @@ public final class Partition implements ReadableReplica {
     private final RemoteTier tier;
     private final int leaderEpoch;
     private final AppendGate gate;
+    private final CommitHold hold;
     private final TopicCounters counters;
     private final ReplicationQuota quota;
     /** Fetches that wait for the high watermark to advance. */
@@ -71,11 +72,12 @@ public final class Partition implements ReadableReplica {
     /** A partition with one replica. */
     Partition(Uuid topicId, PartitionLog log, int leaderEpoch, AppendGate gate, TopicCounters counters) {
         this(topicId, log, new PartitionImage(log.topicPartition().partition(), -1, leaderEpoch, List.of(-1), List.of(-1)), gate, counters,
-                LeaderContext.STANDALONE);
+                LeaderContext.STANDALONE, new CommitHold());
     }
 
     /** The leader of the replicas that {@code state} lists. */
-    Partition(Uuid topicId, PartitionLog log, PartitionImage state, AppendGate gate, TopicCounters counters, LeaderContext context) {
+    Partition(Uuid topicId, PartitionLog log, PartitionImage state, AppendGate gate, TopicCounters counters, LeaderContext context,
+              CommitHold hold) {
         this.topicPartition = log.topicPartition();
         this.topicId = topicId;
         this.log = log;
@@ -85,7 +87,9 @@ public final class Partition implements ReadableReplica {
         this.gate = gate;
         this.counters = counters;
         this.quota = context.quota();
-        this.protocol = state.replicas().size() <= 1 ? new LocalCommit(log, consumers) : new IsrCommit(this, state, context, consumers, followers);
+        this.hold = hold;
+        this.protocol = state.replicas().size() <= 1 ? new LocalCommit(log, consumers, hold)
+                : new IsrCommit(this, state, context, consumers, followers, hold);
         log.boundBy(protocol::highWatermark);
     }
 
@@ -122,6 +126,11 @@ public final class Partition implements ReadableReplica {
     @Override
     public long highWatermark() {
         return protocol.highWatermark();
+    }
+
+    /** The high watermark during a {@link CommitHold}, after any advance that was in progress when the hold began. */
+    public long heldHighWatermark() {
+        return protocol.heldHighWatermark();
     }
 
     /** Whether all records of earlier leader epochs are committed. Until then the high watermark may be lower than the previous leader's. */
@@ -165,9 +174,9 @@ public final class Partition implements ReadableReplica {
         }
         LogAppendInfo info = log.append(batches, checked, origin, leaderEpoch, guard);
         if (acks < 0 && listener.isDurable()) {
-            protocol.commitReplicatedOrFlushed(info, listener);
+            protocol.commitReplicatedOrFlushed(info, hold.unlessFenced(listener));
         } else {
-            protocol.commit(info, info.flushRequired(), acks, listener);
+            protocol.commit(info, info.flushRequired(), acks, hold.unlessFenced(listener));
         }
         return info;
     }
@@ -187,15 +196,16 @@ public final class Partition implements ReadableReplica {
         ensureWritable(AppendOrigin.TRANSACTION_MARKER);
         LogAppendInfo info = log.endTransaction(end, leaderEpoch);
         if (flushed) {
-            protocol.commitDurably(info, listener);
+            protocol.commitDurably(info, hold.unlessFenced(listener));
         } else {
-            protocol.commit(info, info.flushRequired(), -1, listener);
+            protocol.commit(info, info.flushRequired(), -1, hold.unlessFenced(listener));
         }
         return info;
     }
 
     private void ensureWritable(AppendOrigin origin) {
         gate.check(log.directory(), origin);
+        hold.ensureNotFenced();
         ensureNotEnded();
         ensureLeading();
         ensureReconciled();

@@ -58,6 +58,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     private final Map<TopicPartition, String> unopened = new ConcurrentHashMap<>();
     private final StalledReplicas stalled = new StalledReplicas();
     private final AtomicLong elections = new AtomicLong();
+    private final CommitHold hold = new CommitHold();
     private final LeaderContext context;
     private final ReplicationMode mode;
     /** What topics that are gone had counted, so that the broker's totals never go back. Guarded by this. */
@@ -161,7 +162,7 @@ public final class ReplicaManager implements PartitionLifecycle {
         } else if (before == null && state.leaderEpoch() > 0 && !context.marksUncleanElections().getAsBoolean()) {
             RemoteTier.of(log).ifPresent(RemoteTier::distrust);
         }
-        Partition now = new Partition(topic.id, log, state, gate, topic.counters, context);
+        Partition now = new Partition(topic.id, log, state, gate, topic.counters, context, hold);
         topic.partitions.put(state.index(), now);
         elections.incrementAndGet();
         if (before != null) {
@@ -408,6 +409,11 @@ public final class ReplicaManager implements PartitionLifecycle {
     /** This one; -1 where it is alone. */
     public int broker() {
         return context.broker();
+    }
+
+    /** Applies to all partitions that this broker leads. */
+    public CommitHold hold() {
+        return hold;
     }
 
     public BrokerClock clock() {

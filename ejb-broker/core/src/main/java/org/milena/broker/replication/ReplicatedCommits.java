@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -31,6 +32,7 @@ final class ReplicatedCommits {
 
     private final LeaderContext context;
     private final IntSupplier minIsr;
+    private final BooleanSupplier deferAdvance;
     private final InSyncReplicas replicas;
     private final PriorityQueue<PendingCommit> pending = new PriorityQueue<>(Comparator.comparingLong(PendingCommit::endOffset));
     /** The offset up to which the leader has written the log, or flushed it if the topic requires that. */
@@ -41,8 +43,13 @@ final class ReplicatedCommits {
     /** The log end offset at which {@link #isSettled} last held; -1 after any change. Written under the lock. */
     private volatile long settledEndOffset = -1;
 
-    /** @param highWatermark the highest high watermark that is known from earlier epochs */
-    ReplicatedCommits(LeaderContext context, PartitionImage state, long logEndOffset, long highWatermark, IntSupplier minIsr) {
+    /**
+     * @param highWatermark the highest high watermark that is known from earlier epochs
+     * @param deferAdvance  returns true during a {@link CommitHold}, and then has {@link #advance} called after it
+     */
+    ReplicatedCommits(LeaderContext context, PartitionImage state, long logEndOffset, long highWatermark, IntSupplier minIsr,
+                      BooleanSupplier deferAdvance) {
+        this.deferAdvance = deferAdvance;
         this.context = context;
         this.minIsr = minIsr;
         this.replicas = new InSyncReplicas(context.broker(), state, logEndOffset, context.clock().nanoTime());
@@ -52,6 +59,16 @@ final class ReplicatedCommits {
 
     long highWatermark() {
         return highWatermark;
+    }
+
+    /** Waits for a change that is in progress. */
+    synchronized long heldHighWatermark() {
+        return highWatermark;
+    }
+
+    /** Returns whether the high watermark has advanced. */
+    boolean advance() {
+        return applyChange(() -> { });
     }
 
     /** @throws NotEnoughReplicasException if the ISR is too small for a write with {@code acks=all} */
@@ -118,7 +135,7 @@ final class ReplicatedCommits {
             step.run();
             // Computed under the lock. Otherwise a replica could join the ISR meanwhile, and the high watermark could pass its log end offset.
             long next = endReason != null ? highWatermark : replicas.computeHighWatermark(leaderEndOffset, minIsr.getAsInt(), highWatermark);
-            if (next > highWatermark) {
+            if (next > highWatermark && !deferAdvance.getAsBoolean()) {
                 highWatermark = next;
                 advanced = true;
                 committed = new ArrayList<>();

@@ -14,6 +14,9 @@ public final class BrokerStages {
     /** The caller closes the broker, also if this fails. */
     public static void startAll(Broker broker, AccessStore users) {
         broker.openLogs();
+        broker.importRestore(() -> users).ifPresent(importer -> {
+            throw new IllegalStateException("Start node " + importer + " first, which imports the recovery point");
+        });
         broker.lead();
         broker.coordinate();
         broker.coordinateTransactions();

@@ -55,6 +55,8 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
         HISTORY,
         /** A ping must show that its receiver is alive even while other requests wait there for the metadata database. */
         PING,
+        /** Commits wait while the high watermarks are held, so the requests of a recovery point never queue behind a flush. */
+        RECOVERY_POINT,
         /** All other requests. They may safely queue behind each other. */
         ANY
     }
@@ -91,6 +93,7 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
         return switch (api) {
             case CACHE_PACKET, FETCH_CACHED_CHUNK -> Lane.CACHE;
             case PING -> Lane.PING;
+            case TAKE_RECOVERY_POINT -> Lane.RECOVERY_POINT;
             case UPDATE_SHARE_STATE -> Lane.SHARE_STATE;
             case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, FINISH_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS -> Lane.HISTORY;
             default -> api.isDirect() ? Lane.DIRECT : Lane.ANY;

@@ -1,0 +1,80 @@
+package org.milena.broker;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.milena.broker.access.AccessStore;
+import org.milena.broker.backup.BackupController;
+import org.milena.broker.backup.BackupEnvironment;
+import org.milena.broker.backup.BackupLeader;
+import org.milena.broker.backup.BackupMetadata;
+import org.milena.broker.backup.BackupRequests;
+import org.milena.broker.backup.format.BackupBucket;
+import org.milena.broker.cluster.Feature;
+import org.milena.broker.config.BackupKeys;
+import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.metadata.BackupStatus;
+import org.milena.broker.metadata.Restore;
+import org.milena.broker.platform.Platform;
+import org.milena.broker.remote.RemoteLogManager;
+import org.milena.broker.replication.CommitHold;
+import org.milena.broker.time.Scheduler;
+
+/** Wires the backup. With it off, no thread is started and the bucket is not opened. */
+final class BackupSetup {
+
+    private static final Logger LOG = System.getLogger(BackupSetup.class.getName());
+
+    /** One for each of two chains, and one for the database and the outcomes of branches. */
+    private static final int BLOCKING_THREADS = 3;
+    private static final String FENCED = "This cluster accepts no writes, because another site has been promoted in its place";
+
+    private BackupSetup() {
+    }
+
+    static void start(BrokerContext context, LogStage logs, PartitionStage partitions, RemoteLogManager remoteLogs, AccessStore users,
+                      ApiRegistry apis) {
+        BrokerConfig config = context.config().get();
+        if (!BackupKeys.isEnabled(config) || Restore.isRehearsal(context.metadata().image())) {
+            apis.register(BackupRequests.api(Optional.empty()));
+            return;
+        }
+        // In the reverse order, the store fails its calls first, and their callbacks still find the executors.
+        Scheduler scheduler = context.resources().add("backup", context.threads().scheduler("backup"));
+        Executor blocking = context.pool("backup-disk", BLOCKING_THREADS);
+        Platform platform = context.environment().platform();
+        BackupBucket bucket = new BackupBucket(platform.openObjectStore(config, context.resources()), context.metadata().image().clusterId());
+        BackupEnvironment environment = new BackupEnvironment(config, bucket, platform.backupSizes(), scheduler, blocking, context.clock());
+
+        BackupLeader leader = new BackupLeader(environment, partitions.replicas(), remoteLogs, () -> logs.descriptors().logFiles() / 2,
+                logs.network().timer());
+        logs.manager().compactBelow(leader::compactionLimit);
+        apis.register(BackupRequests.api(Optional.of(leader)));
+        context.observe((before, after) -> fence(partitions.replicas().hold(), BackupStatus.of(after)));
+
+        TopicAdministration topics = partitions.topics();
+        BackupMetadata metadata = new BackupMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),
+                () -> topics.controller().isLocalController() && topics.features().isSupported(Feature.RECOVERY_POINTS), topics::registeredBrokers,
+                users);
+        BackupController controller = new BackupController(environment, metadata,
+                new BackupRequests(context.nodeId(), leader, partitions.topology().peers()));
+        context.resources().add(controller::close);
+        controller.start();
+    }
+
+    private static void fence(CommitHold hold, BackupStatus status) {
+        if (status.isFenced() == hold.isFenced()) {
+            return;
+        }
+        hold.fence(status.isFenced() ? FENCED : null);
+        if (status.isFenced()) {
+            LOG.log(Level.ERROR, "{0} (generation {1,number,#}). Move the clients there, and stop this cluster. If the promotion was a mistake and "
+                    + "no server has started there, run milena promote --cancel", FENCED, status.fencedBy());
+        } else {
+            LOG.log(Level.INFO, "The promotion of another site was cancelled, so this cluster accepts writes again");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package org.milena.broker.backup;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.milena.broker.backup.format.BackupBucket;
+import org.milena.broker.backup.format.ChainId;
+import org.milena.broker.config.BackupKeys;
+import org.milena.broker.metadata.BackupStatus;
+
+/** The controller's look at the whole bucket: it deletes the chains that retention no longer needs, and reports what is kept. Nothing blocks. */
+final class ChainExpiry {
+
+    private static final Logger LOG = System.getLogger(ChainExpiry.class.getName());
+
+    private final BackupEnvironment environment;
+    private final BackupBucket bucket;
+
+    ChainExpiry(BackupEnvironment environment) {
+        this.environment = environment;
+        this.bucket = environment.bucket();
+    }
+
+    private long horizonMs() {
+        return environment.clock().millis() - BackupKeys.retentionMs(environment.config());
+    }
+
+    /** A chain expires when a later one has a complete point from before the retention's start. So the newest complete point always stays. */
+    List<BackupBucket.Chain> expired(List<BackupBucket.Chain> chains, long generation) {
+        long horizonMs = horizonMs();
+        Optional<ChainId> covering = chains.stream().filter(chain -> chain.id().generation() <= generation && !chain.isExpired())
+                .filter(chain -> chain.completeMs() > 0 && chain.completeMs() <= horizonMs).map(BackupBucket.Chain::id).max(ChainId::compareTo);
+        return chains.stream().filter(chain -> chain.isExpired() || covering.filter(later -> later.compareTo(chain.id()) > 0).isPresent()).toList();
+    }
+
+    CompletableFuture<Void> delete(List<BackupBucket.Chain> expired) {
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+        for (BackupBucket.Chain chain : expired) {
+            all = all.thenCompose(done -> bucket.expire(chain.id(), environment.scheduler()))
+                    .thenRun(() -> LOG.log(Level.INFO, "The recovery points of chain {0} have expired and are deleted", chain.id()));
+        }
+        return all;
+    }
+
+    /** Older points than the retention's start are not promised, because tiered storage may have deleted their objects. */
+    CompletableFuture<BackupStatus.Kept> kept(List<BackupBucket.Chain> chains, long generation, long newestMs) {
+        long horizonMs = horizonMs();
+        long firstMs = chains.stream().mapToLong(BackupBucket.Chain::completeMs).filter(ms -> ms > 0).min().orElse(0);
+        long oldestMs = firstMs == 0 ? 0 : Math.max(firstMs, Math.min(horizonMs, newestMs));
+        return bucket.standbyReports().thenCompose(reports -> {
+            Map<Boolean, List<BackupBucket.StandbyReport>> byCurrency = reports.stream()
+                    .collect(Collectors.partitioningBy(report -> report.generation() >= generation && report.pointMs() >= horizonMs));
+            Map<Integer, Long> standbys = byCurrency.get(true).stream()
+                    .collect(Collectors.toMap(BackupBucket.StandbyReport::node, BackupBucket.StandbyReport::pointMs, Math::max));
+            return bucket.deleteReports(byCurrency.get(false)).thenApply(done -> new BackupStatus.Kept(oldestMs, chains.size(), standbys));
+        });
+    }
+}

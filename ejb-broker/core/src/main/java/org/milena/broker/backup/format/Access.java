@@ -1,0 +1,89 @@
+package org.milena.broker.backup.format;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.milena.broker.access.AccessStore;
+import org.milena.broker.access.AccessStore.Binding;
+import org.milena.broker.access.AccessStore.StoredToken;
+import org.milena.broker.access.AccessStore.StoredUser;
+import org.milena.broker.api.access.OidcIdentity;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
+import org.milena.broker.api.access.Users.Token;
+
+/** The content of an {@link AccessStore}, without its audit trail and without the times at which tokens were last used. */
+public record Access(List<StoredUser> users, List<StoredToken> tokens, Map<String, String> secrets) {
+
+    /** Blocks. */
+    public static Access of(AccessStore store) {
+        List<StoredUser> users = store.users().stream().sorted(Comparator.comparing(each -> each.user().name())).toList();
+        Set<String> names = users.stream().map(each -> each.user().name()).collect(Collectors.toSet());
+        List<StoredToken> tokens = store.tokens().stream().filter(each -> names.contains(each.user())).map(Access::unused)
+                .sorted(Comparator.comparing(StoredToken::hash)).toList();
+        return new Access(users, tokens, store.secrets(""));
+    }
+
+    private static StoredToken unused(StoredToken stored) {
+        Token token = stored.token();
+        return new StoredToken(stored.user(), stored.hash(), new Token(token.name(), token.createdAt(), token.expiresAt(), null));
+    }
+
+    public Access withSecrets(Map<String, String> current) {
+        return new Access(users, tokens, current);
+    }
+
+    /** Blocks. It can be repeated after an interruption. */
+    public void addTo(AccessStore store) {
+        users.forEach(store::save);
+        Set<String> present = store.tokens().stream().map(StoredToken::hash).collect(Collectors.toSet());
+        tokens.stream().filter(token -> !present.contains(token.hash())).forEach(store::addToken);
+        secrets.forEach((name, value) -> store.updateSecret(name, stored -> value));
+    }
+
+    void write(Encoder out) {
+        out.list(users, stored -> {
+            User user = stored.user();
+            out.text(user.name());
+            write(out, user.role());
+            out.list(user.topics(), out::text).list(user.groups(), out::text).flag(user.company()).nullable(stored.legacyPasswordHash(), out::text);
+            write(out, stored.passwordChangedAt());
+            out.number(stored.id()).flag(stored.linked()).nullable(stored.scramKeys(), out::text);
+            out.nullable(stored.binding(),
+                    binding -> write(out.text(binding.identity().issuer()).text(binding.identity().subject()), binding.tokenCeiling()));
+        });
+        out.list(tokens, stored -> {
+            write(out.text(stored.user()).text(stored.hash()).text(stored.token().name()), stored.token().createdAt());
+            write(out, stored.token().expiresAt());
+        });
+        out.map(secrets, out::text, out::text);
+    }
+
+    private static void write(Encoder out, Role role) {
+        out.nullable(role, present -> out.text(present.name()));
+    }
+
+    private static void write(Encoder out, Instant time) {
+        out.nullable(time, present -> out.number(present.getEpochSecond()).number(present.getNano()));
+    }
+
+    static Access read(Decoder in) {
+        Supplier<Role> role = () -> in.nullable(() -> Role.valueOf(in.text()));
+        Supplier<Instant> time = () -> in.nullable(() -> Instant.ofEpochSecond(in.number(), in.number()));
+        List<StoredUser> users = in.list(() -> new StoredUser(new User(in.text(), role.get(), in.list(in::text), in.list(in::text), in.flag()),
+                in.nullable(in::text), time.get(), in.number(), in.flag(), in.nullable(in::text),
+                in.nullable(() -> new Binding(new OidcIdentity(in.text(), in.text()), role.get()))));
+        List<StoredToken> tokens = in.list(() -> new StoredToken(in.text(), in.text(), new Token(in.text(), time.get(), time.get(), null)));
+        return new Access(users, tokens, in.map(in::text, in::text));
+    }
+
+    /** Omits the credentials. */
+    @Override
+    public String toString() {
+        return "Access of " + users.size() + " users";
+    }
+}

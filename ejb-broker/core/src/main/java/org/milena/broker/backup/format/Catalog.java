@@ -1,0 +1,91 @@
+package org.milena.broker.backup.format;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.milena.broker.config.RemoteStorageKeys;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.MetadataKinds;
+
+/**
+ * The metadata of a recovery point: everything in the metadata database that a restored cluster keeps.
+ *
+ * @param racks     of all registered brokers, by id; empty for a broker without one
+ * @param resources configs, ACLs and quotas in their stored form: type → name → entries
+ */
+public record Catalog(Map<Integer, String> racks, List<Topic> topics, Map<String, Map<String, Map<String, String>>> resources, Access access) {
+
+    /** A topic without its assignment, because it may be restored onto other brokers. */
+    public record Topic(Uuid id, String name, boolean isInternal, boolean configsHeld, int partitions, int replicationFactor,
+                        Map<String, String> configs) {
+
+        static Topic of(TopicImage topic) {
+            int replicas = topic.partitions().stream().mapToInt(each -> each.reassignment().targetReplicas(each.replicas()).size()).max().orElse(1);
+            return new Topic(topic.id(), topic.name(), topic.internal(), topic.configsHeld(), topic.partitions().size(), replicas, topic.configs());
+        }
+
+        public Stream<PartitionId> partitionIds() {
+            return IntStream.range(0, partitions).mapToObj(index -> new PartitionId(id, index));
+        }
+    }
+
+    /** The key of the broker configs that apply to all brokers. */
+    private static final String CLUSTER_WIDE = "";
+
+    /** @param brokers including those that are offline */
+    public static Catalog of(MetadataImage image, Collection<BrokerImage> brokers, Access access) {
+        Map<Integer, String> racks = new TreeMap<>();
+        brokers.forEach(broker -> racks.put(broker.id(), Objects.requireNonNullElse(broker.rack(), "")));
+        Map<String, Map<String, Map<String, String>>> resources = new TreeMap<>();
+        Stream.of(MetadataKinds.CLIENT_QUOTAS, MetadataKinds.GROUP_CONFIGS, MetadataKinds.ACLS)
+                .forEach(kind -> resources.put(kind.type(), kind.encode(image)));
+        Map<String, String> clusterWide = new HashMap<>(image.brokerConfigs().getOrDefault(CLUSTER_WIDE, Map.of()));
+        clusterWide.remove(RemoteStorageKeys.CLAIM);
+        resources.put(MetadataKinds.BROKER_CONFIGS.type(), clusterWide.isEmpty() ? Map.of() : Map.of(CLUSTER_WIDE, clusterWide));
+        List<Topic> topics = image.topicsById().values().stream().map(Topic::of).sorted(Comparator.comparing(Topic::name)).toList();
+        return new Catalog(racks, topics, resources, access);
+    }
+
+    public List<PartitionId> partitions() {
+        return topics.stream().flatMap(Topic::partitionIds).toList();
+    }
+
+    public Optional<Topic> topic(String name) {
+        return topics.stream().filter(topic -> topic.name.equals(name)).findAny();
+    }
+
+    /** The dynamic configs for all brokers. */
+    public Map<String, String> brokerConfigs() {
+        return resources.get(MetadataKinds.BROKER_CONFIGS.type()).getOrDefault(CLUSTER_WIDE, Map.of());
+    }
+
+    void write(Encoder out) {
+        out.map(racks, broker -> out.number(broker), out::text);
+        out.list(topics, topic -> out.uuid(topic.id).text(topic.name).flag(topic.isInternal).flag(topic.configsHeld).number(topic.partitions)
+                .number(topic.replicationFactor).map(topic.configs, out::text, out::text));
+        out.map(resources, out::text, named -> out.map(named, out::text, entries -> out.map(entries, out::text, out::text)));
+        access.write(out);
+    }
+
+    static Catalog read(Decoder in) {
+        return new Catalog(in.map(in::integer, in::text),
+                in.list(() -> new Topic(in.uuid(), in.text(), in.flag(), in.flag(), in.integer(), in.integer(), in.map(in::text, in::text))),
+                in.map(in::text, () -> in.map(in::text, () -> in.map(in::text, in::text))), Access.read(in));
+    }
+
+    /** Omits the configs, which may be secret. */
+    @Override
+    public String toString() {
+        return "Catalog of " + topics.size() + " topics";
+    }
+}

@@ -1,0 +1,99 @@
+package org.milena.broker.backup.restore;
+
+import static org.milena.broker.backup.restore.RestoreContext.await;
+
+import java.util.Optional;
+import org.milena.broker.backup.format.BackupBucket;
+import org.milena.broker.backup.format.BackupException;
+import org.milena.broker.backup.format.ChainId;
+import org.milena.broker.backup.format.PointHeader;
+import org.milena.broker.backup.format.PointId;
+import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.metadata.Restore;
+
+/** Restores one recovery point onto one node. It only reads the bucket: the first server that starts takes it over. */
+public final class Restorer {
+
+    /** A cluster counts as stopped when its last point is two intervals old, or at most this. */
+    private static final long MAX_QUIET_MS = 30_000;
+    private static final long QUIET_SLACK_MS = 3_000;
+
+    private final RestoredNode node;
+    private final PointFinder finder;
+    private final BackupBucket bucket;
+    private final RestoreContext context;
+
+    public Restorer(RestoredNode node, PointFinder finder) {
+        this.node = node;
+        this.finder = finder;
+        this.bucket = finder.bucket();
+        this.context = node.context();
+    }
+
+    /**
+     * After any other failure than damage in the bucket, a second call resumes.
+     *
+     * @throws BackupException.Damaged directories that were empty are so again
+     */
+    public Snapshot restore(Selection selection, boolean isRehearsal) {
+        PointFinder.Tip tip = finder.tip();
+        Snapshot point = finder.find(selection);
+        node.check(bucket.clusterId(), point);
+        boolean joins = finder.originOf(tip.generation()).filter(origin -> origin.point().equals(point.id())).isPresent();
+        if (!isRehearsal && !joins) {
+            ensureStopped(tip);
+        }
+        context.listener().message("Restoring recovery point " + point.header().describe());
+        try {
+            Verification.ensureRemoteObjects(bucket, point, point.copies().keySet());
+            moveTo(point);
+        } catch (BackupException.Damaged e) {
+            node.abandon();
+            throw e;
+        }
+        node.finish(new RestoreState.Ready(isRehearsal ? Restore.Mode.REHEARSAL : Restore.Mode.TAKEN_OVER, tip.text(), tip.generation().number()));
+        return point;
+    }
+
+    /** The restored cluster's start would fence a running one, which a mere test must never do. */
+    private void ensureStopped(PointFinder.Tip tip) {
+        PointHeader last = tip.last();
+        if (last != null && last.kind() != PointHeader.Kind.FINAL) {
+            long quietMs = Math.min(MAX_QUIET_MS, 2 * last.intervalMs() + QUIET_SLACK_MS);
+            long waitMs = Math.min(quietMs, last.timeMs() + quietMs - context.clock().millis());
+            if (waitMs > 0) {
+                context.listener().message("The last point is recent. Waiting " + (waitMs + 999) / 1_000
+                        + " s to see whether the cluster still runs");
+                context.sleep(waitMs);
+            }
+        }
+        if (!finder.tip().text().equals(tip.text())) {
+            throw new BackupException("The cluster still runs and writes recovery points. To test the backup, add --rehearsal. To replace the "
+                    + "cluster, stop it or run milena promote first. A broker that joins a running cluster needs no restore");
+        }
+    }
+
+    /** Where a chain has handed over to the next, the logs go on from its last point, and are not copied again. */
+    void moveTo(Snapshot point) {
+        ChainReader reader = new ChainReader(bucket, context.listener());
+        for (Optional<Snapshot> last = handOverBefore(point); last.isPresent(); last = handOverBefore(point)) {
+            node.reach(bucket.clusterId(), last.get(), reader);
+            node.reach(bucket.clusterId(), await(bucket.snapshot(last.get().header().twin())), reader);
+        }
+        node.reach(bucket.clusterId(), point, reader);
+    }
+
+    private Optional<Snapshot> handOverBefore(Snapshot point) {
+        ChainId target = point.id().chain();
+        ChainId current = node.state().map(state -> state.point().id().chain()).orElse(target);
+        if (current.generation() != target.generation() || current.compareTo(target) >= 0
+                || await(bucket.chains()).stream().noneMatch(chain -> chain.id().equals(current) && !chain.isExpired())) {
+            return Optional.empty();
+        }
+        PointId last = current.point(await(bucket.lastNumber(current)));
+        PointId twin = finder.header(last).twin();
+        boolean leadsThere = twin != null
+                && (twin.chain().equals(target) ? twin.number() <= point.id().number() : twin.chain().compareTo(target) < 0);
+        return leadsThere ? Optional.of(await(bucket.snapshot(last))) : Optional.empty();
+    }
+}

@@ -1,0 +1,67 @@
+package org.milena.broker.remote;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
+import org.milena.broker.objects.ObjectStore;
+
+/** The remote records of a partition at one time, as a recovery point keeps them: a manifest without pages, garbage and displaced records. */
+public final class RemoteRecords {
+
+    public static final RemoteRecords NONE = new RemoteRecords("", Manifest.NONE);
+
+    /** The number of the stored manifest. */
+    static final long NUMBER = 1;
+
+    private final String partition;
+    private final Manifest manifest;
+
+    /** @param partition the prefix of its keys */
+    RemoteRecords(String partition, Manifest manifest) {
+        this.partition = partition;
+        this.manifest = manifest;
+    }
+
+    /** @param bytes the result of {@link #toBytes} */
+    public static RemoteRecords read(String clusterId, Uuid topicId, int partition, byte[] bytes) {
+        String prefix = new BucketLayout(clusterId).partition(topicId, partition);
+        return new RemoteRecords(prefix, ManifestFormat.decode("the manifest of " + prefix, prefix, NUMBER, bytes).with(List.of()));
+    }
+
+    /** The key under which a partition's leader would find {@link #toBytes} as its only manifest. */
+    public static String manifestKey(String clusterId, Uuid topicId, int partition) {
+        return new BucketLayout(clusterId).partition(topicId, partition) + "manifest/" + NUMBER;
+    }
+
+    Manifest manifest() {
+        return manifest;
+    }
+
+    /** 0 if there are no records. */
+    public long logStartOffset() {
+        return manifest.segments().isEmpty() ? 0 : manifest.logStartOffset();
+    }
+
+    /** 0 if there are no records. */
+    public long endOffset() {
+        return manifest.segments().isEmpty() ? 0 : manifest.endOffset();
+    }
+
+    /** Whether both are known to be the same without a look at their segments. */
+    public boolean isSameAs(RemoteRecords other) {
+        return manifest == other.manifest;
+    }
+
+    public byte[] toBytes() {
+        return ManifestFormat.encode(partition, new Manifest(new Manifest.Id(NUMBER, 0), Manifest.NONE.writer(), manifest.logStartOffset(),
+                manifest.endOffset(), manifest.epochs(), List.of(), manifest.segments(), List.of(), List.of()));
+    }
+
+    /** The key of the first object with records from this offset on that the bucket lacks. */
+    public CompletableFuture<Optional<String>> firstMissing(ObjectStore store, long fromOffset) {
+        return store.list(partition, Integer.MAX_VALUE).thenApply(Set::copyOf).thenApply(keys -> manifest.overlapping(fromOffset, endOffset())
+                .stream().map(segment -> partition + segment.name()).filter(key -> !keys.contains(key)).findFirst());
+    }
+}

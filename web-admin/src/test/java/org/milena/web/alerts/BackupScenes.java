@@ -1,54 +1,57 @@
 package org.milena.web.alerts;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.Objects;
 import org.milena.broker.config.BackupKeys;
-import org.milena.broker.metadata.BackupStatus;
-import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.testing.FaultyBucket;
 import org.milena.broker.testing.Tiering;
+import org.milena.testing.Wait;
 
-/** The states of the backup, with a directory as the bucket. */
+/** The states of the backup, with a directory as the bucket. The test writes the objects that the second site would. */
 final class BackupScenes {
 
     private BackupScenes() {
     }
 
     static Standalone stage(Path directory) {
-        return new Standalone(directory, Tiering.brokerConfigs(directory.resolve("bucket"), BackupKeys.INTERVAL_MS, "200"));
+        return new Standalone(directory, Tiering.brokerConfigs(directory.resolve("bucket"), BackupKeys.INTERVAL_MS, "100"));
     }
 
     static List<AlertScene<Standalone>> all() {
-        return List.of(new AlertScene<>("a stale backup and a lagging standby", Duration.ofMinutes(6), Duration.ZERO, List.of(stale(), lagging())),
-                new AlertScene<>("a fenced cluster", Duration.ZERO, Duration.ZERO, List.of(fenced())));
+        return List.of(new AlertScene<>("a stale backup", Duration.ofMinutes(6), Duration.ZERO, List.of(stale())),
+                new AlertScene<>("a stopped standby", Duration.ZERO, Duration.ZERO, List.of(lagging())),
+                new AlertScene<>("a promotion that is cancelled", Duration.ZERO, Duration.ZERO, List.of(fenced())));
     }
 
     private static State<Standalone> stale() {
-        return State.of(Standalone.class, "MilenaBackupStale", "", "The backup is stale: the newest recovery point is .* old. Cause: ")
-                .enter(stage -> change(stage, status -> status.withNewest(newest(stage)).withProblem("The bucket is unavailable")))
-                .leave(stage -> change(stage, status -> status.withNewest(newest(stage)).withProblem("")));
+        return State.of(Standalone.class, "MilenaBackupStale", "", "The backup is stale: the newest .* old. Cause: .*" + FaultyBucket.FAILURE)
+                .prepare(stage -> Wait.forValue("the first point", () -> stage.console().monitoring().backup().newest(), Objects::nonNull))
+                .enter(stage -> {
+                    stage.broker().bucket().failAll();
+                    Wait.until("the points have stopped", () -> stage.console().monitoring().backup().problem().contains(FaultyBucket.FAILURE));
+                }).leave(stage -> stage.broker().bucket().recover());
     }
 
     private static State<Standalone> lagging() {
-        return State.of(Standalone.class, "MilenaStandbyLagging", "standby=\"4\"", "Standby node 4 is .* behind")
-                .enter(stage -> change(stage, status -> status.withKept(new BackupStatus.Kept(1, 1, Map.of(4, 1L)))))
-                .leave(stage -> change(stage, status -> status.withKept(BackupStatus.Kept.NONE)));
+        String report = "standby/0-4-" + (System.currentTimeMillis() - Duration.ofHours(1).toMillis());
+        return whileExists(report, State.of(Standalone.class, "MilenaStandbyLagging", "standby=\"4\"", "Standby node 4 is 1 h.* behind"));
     }
 
     private static State<Standalone> fenced() {
-        return State.of(Standalone.class, "MilenaClusterFenced", "", "This cluster is fenced and refuses writes")
-                .enter(stage -> change(stage, status -> status.withFencedBy(1)))
-                .leave(stage -> change(stage, status -> status.withFencedBy(0)));
+        return whileExists("generation/1/fence", State.of(Standalone.class, "MilenaClusterFenced", "", "This cluster is fenced and refuses writes"));
     }
 
-    private static BackupStatus.Newest newest(Standalone stage) {
-        return new BackupStatus.Newest("0-1", stage.console().environment().platform().clock().millis(), 1, 1, 1);
+    private static State<Standalone> whileExists(String object, State<Standalone> state) {
+        return state.enter(stage -> Files.writeString(file(stage, object), "\n")).leave(stage -> Files.delete(file(stage, object)));
     }
 
-    private static void change(Standalone stage, UnaryOperator<BackupStatus> change) {
-        MetadataImage image = stage.console().metadata().image();
-        stage.console().metadata().publish(change.apply(BackupStatus.of(image)).write(stage.store, image));
+    private static Path file(Standalone stage, String object) throws IOException {
+        Path file = stage.directory().resolve("bucket").resolve(stage.console().metadata().image().clusterId()).resolve("backup").resolve(object);
+        Files.createDirectories(file.getParent());
+        return file;
     }
 }

@@ -56,8 +56,9 @@ public final class BackupHealth {
         Point point = newest.id().isEmpty() ? null
                 : new Point(newest.id(), Instant.ofEpochMilli(newest.timeMs()), newest.topics(), newest.partitions(), newest.bytes());
         long ageMs = Math.max(0, clock.millis() - orStart(newest.timeMs()));
+        Instant oldest = point == null ? null : instantOrNull(status.kept().oldestMs()); // The bucket may have lost all points since the last look.
         return new BackupReport(state(status, ageMs), new Schedule(BackupKeys.intervalMs(config), BackupKeys.retentionMs(config)), point, ageMs,
-                instantOrNull(status.kept().oldestMs()), status.problem(), standbys(status), origin);
+                oldest, status.problem(), standbys(status), origin);
     }
 
     private State state(BackupStatus status, long ageMs) {

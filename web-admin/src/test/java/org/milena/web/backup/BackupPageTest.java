@@ -1,0 +1,104 @@
+package org.milena.web.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.api.BackupReport;
+import org.milena.broker.api.BrokerStatus;
+import org.milena.broker.api.CheckNames;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.TopicOperations.NewTopic;
+import org.milena.broker.config.BackupKeys;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.FaultyBucket;
+import org.milena.broker.testing.Tiering;
+import org.milena.testing.Wait;
+import org.milena.web.FacesRequest;
+import org.milena.web.PageBeans;
+import org.milena.web.overview.Attention;
+import org.milena.web.page.Await;
+import org.milena.web.rest.BackupResource;
+import org.milena.web.rest.view.BackupView;
+
+/** The state of a broker's real backup, in the console, the REST API and the readiness check. */
+@ExtendWith(FacesRequest.Extension.class)
+class BackupPageTest {
+
+    private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, null);
+    private static final User VIEWER = new User("viewer", Role.VIEWER, List.of(), List.of(), false);
+    private static final User LIMITED = new User("shop", Role.OPERATOR, List.of("shop."), List.of("shop."), false);
+
+    @TempDir
+    Path directory;
+    private EmbeddedBroker broker;
+
+    @BeforeEach
+    void start() {
+        broker = EmbeddedBroker.start(directory.resolve("data"), new InMemoryMetadataStore(),
+                Tiering.brokerConfigs(directory.resolve("bucket"), BackupKeys.INTERVAL_MS, "100", "milena.segment.cache.bytes", "0"));
+        List.of(VIEWER, LIMITED).forEach(user -> broker.broker().access().users().save(ANNA, user));
+    }
+
+    @AfterEach
+    void stop() {
+        broker.close();
+    }
+
+    private PageBeans page(User user) {
+        return new PageBeans(broker.broker(), "/milena/backup", user, Locale.ENGLISH);
+    }
+
+    private BackupView rest(User user) {
+        return page(user).get(BackupResource.class).describe();
+    }
+
+    @Test
+    void aViewerSeesTheNewestPointAndTheRestorableTime() {
+        Await.result(broker.broker().operations().topics().create(ANNA, new NewTopic("orders", 3, 1, Map.of())));
+
+        BackupView view = Wait.forValue("a point with the topic", () -> rest(VIEWER),
+                found -> found.restorableFrom().isPresent() && found.newest().orElseThrow().partitions() == 3);
+
+        assertThat(view.state()).isEqualTo(BackupReport.State.CURRENT);
+        assertThat(view.intervalMs()).hasValue(100L);
+        assertThat(view.newest().orElseThrow().topics()).isEqualTo(1);
+        assertThat(view.restorableFrom().orElseThrow()).isBeforeOrEqualTo(view.newest().orElseThrow().time());
+        assertThat(view.restoredFrom()).isEmpty();
+    }
+
+    @Test
+    void aLimitedUserDoesNotSeeTheCauseOfAFailure() {
+        broker.bucket().failAll();
+
+        Wait.until("the cause is reported", () -> rest(VIEWER).problem().orElse("").contains(FaultyBucket.FAILURE));
+
+        assertThat(rest(LIMITED).problem()).isEmpty();
+    }
+
+    @Test
+    void aFencedClusterIsNotReadyAndIsListedOnce() throws Exception {
+        BrokerStatus status = new BrokerStatus();
+        broker.broker().report().register(status);
+        assertThat(status.readiness().get(CheckNames.BACKUP).up()).isTrue();
+
+        Path generation = directory.resolve("bucket").resolve(broker.broker().metadata().image().clusterId()).resolve("backup/generation/1");
+        Files.writeString(Files.createDirectories(generation).resolve("fence"), "\n");
+        Wait.until("the cluster is fenced", () -> page(LIMITED).get(BackupPage.class).isFenced());
+
+        assertThat(status.readiness().get(CheckNames.BACKUP).up()).isFalse();
+        assertThat(page(VIEWER).get(Attention.class).getPoints()).filteredOn(Attention.Point::severe).extracting(Attention.Point::page)
+                .containsExactly("/milena/backup");
+    }
+}

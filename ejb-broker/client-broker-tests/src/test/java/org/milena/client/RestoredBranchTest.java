@@ -48,6 +48,8 @@ class RestoredBranchTest {
             ResourceManager successor = manager("successor");
             assertThat(successor.recover(cluster)).isEmpty();
             assertThat(successor.leftInDoubt(cluster)).isEmpty();
+            long producerId = broker.broker().transactions().branches().recover(null).join().get(0).branch().producerId();
+            assertThat(InDoubtBranch.findByProducerId(producerId, cluster, Deadline.after(60_000)).restored()).isTrue();
             successor.commit(cluster, prepared, false);
             assertThat(ProducerTest.read(broker, "t", 1, "isolation.level", "read_committed")).map(ConsumerRecord::value).containsExactly("prepared");
         }

@@ -14,11 +14,13 @@ import org.milena.protocol.TaggedFields;
  *
  * @param transactionalId the branch's transactional id, which begins with the name of the application server whose transaction manager owns it
  * @param description     the broker's description for an operator, with the Xid, the resource manager and the time at which the branch was prepared
+ * @param restored        whether a restore of the cluster has left it in doubt, so that XA recovery does not see it
  */
-public record InDoubtBranch(String transactionalId, String description) {
+public record InDoubtBranch(String transactionalId, String description, boolean restored) {
 
     /** The tag of the field that a Milena broker adds to a ListTransactions entry if the transaction is an XA branch. */
     private static final int DESCRIPTION_TAG = 10_000;
+    private static final int RESTORED_TAG = 10_001;
 
     /** Returns whether the branch belongs to the application server with this name. */
     public boolean belongsTo(String serverName) {
@@ -54,6 +56,7 @@ public record InDoubtBranch(String transactionalId, String description) {
 
     private static InDoubtBranch of(TransactionState transaction) {
         byte[] description = TaggedFields.find(transaction, DESCRIPTION_TAG);
-        return description == null ? null : new InDoubtBranch(transaction.transactionalId(), new String(description, StandardCharsets.UTF_8));
+        return description == null ? null : new InDoubtBranch(transaction.transactionalId(), new String(description, StandardCharsets.UTF_8),
+                TaggedFields.find(transaction, RESTORED_TAG) != null);
     }
 }

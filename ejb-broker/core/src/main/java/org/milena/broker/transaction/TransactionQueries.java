@@ -39,6 +39,9 @@ import org.milena.common.regex.RegexLimits;
 /** What administrators ask (KIP-664, KIP-994, KIP-1152). Answers rest on committed state only, and on a confirmed epoch. */
 final class TransactionQueries {
 
+    /** Follows the description of a branch that a restore has left in doubt. It is empty. */
+    private static final int RESTORED_TAG = 10_001;
+
     private final CoordinatorRuntime<TransactionCoordinatorShard> runtime;
     private final ToIntFunction<String> partitionFor;
     private final BrokerClock clock;
@@ -84,7 +87,7 @@ final class TransactionQueries {
                 // What KIP-939 has for a transaction that only its owner ends.
                 .setTransactionTimeoutMs(transaction.isInDoubt() ? Integer.MAX_VALUE : transaction.timeoutMs())
                 .setTransactionStartTimeMs(transaction.startTimeMs());
-        describe(transaction.branch(), answer);
+        describeBranch(transaction, answer);
         for (TopicPartition partition : shard.openPartitions(transactionalId)) {
             TopicData topic = answer.topics().find(partition.topic());
             if (topic == null) {
@@ -97,12 +100,16 @@ final class TransactionQueries {
     }
 
     /** In words, as a tagged field that Kafka's tools pass over, whose the transaction is. */
-    private static void describe(Branch branch, Message answer) {
+    private static void describeBranch(TransactionMetadata transaction, Message answer) {
+        Branch branch = transaction.branch();
         if (branch != null) {
             String when = branch.preparedTimeMs() < 0 ? "" : ", prepared at " + Instant.ofEpochMilli(branch.preparedTimeMs());
             String text = "XA branch " + branch.xid() + " of " + branch.resourceManager() + when
                     + (branch.isInDoubt() ? ", in doubt" : ", " + branch.outcome());
             answer.unknownTaggedFields().add(new RawTaggedField(BranchTags.FIRST, text.getBytes(StandardCharsets.UTF_8)));
+        }
+        if (transaction.restored() && transaction.isInDoubt()) {
+            answer.unknownTaggedFields().add(new RawTaggedField(RESTORED_TAG, new byte[0]));
         }
     }
 
@@ -128,7 +135,7 @@ final class TransactionQueries {
                         && (request.durationFilter() < 0 || now - transaction.startTimeMs() > request.durationFilter()) && ids.test(id)) {
                     ListTransactionsResponseData.TransactionState listed = new ListTransactionsResponseData.TransactionState().setTransactionalId(id)
                             .setProducerId(transaction.producerId()).setTransactionState(transaction.state().stateName());
-                    describe(transaction.branch(), listed);
+                    describeBranch(transaction, listed);
                     found.add(listed);
                 }
             });

@@ -220,9 +220,11 @@ final class Activation implements GroupActivation, GroupConsumer.Listener {
 
     @Override
     public void waits(String partition, InDoubtBranch branch) {
+        String outlook = branch.restored() ? "The cluster was restored without the branch's outcome, so an operator must decide it. "
+                : deliverings.outlook(branch) + ". If this persists, check the transaction manager's log. ";
         LOG.log(Level.WARNING, "Delivery of partition " + partition + " to group " + groupId() + " is blocked, because its offset is held by "
-                + branch.description() + " (transactional id " + branch.transactionalId() + "). " + deliverings.outlook(branch)
-                + ". If this persists, check the transaction manager's log. \"java -jar milena-transactions.jar list\" shows the branch, and the "
+                + branch.description() + " (transactional id " + branch.transactionalId() + "). " + outlook
+                + "\"java -jar milena-transactions.jar list\" shows the branch, and the "
                 + "same tool can commit or roll it back");
     }
 

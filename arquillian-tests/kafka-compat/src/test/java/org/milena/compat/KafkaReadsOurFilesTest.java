@@ -5,10 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -26,9 +33,16 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.KafkaPeer;
+import org.milena.broker.testing.TopicContents;
+import org.milena.testing.Wait;
 import org.milena.testing.process.Tools;
 
-/** Apache Kafka's DumpLogSegments reads what our log wrote: records, indexes, producer snapshots, aborted transactions. */
+/**
+ * Apache Kafka's DumpLogSegments reads what our log wrote: records, indexes, producer snapshots, aborted transactions. Its broker starts on a
+ * directory that was restored from a recovery point.
+ */
 class KafkaReadsOurFilesTest {
     private static final String DUMP = "DumpLogSegments";
     private static final TopicPartition PLAIN = new TopicPartition("plain", 0);
@@ -86,6 +100,62 @@ class KafkaReadsOurFilesTest {
         assertThat(left).as("records left of %d", records).isPositive().isLessThan(records / 2);
         assertThat(dump).contains("deleteHorizonMs: OptionalLong[");
         indexes(partition);
+    }
+
+    @Test
+    void kafkaShowsTheSameRecordsAndOffsetsAsMilenaAfterARestore() throws Exception {
+        RestoredPoint point = new RestoredPoint(directory);
+        try (KafkaPeer kafka = new KafkaPeer(directory.resolve("kafka"))) {
+            point.start(kafka);
+            try (EmbeddedBroker milena = point.startMilena(); Admin admin = Admin.create(EmbeddedBroker.clientProperties(kafka.bootstrap()))) {
+                // Milena aborts the open transactions at once. Kafka would wait for their timeout, but its coordinator must know them.
+                assertThat(admin.describeTransactions(List.of(BookingLoad.OPEN_ID, BookingLoad.BUSY_ID)).all().get().get(BookingLoad.OPEN_ID).state())
+                    .isEqualTo(TransactionState.ONGOING);
+                assertNothingHangs(kafka.bootstrap());
+                admin.fenceProducers(List.of(BookingLoad.OPEN_ID, BookingLoad.BUSY_ID)).all().get();
+
+                Committed expected = committed(milena.bootstrap());
+                assertThat(committed(kafka.bootstrap())).isEqualTo(expected);
+                assertNothingHangs(milena.bootstrap());
+                assertThat(expected.bookings).hasSizeGreaterThanOrEqualTo(20).noneMatch(record -> record.contains(BookingLoad.UNCOMMITTED));
+                assertThat(expected.balances).as("compacted").isNotEmpty().hasSizeLessThan(expected.bookings.size());
+                assertThat(BookingLoad.GROUPS).allSatisfy(group -> assertThat(expected.offsets.get(group)).isNotEmpty());
+                assertThat(expected.offsets.get(BookingLoad.OPEN_ID)).isEmpty();
+            }
+        }
+    }
+
+    /** What {@code read_committed} consumers see. */
+    private record Committed(List<String> bookings, List<String> balances, Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets) {
+    }
+
+    private static Committed committed(String bootstrap) throws Exception {
+        Properties client = EmbeddedBroker.clientProperties(bootstrap, "isolation.level", "read_committed");
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = new HashMap<>();
+        try (Admin admin = Admin.create(client)) {
+            Wait.forValue("the aborts", () -> admin.describeTransactions(List.of(BookingLoad.OPEN_ID, BookingLoad.BUSY_ID)).all().get().values(),
+                all -> all.stream().noneMatch(transaction -> transaction.state() == TransactionState.ONGOING));
+            TopicContents.awaitMarkers(admin);
+            for (String group : Stream.concat(BookingLoad.GROUPS.stream(), Stream.of(BookingLoad.OPEN_ID)).toList()) {
+                offsets.put(group, admin.listConsumerGroupOffsets(group, new ListConsumerGroupOffsetsOptions().requireStable(true))
+                    .partitionsToOffsetAndMetadata().get());
+            }
+        }
+        return new Committed(records(client, BookingLoad.BOOKINGS), records(client, BookingLoad.BALANCES), offsets);
+    }
+
+    private static List<String> records(Properties client, String topic) {
+        return TopicContents.of(client, topic).records().stream().map(record -> record.partition() + "@" + record.offset() + " " + record.timestamp()
+            + " " + record.key() + "=" + record.value()).sorted().toList();
+    }
+
+    /** The tool prints only its table's heading. It would take a transaction for hanging whose markers are written while it runs. */
+    private static void assertNothingHangs(String bootstrap) {
+        try (Admin admin = Admin.create(EmbeddedBroker.clientProperties(bootstrap))) {
+            TopicContents.awaitMarkers(admin);
+        }
+        assertThat(TOOLS.run("TransactionsCommand", "--bootstrap-server", bootstrap, "find-hanging", "--broker-id", "1",
+            "--max-transaction-timeout", "0").ok().table()).singleElement().satisfies(heading -> assertThat(heading).contains("ProducerId"));
     }
 
     private void indexes(Path partition) throws Exception {

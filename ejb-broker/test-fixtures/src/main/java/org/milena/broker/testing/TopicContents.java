@@ -57,6 +57,11 @@ public final class TopicContents {
         return atLeast(0).stream().map(ConsumerRecord::value).toList();
     }
 
+    /** The records that the topic has now, in order within each partition. */
+    public List<ConsumerRecord<String, String>> records() {
+        return atLeast(0);
+    }
+
     /** Waits for this number of records, and fails if there are more. */
     public List<ConsumerRecord<String, String>> exactly(int count) {
         List<ConsumerRecord<String, String>> records = atLeast(count);

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import org.milena.broker.group.SimWorld;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStoreException;
+import org.milena.broker.objects.ObjectTooShortException;
 import org.milena.broker.remote.StoredManifest;
 
 /**
@@ -183,7 +184,7 @@ final class SimBucket {
                 throw new ObjectMissingException(key);
             }
             if (position + length > stored.length) {
-                throw new ObjectStoreException("Object " + key + " is too short");
+                throw new ObjectTooShortException("Object " + key + " is too short");
             }
             byte[] bytes = Arrays.copyOfRange(stored, position, length < 0 ? stored.length : position + length);
             if (outcome == Outcome.DAMAGED && bytes.length > 0) {

@@ -163,7 +163,8 @@ public final class DirectoryStore implements BlockingStore {
     public byte[] read(String key, long position, int length, StoreCall call) throws IOException {
         try (FileChannel file = open(key)) {
             if (position > file.size() - length) {
-                throw new ObjectStoreException("The object has " + file.size() + " bytes, too few for " + length + " bytes at position " + position);
+                throw new ObjectTooShortException("The object has " + file.size() + " bytes, too few for " + length + " bytes at position "
+                        + position);
             }
             return read(file, position, length, call);
         }

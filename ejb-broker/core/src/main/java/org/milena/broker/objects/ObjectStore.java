@@ -31,7 +31,7 @@ public interface ObjectStore extends AutoCloseable {
 
     /**
      * Reads exactly {@code length} bytes, or fails. Fails with {@link ObjectMissingException} only if the bucket exists and has no such object, and
-     * not if the object is too short.
+     * with {@link ObjectTooShortException} if the object ends before the range does.
      */
     CompletableFuture<byte[]> read(String key, long position, int length);
 

@@ -165,6 +165,8 @@ public final class PooledObjectStore implements ObjectStore {
                 result.complete(value);
             } catch (ObjectMissingException e) {
                 fail(e);
+            } catch (ObjectTooShortException e) {
+                fail(new ObjectTooShortException(failure(e.getMessage(), e).getMessage()));
             } catch (IOException | RuntimeException | Error e) {
                 fail(failure(e instanceof ObjectStoreException ? e.getMessage() : e.toString(), e));
             }

@@ -16,6 +16,7 @@ import org.milena.broker.objects.BlockingStore;
 import org.milena.broker.objects.ObjectContent;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStoreException;
+import org.milena.broker.objects.ObjectTooShortException;
 import org.milena.broker.objects.S3Settings;
 import org.milena.broker.objects.StoreCall;
 import software.amazon.awssdk.core.ResponseInputStream;
@@ -117,6 +118,9 @@ final class S3Store implements BlockingStore {
         return session.run(call, Math.max(length, MAX_XML_BYTES), s3 -> {
             try (ResponseInputStream<GetObjectResponse> body = get(s3, key, "bytes=" + range)) {
                 String returned = body.response().contentRange();
+                if (endsBefore(returned, position + length)) {
+                    throw new ObjectTooShortException("The server did not return exactly the bytes " + range + ": the object is shorter");
+                }
                 boolean isRange = returned == null ? position == 0 && body.response().eTag() != null : returned.startsWith("bytes " + range + "/");
                 byte[] bytes = new byte[length];
                 if (!isRange || body.readNBytes(bytes, 0, length) != length || body.read() >= 0) {
@@ -124,8 +128,16 @@ final class S3Store implements BlockingStore {
                             + "server does not support ranges");
                 }
                 return bytes;
+            } catch (S3Exception e) {
+                throw e.statusCode() == S3Failures.RANGE_NOT_SATISFIABLE ? new ObjectTooShortException(S3Failures.describe(e, settings)) : e;
             }
         });
+    }
+
+    /** Only the object's size in the response proves that. A body that ends early may be a broken connection. */
+    private static boolean endsBefore(String contentRange, long end) {
+        String size = contentRange == null ? "" : contentRange.substring(contentRange.lastIndexOf('/') + 1);
+        return size.matches("\\d{1,18}") && Long.parseLong(size) < end;
     }
 
     private void requireLength(String key, long length, StoreCall call) throws IOException {

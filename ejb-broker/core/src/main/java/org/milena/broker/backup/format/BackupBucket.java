@@ -17,6 +17,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.objects.ObjectContent;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStore;
+import org.milena.broker.objects.ObjectTooShortException;
 import org.milena.broker.remote.Checksums;
 
 /** One cluster's recovery points in a bucket. No object is ever changed. Thread-safe; nothing blocks. */
@@ -196,9 +197,16 @@ public final class BackupBucket {
         Extent first = extents.get(0);
         String key = packKey(chain, first.pack());
         return store.read(key, first.position(), extents.get(extents.size() - 1).end() - first.position())
-                .exceptionallyCompose(error -> CompletableFuture.failedFuture(
-                        Errors.maybeUnwrapException(error) instanceof ObjectMissingException ? missing(key) : error))
+                .exceptionallyCompose(error -> CompletableFuture.failedFuture(asDamage(key, Errors.maybeUnwrapException(error))))
                 .thenApply(bytes -> extents.stream().map(extent -> verified(key, bytes, first.position(), extent)).toList());
+    }
+
+    /** Returns any other failure as it is. */
+    private static Throwable asDamage(String key, Throwable failure) {
+        if (failure instanceof ObjectTooShortException) {
+            return new BackupException.Damaged("Object " + key + " is damaged: it is shorter than it was written");
+        }
+        return failure instanceof ObjectMissingException ? missing(key) : failure;
     }
 
     private static ByteBuffer verified(String key, byte[] bytes, int firstPosition, Extent extent) {

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Starts WildFly with Milena in a container. Arguments go to standalone.sh, and override the system properties that are set here.
+# With restore, promote or backup as the first argument, it runs that command instead of the server.
 # docs/operate/containers.md describes the variables.
 set -euf
 
@@ -54,6 +55,10 @@ remove_jms_provider() {
 }
 
 select_services() {
+    if [ -e "$MILENA_DATA_DIR/rehearsal" ]; then
+        echo "Connect and SQL do not start, because $MILENA_DATA_DIR/rehearsal marks this broker as the rehearsal of a restore." >&2
+        services=none
+    fi
     [ -n "$services" ] || return 0
     [ "$services" != none ] || services=
     for service in $services; do
@@ -155,6 +160,27 @@ await_deployment() {
         sleep 1 || true
     done
 }
+
+# run_recovery COMMAND [ARGUMENT...]: gets the server's system properties and maximum heap, but not its agents and JMX ports.
+run_recovery() {
+    jars=/tmp/milena-ear-$(cksum < "$JBOSS_HOME/standalone/deployments/milena.ear" | tr ' ' -)
+    [ -e "$jars/complete" ] \
+        || tool -cp /opt/milena/lib/milena-secure.jar org.milena.setup.UnpackCommand "$JBOSS_HOME/standalone/deployments/milena.ear" "$jars"
+    inherited=$(network_options)
+    for option in ${JAVA_OPTS:-}; do
+        case $option in
+            -Dcom.sun.management*) ;;
+            -D* | -Xmx*) inherited="$inherited $option" ;;
+        esac
+    done
+    # shellcheck disable=SC2086 # a list of options
+    exec "$java" -Xms32m -Xmx512m -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 \
+        -Djboss.server.base.dir="$JBOSS_HOME/standalone" $inherited -cp "$jars/*" org.milena.broker.ejb.RecoveryTool "$@"
+}
+
+case ${1:-} in
+    restore | promote | backup) run_recovery "$@" ;;
+esac
 
 create_base
 select_services

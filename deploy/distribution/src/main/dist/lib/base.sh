@@ -13,7 +13,7 @@ real_path() {
 # For a probable mistake, which need not be repeated by every command.
 warn_at_start() {
     case $command in
-        start | run) warn "$@" ;;
+        start | run | restore) warn "$@" ;;
     esac
 }
 

@@ -39,6 +39,10 @@ link_archives() {
             *) fail "MILENA_SERVICES is $services, but must be connect, sql, both with a space between them, or none." ;;
         esac
     done
+    if [ -e "$base/rehearsal" ]; then
+        warn "Connect and SQL do not start, because $base/rehearsal marks this broker as the rehearsal of a restore."
+        services=none
+    fi
     for service in connect sql; do
         war=milena-$service.war
         if is_wanted $service; then

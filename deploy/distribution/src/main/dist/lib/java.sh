@@ -20,6 +20,14 @@ file_url() {
     printf 'file:%s\n' "$1" | sed 's/%/%25/g; s/#/%23/g; s/?/%3F/g'
 }
 
+# Sets only_ipv4.
+choose_ip_stack() {
+    case $web_address in
+        *:*) only_ipv4=false ;;
+        *) only_ipv4=true ;;
+    esac
+}
+
 # Replaces the calling subshell with the server's JVM. JAVA_OPTS and the arguments override the options before them.
 #
 # logging.configuration  applies until standalone.xml is read. The base's copy has absolute paths, which are wrong after a move
@@ -31,10 +39,7 @@ exec_wildfly() {
     case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
         *-XX:+UseSerialGC* | *-XX:+UseParallelGC* | *-XX:+UseZGC* | *-XX:+UseShenandoahGC*) collector= ;;
     esac
-    case $web_address in
-        *:*) only_ipv4=false ;;
-        *) only_ipv4=true ;;
-    esac
+    choose_ip_stack
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-1}"
     cd "$base" || exit
     # shellcheck disable=SC2086 # lists of options

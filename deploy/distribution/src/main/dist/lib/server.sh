@@ -36,10 +36,14 @@ claim_base() {
     fi
 }
 
-prepare_start() {
+require_data_in_base() {
     if [ "$(real_path "${MILENA_DATA_DIR:-$base}")" != "$base" ]; then
         fail "MILENA_DATA_DIR is $MILENA_DATA_DIR, but this server keeps its data in $base. Set MILENA_BASE instead."
     fi
+}
+
+prepare_start() {
+    require_data_in_base
     find_java
     claim_base
     link_archives
@@ -63,6 +67,13 @@ config_warnings() {
         END { printf "%s", found }' "$server/log/server.log" 2> /dev/null || true
 }
 
+# A restored broker may wait for minutes. Prints that, if this process has logged it.
+report_import_wait() {
+    [ -n "$(find "$server/log/server.log" -newer "$base/milena.pid" 2> /dev/null)" ] || return 1
+    awk '/WFLYSRV0049/ { found = "" } sub(/.*This broker waits for node/, "This broker waits for node") { found = $0 }
+        END { if (!found) exit 1; print found "." }' "$server/log/server.log"
+}
+
 # WildFly writes the first marker when its boot ends, with or without errors.
 has_booted() {
     [ -s "$server/tmp/startup-marker" ] && { [ -e "$base/deployments/milena.ear.deployed" ] || [ -e "$base/deployments/milena.ear.failed" ]; }
@@ -70,9 +81,10 @@ has_booted() {
 
 # Fails if the process ends first.
 await_boot() {
-    waited=0
+    waited=0 reported=
     until has_booted; do
         kill -0 "$pid" 2> /dev/null || return 1
+        if [ -z "$reported" ] && [ $((waited % 10)) = 9 ] && report_import_wait; then reported=yes; fi
         if [ $waited -ge "$timeout" ]; then
             abandon_start "Milena did not start within $timeout seconds. Raise MILENA_TIMEOUT if log recovery needs longer."
         fi
@@ -92,7 +104,8 @@ check_boot() {
     if grep -q '^success' "$server/tmp/startup-marker" && [ -e "$base/deployments/milena.ear.deployed" ]; then
         return
     fi
-    boot_errors | head -n 5 >&2
+    # After the broker's own explanation, WildFly's errors only repeat it.
+    boot_errors | grep -o 'Milena does not start: .*' >&2 || boot_errors | head -n 5 >&2
     if [ -e "$base/deployments/milena.ear.failed" ] \
         || boot_errors | grep -qE 'MSC000001.* org\.wildfly\.(undertow\.listener|management\.http|network\.interface|security\.(key|ssl))'; then
         abandon_start "Milena did not start because of the errors above."

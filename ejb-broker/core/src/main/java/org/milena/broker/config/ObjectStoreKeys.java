@@ -68,6 +68,11 @@ public final class ObjectStoreKeys {
                     : BackupKeys.INTERVAL_MS + " is set";
             throw new ConfigException(user + ", but " + URL + " is not set. Set it to s3://bucket/prefix or file:/directory");
         }
+        checkCredentials(config);
+    }
+
+    /** @throws ConfigException if a part of the credentials is missing */
+    public static void checkCredentials(BrokerConfig config) {
         if ((secret(config, ACCESS_KEY_ID) == null) != (secret(config, SECRET_ACCESS_KEY) == null)) {
             throw new ConfigException("Set both " + ACCESS_KEY_ID + " and " + SECRET_ACCESS_KEY + ", or neither");
         }

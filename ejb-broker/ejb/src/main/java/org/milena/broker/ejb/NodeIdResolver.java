@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.broker.backup.restore.RestoreImport;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
@@ -73,9 +74,8 @@ final class NodeIdResolver {
      * @throws org.apache.kafka.common.errors.UnsupportedVersionException if this server's release is too old for the cluster
      */
     int choose(OptionalInt configured) {
-        List<Identity> found = identities();
-        OptionalInt storedId = found.stream().map(Identity::nodeId).filter(OptionalInt::isPresent).findFirst().orElse(OptionalInt.empty());
-        OptionalInt knownId = configured.isPresent() ? configured : storedId;
+        List<Identity> found = identities(logDirectories, dataDirectory);
+        OptionalInt knownId = configured.isPresent() ? configured : firstId(found);
         if (!members.shared()) {
             return knownId.orElse(STANDALONE_ID);
         }
@@ -105,6 +105,15 @@ final class NodeIdResolver {
         return newId;
     }
 
+    /** Returns the id under which a broker has used these directories. */
+    static OptionalInt storedId(List<Path> logDirectories, Path dataDirectory) {
+        return firstId(identities(logDirectories, dataDirectory));
+    }
+
+    private static OptionalInt firstId(List<Identity> found) {
+        return found.stream().map(Identity::nodeId).filter(OptionalInt::isPresent).findFirst().orElse(OptionalInt.empty());
+    }
+
     /** Lists the log directories and the id file, for messages that tell an operator to move them away. */
     private String pathsToMoveAway() {
         return Stream.concat(logDirectories.stream(), Stream.of(dataDirectory.resolve(META_PROPERTIES))).map(Path::toString)
@@ -113,7 +122,8 @@ final class NodeIdResolver {
 
     /**
      * Rejects a database in which no broker is registered but other brokers have replicas. Such a database belongs to a broker of a release without
-     * cluster support. That broker does not register, and would lead every partition that it finds.
+     * cluster support. That broker does not register, and would lead every partition that it finds. A restored cluster's database also has
+     * replicas before it has brokers.
      */
     private void rejectIfOwnedByOldRelease(OptionalInt id) {
         if (!members.view().members().isEmpty()) {
@@ -121,7 +131,7 @@ final class NodeIdResolver {
         }
         TreeSet<Integer> others = brokersWithReplicas(metadata.load());
         id.ifPresent(others::remove);
-        if (!others.isEmpty()) {
+        if (!others.isEmpty() && !RestoreImport.hasBegun(metadata)) {
             throw new ConfigException("The metadata database (" + databaseName + ") belongs to broker " + joinIds(others) + ", which has not been "
                     + "started with this release yet. Upgrade and start that broker first, because an earlier release cannot share its database. "
                     + "If this is that broker, set node.id");
@@ -181,7 +191,7 @@ final class NodeIdResolver {
     }
 
     /** Reads each {@code meta.properties}. The log directories come first, because the id under which the logs were written takes precedence. */
-    private List<Identity> identities() {
+    private static List<Identity> identities(List<Path> logDirectories, Path dataDirectory) {
         List<Identity> found = new ArrayList<>();
         for (Path directory : Stream.concat(logDirectories.stream(), Stream.of(dataDirectory)).toList()) {
             Path file = directory.resolve(META_PROPERTIES);

@@ -10,6 +10,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import org.milena.broker.Broker;
+import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.ReplicaManagement;
 
 /** The partitions: metadata and log directories are brought together, and every partition is led. */
@@ -30,6 +31,7 @@ public class ReplicaManagerBean implements ReplicaManagement {
         BrokerOpener logs = parts.get(BrokerOpener.class);
         broker = logs.openAfterDatabase();
         StartPhase.run(parts, "partitions", () -> {
+            ImportWait.ofThisServer().await(() -> broker.importRestore(() -> parts.get(AccessStore.class)));
             logs.rejectSecondBroker();
             broker.lead();
         }, broker::close);

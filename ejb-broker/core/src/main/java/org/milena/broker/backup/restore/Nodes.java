@@ -22,7 +22,7 @@ public record Nodes(Map<Integer, String> racks) {
     }
 
     /** The node whose server imports the metadata. */
-    int first() {
+    public int first() {
         return racks.keySet().iterator().next();
     }
 

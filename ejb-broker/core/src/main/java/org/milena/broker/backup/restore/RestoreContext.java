@@ -24,7 +24,8 @@ public record RestoreContext(BrokerConfig config, Disk disk, BrokerClock clock, 
         void progress(long bytes, long totalBytes);
     }
 
-    void sleep(long ms) {
+    /** @throws BackupException if the thread is interrupted */
+    public void sleep(long ms) {
         try {
             sleeper.sleep(ms);
         } catch (InterruptedException e) {

@@ -23,6 +23,7 @@ import org.milena.broker.access.AccessStore;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.Catalog;
+import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
@@ -65,6 +66,16 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
         config.logDirs().stream().filter(directory -> disk.exists(directory.resolve(RestoreState.NAME))).findAny().ifPresent(directory -> {
             throw new BackupException("The log directory " + directory + " was restored from a recovery point that has not been imported");
         });
+    }
+
+    /** Whether a database is that of a restored cluster. This is true before the first topic is imported. */
+    public static boolean hasBegun(MetadataStore metadata) {
+        return !metadata.loadConfigs(TYPE).isEmpty();
+    }
+
+    /** Whether an import at this time holds the retention of the point's topics. */
+    public static boolean holdsRetention(PointHeader point, long nowMs) {
+        return nowMs - point.timeMs() > HOLD_AFTER_MS;
     }
 
     /** @return the node to wait for, if the import is another's and has not finished */
@@ -111,7 +122,7 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
     /** Another node's import may have begun since it was looked for. */
     private static void ensureEmpty(MetadataStore metadata) {
         boolean isUsed = metadata.lastIncarnation() > 0 || !metadata.load().topics().isEmpty();
-        if (isUsed && metadata.loadConfigs(TYPE).isEmpty()) {
+        if (isUsed && !hasBegun(metadata)) {
             throw new BackupException("The log directories were restored from a recovery point, but the metadata database is not empty. "
                     + "Give the restored cluster a new database");
         }
@@ -135,7 +146,7 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
         Snapshot point = state.point();
         Catalog catalog = point.catalog();
         Set<Uuid> present = metadata.load().topics().stream().map(TopicRow::id).collect(Collectors.toSet());
-        boolean holdsRetention = clock.millis() - point.header().timeMs() > HOLD_AFTER_MS;
+        boolean holdsRetention = holdsRetention(point.header(), clock.millis());
         catalog.topics().stream().filter(topic -> !present.contains(topic.id()))
                 .forEach(topic -> metadata.createTopic(row(state, topic, start.origin().epochFloor(), holdsRetention)));
         catalog.resources().forEach((type, named) -> named.forEach((name, entries) -> metadata.alterConfigs(type, name, entries)));

@@ -93,16 +93,21 @@ public final class Standby {
         return Stream.concat(reached, staged.stream().map(StagedPoint::point)).map(Snapshot::header).toList();
     }
 
+    /** The point on which the server may start, if this node has already stopped following. */
+    public Optional<Snapshot> promoted() {
+        return node.state().filter(state -> state.ready() != null && state.ready().mode() != Restore.Mode.REHEARSAL).map(RestoreState::point);
+    }
+
     /**
      * Applies what the bucket has now. After a failure, the next call goes on.
      *
      * @return the point on which the server may start, once there is a promotion
      */
     public Optional<Snapshot> poll(PointFinder finder) {
-        RestoreState state = node.state().orElse(null);
-        if (state != null && state.ready() != null && state.ready().mode() != Restore.Mode.REHEARSAL) {
-            return Optional.of(state.point());
+        if (promoted().isPresent()) {
+            return promoted();
         }
+        RestoreState state = node.state().orElse(null);
         Generations.Generation latest = await(finder.bucket().generations().latest());
         boolean isSuccessor = state == null ? latest.isPending() : latest.number() > state.point().id().chain().generation();
         if (isSuccessor && latest.has(Generations.Mark.PROMOTION)) {

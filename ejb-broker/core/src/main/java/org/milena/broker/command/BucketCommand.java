@@ -1,0 +1,79 @@
+package org.milena.broker.command;
+
+import static org.milena.broker.backup.restore.RestoreContext.await;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import org.milena.broker.backup.format.Generations;
+import org.milena.broker.backup.format.PointHeader;
+import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.backup.restore.PointFinder;
+import org.milena.broker.backup.restore.Promotion;
+import org.milena.broker.backup.restore.Verification;
+
+/** The commands that need only the bucket, so that they run on any machine, also beside a server or a standby. */
+final class BucketCommand {
+
+    private static final String ROW = "%-24s  %-24s  %10s  %s";
+
+    private final Session session;
+    private final Arguments arguments;
+    private final PointFinder finder;
+
+    BucketCommand(Session session, Arguments arguments) {
+        this.session = session;
+        this.arguments = arguments;
+        this.finder = session.openBucket(arguments.clusterId());
+    }
+
+    void list() {
+        List<PointFinder.Range> ranges = session.retries().limited(finder::list);
+        String cluster = "Cluster " + finder.bucket().clusterId();
+        if (ranges.isEmpty()) {
+            session.print(cluster + " has not completed a recovery point yet.");
+        } else {
+            session.print(cluster + " has recovery points of these times:");
+            session.print(String.format(Locale.ROOT, ROW, "FROM", "TO", "SIZE", "LAST POINT"));
+            ranges.forEach(range -> session.print(row(range)));
+        }
+        Generations.Generation latest = session.retries().limited(() -> await(finder.bucket().generations().latest()));
+        if (latest.isPending()) {
+            session.print("A promotion has fenced the cluster, and no new server has started yet.");
+        }
+    }
+
+    private static String row(PointFinder.Range range) {
+        PointHeader last = range.last();
+        String kind = last.kind() == PointHeader.Kind.COMPLETE ? "" : " (" + last.kind().name().toLowerCase(Locale.ROOT) + ")";
+        return String.format(Locale.ROOT, ROW, Instant.ofEpochMilli(range.firstMs()), Instant.ofEpochMilli(last.timeMs()),
+                Progress.size(last.totals().bytes()), last.id() + kind);
+    }
+
+    void verify() {
+        Snapshot point = session.retries().limited(() -> finder.find(arguments.selection()));
+        session.print("Verifying recovery point " + point.header().describe() + ".");
+        long bytes = session.retries().limited(() -> Verification.verify(finder.bucket(), point, session.context().listener()));
+        session.print("Recovery point " + point.id() + " is intact, with " + Progress.size(bytes) + " of records.");
+        Summary.contents(point).forEach(session::print);
+    }
+
+    void promote() {
+        Promotion promotion = new Promotion(session.context(), finder);
+        boolean isPlanned = arguments.action() == Arguments.Action.PROMOTE_PLANNED;
+        Promotion.Result result = session.retries().limited(() -> promotion.promote(arguments.selection(), isPlanned));
+        session.print("Promoted recovery point " + result.point().describe() + ".");
+        session.print(result.isFenced() ? "The old cluster is fenced: it refuses writes."
+                : "The old cluster has not confirmed the fence. Make sure that it is stopped: it accepts writes until it reaches the bucket.");
+        Summary.losses(result.point(), arguments.selection()).forEach(session::print);
+        session.print("Next, wait until restore --follow has ended on each standby node, and start their servers.");
+        session.print("  On a node without a standby, run restore --point " + result.point().id() + " first.");
+    }
+
+    /** It is not retried: after a failure whose request took effect, a second attempt would report that there is no promotion. */
+    void cancel() {
+        new Promotion(session.context(), finder).cancel();
+        session.print("The promotion is cancelled, and the old cluster accepts writes again.");
+        session.print("On each standby node that has already ended, empty the log directories and run restore --follow again.");
+    }
+}

@@ -1,0 +1,68 @@
+package org.milena.broker.command;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.milena.broker.backup.format.Catalog;
+import org.milena.broker.backup.format.PointHeader;
+import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.backup.restore.Nodes;
+import org.milena.broker.backup.restore.RestoreImport;
+import org.milena.broker.backup.restore.Selection;
+
+/** What an operator must know about a recovery point before the restored cluster serves clients, as lines of text. */
+final class Summary {
+
+    private Summary() {
+    }
+
+    static List<String> contents(Snapshot point) {
+        Catalog catalog = point.catalog();
+        List<String> lines = new ArrayList<>();
+        lines.add("It has " + count(catalog.topics().size(), "topic") + ", " + count(catalog.partitions().size(), "partition") + " and "
+                + count(catalog.access().users().size(), "user") + ".");
+        if (!point.header().isComplete()) {
+            lines.add("The point is partial, so it may split transactions. These partitions lack records: "
+                    + point.incomplete().stream().map(TopicPartition::toString).collect(Collectors.joining(", ")) + ".");
+        }
+        return lines;
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** What is lost, and in which window the topics and an application's database may differ. */
+    static List<String> losses(PointHeader point, Selection selection) {
+        if (point.kind() == PointHeader.Kind.FINAL) {
+            return List.of("This is the old cluster's final point, so nothing was lost.");
+        }
+        Instant time = Instant.ofEpochMilli(point.timeMs());
+        Instant outcomes = Instant.ofEpochMilli(point.outcomesMs());
+        String recovered = selection.atMs() == Long.MAX_VALUE ? "its own recovered time" : Instant.ofEpochMilli(selection.atMs()).toString();
+        return List.of(
+                (point.isComplete() ? "The topics" : "The other partitions") + " have everything up to " + time + ", and nothing later.",
+                "XA: the outcomes of branches are recorded up to " + outcomes + ".",
+                "  Recover an application's database to that time or later.",
+                "  Its work between " + time + " and " + recovered + " is in the database without its records.",
+                "  Listeners repeat their work since the point.",
+                "  Undecided branches stay in doubt. Complete them with milena-transactions.");
+    }
+
+    static List<String> heldRetention(PointHeader point, long nowMs) {
+        return !RestoreImport.holdsRetention(point, nowMs) ? List.of() : List.of(
+                "The point is more than a day old, so retention is held: it would delete old records at once.",
+                "  To release a topic, set its cleanup.policy, retention.ms and retention.bytes.");
+    }
+
+    static List<String> nextSteps(PointHeader point, Nodes nodes) {
+        if (nodes.racks().size() == 1) {
+            return List.of("Next, start the server with an empty metadata database, and restart the clients.");
+        }
+        return List.of("Each node needs this same point: --point " + point.id() + " --nodes " + nodes,
+                "Next, start all servers with one empty metadata database, and restart the clients.",
+                "  Node " + nodes.first() + " imports the metadata, and the others wait for it.");
+    }
+}

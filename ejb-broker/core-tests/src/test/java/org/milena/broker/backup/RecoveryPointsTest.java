@@ -1,0 +1,322 @@
+package org.milena.broker.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.access.AccessStore.Binding;
+import org.milena.broker.access.AccessStore.StoredToken;
+import org.milena.broker.access.AccessStore.StoredUser;
+import org.milena.broker.access.FaultyAccessStore;
+import org.milena.broker.api.access.OidcIdentity;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
+import org.milena.broker.api.access.Users.Token;
+import org.milena.broker.backup.format.BackupException;
+import org.milena.broker.backup.format.PointHeader;
+import org.milena.broker.backup.format.PointId;
+import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.backup.restore.PointFinder;
+import org.milena.broker.backup.restore.Promotion;
+import org.milena.broker.backup.restore.RestoredNode;
+import org.milena.broker.backup.restore.Selection;
+import org.milena.broker.backup.restore.Standby;
+import org.milena.broker.backup.restore.Verification;
+import org.milena.broker.config.BackupKeys;
+import org.milena.broker.config.ObjectStoreKeys;
+import org.milena.broker.config.Proves;
+import org.milena.broker.config.RemoteStorageKeys;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.metadata.Restore;
+import org.milena.testing.Wait;
+
+/** Recovery points of a standalone broker with Kafka's clients and real files, and what an operator can get wrong. */
+class RecoveryPointsTest {
+
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    @TempDir
+    private Path directory;
+    private Path bucket;
+    private BackupSite original;
+    private BackupSite second;
+
+    @BeforeEach
+    void prepare() throws IOException {
+        bucket = directory.resolve("bucket");
+        original = new BackupSite(directory.resolve("original"), bucket);
+        original.users = FaultyAccessStore.withAdministrator("anna");
+        second = new BackupSite(directory.resolve("second"), bucket);
+    }
+
+    @AfterEach
+    void stop() {
+        original.close();
+        second.close();
+    }
+
+    private PointId backUpOrders() throws Exception {
+        original.start().createTopic("orders", 2, Map.of("retention.ms", "123456789"));
+        original.send("orders", "a", "b");
+        return original.awaitPoint();
+    }
+
+    private Path firstObject(String kind) throws IOException {
+        return BackupSite.files(bucket).keySet().stream().filter(file -> file.getParent().endsWith(kind)).findFirst().orElseThrow();
+    }
+
+    @Test
+    @Proves(BackupKeys.INTERVAL_MS)
+    void restoresRecordsGroupsConfigsAndUsersAndAbortsAnOpenTransaction() throws Exception {
+        Instant time = Instant.ofEpochSecond(1_798_761_600, 123_000);
+        original.users.save(new StoredUser(new User("léa", Role.READER, List.of("o*"), List.of(), true), null, time, 7, false, null,
+                new Binding(new OidcIdentity("https://issuer.example", "subject"), Role.READER)));
+        original.users.addToken(new StoredToken("léa", "hash", new Token("ci", time, null, null)));
+        backUpOrders();
+        try (Admin admin = original.admin(); KafkaProducer<String, String> producer = original.producer("transactional.id", "shop")) {
+            admin.alterConsumerGroupOffsets("billing", Map.of(ORDERS, new OffsetAndMetadata(1))).all().get();
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", 0, "key", "open")).get();
+            original.awaitPoint();
+            original.stop();
+        }
+
+        second.restore(Selection.NEWEST, false);
+        second.start().send("orders", "c");
+
+        Wait.untilAsserted("the abort", () -> assertThat(second.committed("orders")).containsExactly("a", "b", "c"));
+        try (Admin admin = second.admin()) {
+            assertThat(admin.listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata().get().get(ORDERS).offset()).isEqualTo(1);
+        }
+        assertThat(second.broker.broker().metadata().image().topic("orders").configs()).containsEntry("retention.ms", "123456789");
+        assertThat(second.users.users()).containsExactlyInAnyOrderElementsOf(original.users.users());
+        assertThat(second.users.tokens()).isEqualTo(original.users.tokens());
+        assertThat(second.users.secrets("")).isEqualTo(original.users.secrets(""));
+        assertThat(second.awaitPoint().chain().generation()).isEqualTo(1);
+    }
+
+    @Test
+    void aRehearsalOfAnEarlierTimeHasADeletedTieredTopicAndLeavesTheBucketAsItIs() throws Exception {
+        Map<String, String> tiering = Map.of(RemoteStorageKeys.SYSTEM_ENABLE, "true", RemoteStorageKeys.TASK_INTERVAL_MS, "20",
+                RemoteStorageKeys.DELETE_DELAY_MS, "0");
+        original.configs.putAll(tiering);
+        original.start().createTopic("orders", 1, Map.of("remote.storage.enable", "true", "segment.bytes", "1048576", "local.retention.bytes", "1"));
+        String[] values = IntStream.range(0, 4).mapToObj(i -> String.valueOf(i).repeat(600_000)).toArray(String[]::new);
+        original.send("orders", values);
+        Wait.until("local deletion", () -> original.broker.broker().logs().log(ORDERS).orElseThrow().localStartOffset() >= 3);
+        original.awaitPoint();
+        long beforeMs = original.status().newest().timeMs();
+        original.awaitPoint();
+        original.send("orders", values);
+        Wait.until("later uploads", () -> original.broker.broker().logs().log(ORDERS).orElseThrow().localStartOffset() >= 7);
+        try (Admin admin = original.admin()) {
+            admin.deleteTopics(List.of("orders")).all().get();
+        }
+        Wait.until("the topic's marker", () -> Files.exists(bucket.resolve(original.broker.broker().metadata().image().clusterId() + "/0/deleted")));
+        original.awaitPoint();
+        original.stop();
+        Map<Path, String> objects = BackupSite.files(bucket);
+
+        assertThatThrownBy(() -> second.restore(Selection.at(beforeMs), true)).hasMessageContaining(RemoteStorageKeys.SYSTEM_ENABLE);
+        second.configs.putAll(tiering);
+        assertThat(second.restore(Selection.at(beforeMs), true).header().timeMs()).isEqualTo(beforeMs);
+        second.start().send("orders", "rehearsed");
+
+        assertThat(second.committed("orders")).hasSize(5).startsWith(values).endsWith("rehearsed");
+        assertThat(BackupSite.files(bucket)).isEqualTo(objects);
+        assertThatThrownBy(() -> second.finder().find(Selection.at(1))).hasMessageContaining("The oldest is of");
+    }
+
+    @Test
+    void aRestoreThatWouldFenceARunningClusterIsRefused() throws Exception {
+        backUpOrders();
+        second.onSleep = original::awaitPoint;
+        assertThatThrownBy(() -> second.restore(Selection.NEWEST, false)).hasMessageContaining("still runs").hasMessageContaining("--rehearsal");
+        assertThat(BackupSite.files(second.logDir())).isEmpty();
+
+        original.stop();
+        second.onSleep = () -> { };
+        second.restore(Selection.NEWEST, false);
+        original.start().awaitPoint();
+        assertThatThrownBy(second::start).hasMessageContaining("a cluster with its id has run");
+        original.send("orders", "c");
+    }
+
+    @Test
+    void aWrongBucketAUsedDirectoryOrAUsedDatabaseChangesNothing() throws Exception {
+        backUpOrders();
+        original.stop();
+        Map<Path, String> before = BackupSite.files(directory);
+
+        assertThatThrownBy(() -> original.restore(Selection.NEWEST, false)).hasMessageContaining(original.logDir() + " is not empty");
+        second.configs.put(ObjectStoreKeys.URL, "file:" + Files.createDirectory(directory.resolve("other")));
+        assertThatThrownBy(() -> second.restore(Selection.NEWEST, false)).hasMessageContaining("The bucket has no recovery points");
+        second.configs.putAll(Map.of(ObjectStoreKeys.URL, "file:" + bucket, "node.id", "9"));
+        assertThatThrownBy(() -> second.restore(Selection.NEWEST, false)).hasMessageContaining("--nodes");
+        assertThat(BackupSite.files(directory)).isEqualTo(before);
+
+        second.configs.remove("node.id");
+        second.restore(Selection.NEWEST, false);
+        Map<Path, String> objects = BackupSite.files(bucket);
+        second.store = original.store;
+        assertThatThrownBy(second::start).hasMessageContaining("the metadata database is not empty");
+        assertThat(BackupSite.files(bucket)).isEqualTo(objects);
+        second.store = new InMemoryMetadataStore();
+        assertThat(second.start().committed("orders")).containsExactly("a", "b");
+    }
+
+    @Test
+    void aDamagedOrMissingObjectIsNamedAndLeavesTheDirectoryEmpty() throws Exception {
+        PointId point = backUpOrders();
+        original.stop();
+        PointFinder finder = second.finder();
+        assertThat(Verification.verify(finder.bucket(), finder.find(Selection.of(point)), second)).isPositive();
+
+        for (Path object : List.of(firstObject("pack"), firstObject("point"))) {
+            byte[] intact = Files.readAllBytes(object);
+            byte[] flipped = intact.clone();
+            flipped[flipped.length - 1] ^= 1;
+            for (byte[] content : Arrays.asList(flipped, null)) {
+                Files.delete(object);
+                if (content != null) {
+                    Files.write(object, content);
+                }
+                assertThatThrownBy(() -> Verification.verify(finder.bucket(), finder.find(Selection.of(point)), second))
+                        .isInstanceOf(BackupException.Damaged.class).hasMessageContaining(bucket.relativize(object).toString());
+                assertThatThrownBy(() -> second.restore(Selection.of(point), false)).isInstanceOf(BackupException.Damaged.class);
+                assertThat(BackupSite.files(second.logDir())).isEmpty();
+                Files.write(object, intact);
+            }
+        }
+    }
+
+    @Test
+    void anInterruptedRestoreKeepsTheServerFromStartingAndResumes() throws Exception {
+        backUpOrders();
+        original.stop();
+        second.onProgress = () -> {
+            throw new IllegalStateException("killed");
+        };
+        assertThatThrownBy(() -> second.restore(Selection.NEWEST, false)).hasMessage("killed");
+        assertThatThrownBy(second::start).hasMessageContaining("unfinished restore");
+
+        second.onProgress = () -> { };
+        second.restore(Selection.NEWEST, false);
+        assertThat(second.start().committed("orders")).containsExactly("a", "b");
+    }
+
+    @Test
+    void aPlannedSwitchFencesTheOldClusterAndLosesNothingUnderLoad() throws Exception {
+        backUpOrders();
+        second.onSleep = () -> LockSupport.parkNanos(1_000_000);
+        AtomicInteger acknowledged = new AtomicInteger();
+        PointFinder finder = second.finder();
+        Promotion promotion = new Promotion(second.context(), finder);
+        try (RestoredNode node = new RestoredNode(second.context(), null);
+             KafkaProducer<String, String> producer = original.producer("linger.ms", "0", "retries", "0", "enable.idempotence", "false")) {
+            Standby standby = new Standby(node);
+            Wait.until("the standby's report", () -> standby.poll(finder).isEmpty() && !original.status().kept().standbys().isEmpty());
+            assertThat(promotion.promote(Selection.NEWEST, true).isFinal()).isTrue();
+            assertThatThrownBy(() -> producer.send(new ProducerRecord<>("orders", "refused")).get()).hasMessageContaining("has been promoted");
+            promotion.cancel();
+            Wait.until("the end of the fence", () -> !original.status().isFenced());
+
+            Thread load = new Thread(() -> {
+                while (isAcknowledged(producer)) {
+                    acknowledged.incrementAndGet();
+                }
+            });
+            load.start();
+            Wait.until("some load", () -> standby.poll(finder).isEmpty() && acknowledged.get() > 100);
+            assertThat(promotion.promote(Selection.NEWEST, true).point().kind()).isEqualTo(PointHeader.Kind.FINAL);
+            load.join();
+            Wait.forValue("the standby's end", () -> standby.poll(finder), Optional::isPresent);
+        }
+
+        assertThat(second.start().committed("orders")).hasSizeBetween(2 + acknowledged.get(), 3 + acknowledged.get())
+                .isEqualTo(original.committed("orders"));
+        assertThatThrownBy(promotion::cancel).hasMessageContaining("has started");
+    }
+
+    private static boolean isAcknowledged(KafkaProducer<String, String> producer) {
+        try {
+            return producer.send(new ProducerRecord<>("orders", 0, "key", "load")).get().hasOffset();
+        } catch (Exception refused) {
+            return false;
+        }
+    }
+
+    @Test
+    void aStandbyStartsWithoutItsBucketAndBacksUpToANewOne() throws Exception {
+        backUpOrders();
+        PointFinder finder = second.finder();
+        try (RestoredNode node = new RestoredNode(second.context(), null)) {
+            Standby standby = new Standby(node);
+            standby.poll(finder);
+            original.send("orders", "c");
+            long pointMs = finder.find(Selection.of(original.awaitPoint())).header().timeMs();
+            original.stop();
+            Wait.until("the last point", () -> standby.poll(finder).isEmpty()
+                    && standby.available().stream().anyMatch(header -> header.timeMs() >= pointMs));
+        }
+        second.configs.put(ObjectStoreKeys.URL, "file:" + Files.createDirectory(directory.resolve("new")));
+        try (RestoredNode node = new RestoredNode(second.context(), null)) {
+            Standby standby = new Standby(node);
+            List<PointHeader> available = standby.available();
+            assertThatThrownBy(() -> standby.stopWithoutBucket(PointId.parse("0-1-1"))).hasMessageContaining(available.get(0).id().toString());
+            standby.stopWithoutBucket(available.get(available.size() - 1).id());
+        }
+
+        assertThat(second.start().committed("orders")).containsExactly("a", "b", "c");
+        assertThat(second.awaitPoint().chain().generation()).isEqualTo(1);
+        assertThat(Restore.of(second.broker.broker().metadata().image()).orElseThrow().mode()).isEqualTo(Restore.Mode.TAKEN_OVER);
+    }
+
+    @Test
+    @Proves(BackupKeys.RETENTION_MS)
+    void oldChainsExpireAndTheNewestPointStaysRestorable() throws Exception {
+        original.configs.put(BackupKeys.RETENTION_MS, "300");
+        PointId first = backUpOrders();
+        PointFinder finder = second.finder();
+        Wait.until("the expiry of the first chain", () -> finder.bucket().chains().get().stream().noneMatch(each -> each.id().equals(first.chain())));
+        original.stop();
+
+        assertThat(BackupSite.files(bucket).keySet()).noneMatch(file -> file.toString().contains("/" + first.chain() + "/"));
+        assertThatThrownBy(() -> finder.find(Selection.of(first))).hasMessageContaining("may have expired");
+        Snapshot newest = second.restore(Selection.NEWEST, false);
+        assertThat(newest.id().chain()).isGreaterThan(first.chain());
+        assertThat(second.start().committed("orders")).containsExactly("a", "b");
+    }
+
+    @Test
+    void producersGoOnWhileTheBucketHangsAndTheBackupCatchesUp() throws Exception {
+        backUpOrders();
+        original.broker.bucket().holdAll();
+        original.broker.bucket().awaitHeld();
+        original.send("orders", "c");
+        original.broker.bucket().recover();
+
+        Snapshot point = second.finder().find(Selection.of(original.awaitPoint()));
+        assertThat(point.copies().values()).anyMatch(copy -> copy.endOffset() == 3);
+    }
+}

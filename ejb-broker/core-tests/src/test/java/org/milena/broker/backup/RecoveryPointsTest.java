@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -99,6 +100,7 @@ class RecoveryPointsTest {
             producer.send(new ProducerRecord<>("orders", 0, "key", "open")).get();
             original.awaitPoint();
             original.stop();
+            producer.close(Duration.ZERO); // An ordinary close would wait to abort.
         }
 
         second.restore(Selection.NEWEST, false);

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -32,14 +34,17 @@ import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.AclMetadata;
+import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataKind;
 import org.milena.broker.metadata.MetadataKinds;
+import org.milena.broker.metadata.MetadataStore.Changes;
 import org.milena.broker.metadata.RemoteDeletions;
 import org.milena.broker.metadata.ResourceKind;
 import org.milena.broker.metadata.ResourceKind.Backup;
+import org.milena.broker.metadata.Restore;
 import org.milena.broker.testing.TestAuthorizers;
 
 /** Takes every declared kind of metadata through writes, followers, restarts and database rollbacks. A new kind fails until it has a sample. */
@@ -66,6 +71,9 @@ class MetadataKindsTest {
                     .map(quota -> String.valueOf(quota.limits().get(QuotaType.PRODUCER_BYTE_RATE).longValue())).findAny().orElse(null)),
             MetadataKinds.BROKER_CONFIGS, configSample(MetadataKinds.BROKER_CONFIGS, ConfigResource.Type.BROKER, "", "log.retention.ms"),
             MetadataKinds.GROUP_CONFIGS, configSample(MetadataKinds.GROUP_CONFIGS, ConfigResource.Type.GROUP, "g", "consumer.session.timeout.ms"),
+            MetadataKinds.BACKUP, typedSample(MetadataKinds.BACKUP, BackupStatus.NONE::withProblem, BackupStatus::problem),
+            MetadataKinds.RESTORE, typedSample(MetadataKinds.RESTORE, point -> new Restore(point, 1, Restore.Mode.TAKEN_OVER, 1, 1,
+                    Set.of(new Uuid(1, 2)), Map.of(new Restore.Branch(3, (short) 4), true)), Restore::point),
             MetadataKinds.REMOTE_STORAGE, new Sample(MetadataKindsTest::setRemoteDeletion, image -> RemoteDeletions.of(image).stream()
                     .map(id -> String.valueOf(id.getLeastSignificantBits())).reduce(String::concat).orElse(null)));
 
@@ -86,7 +94,7 @@ class MetadataKindsTest {
         for (Field constant : MetadataKinds.class.getFields()) {
             assertThat(MetadataKinds.all()).as(constant.getName()).contains((MetadataKind) constant.get(null));
         }
-        assertThat(MetadataKinds.all()).extracting(MetadataKind::type).doesNotHaveDuplicates().doesNotContain("node", "incarnation")
+        assertThat(MetadataKinds.all()).extracting(MetadataKind::type).doesNotHaveDuplicates().doesNotContain("node", "incarnation", "import")
                 .allSatisfy(type -> assertThat(type).as("the column resource_type").hasSizeBetween(1, 16));
     }
 
@@ -214,15 +222,35 @@ class MetadataKindsTest {
 
     /** No request changes this kind, so the sample does what the controller does. */
     private static CompletableFuture<?> setRemoteDeletion(TopicAdministration admin, String id) {
-        AdminContext context = (AdminContext) ReflectionSupport.tryToReadFieldValue(
-                ReflectionSupport.findFields(TopicAdministration.class, field -> field.getType() == AdminContext.class,
-                        HierarchyTraversalMode.TOP_DOWN).get(0), admin).getOrThrow(IllegalStateException::new);
+        AdminContext context = contextOf(admin);
         return CompletableFuture.runAsync(() -> {
             context.cache().publish(RemoteDeletions.remove(context.store(), context.image(), RemoteDeletions.of(context.image())));
             if (id != null) {
                 context.cache().publish(RemoteDeletions.add(context.store(), context.image(), new Uuid(1, Long.parseLong(id))));
             }
         }, context.serial());
+    }
+
+    private static AdminContext contextOf(TopicAdministration admin) {
+        return (AdminContext) ReflectionSupport.tryToReadFieldValue(
+                ReflectionSupport.findFields(TopicAdministration.class, field -> field.getType() == AdminContext.class,
+                        HierarchyTraversalMode.TOP_DOWN).get(0), admin).getOrThrow(IllegalStateException::new);
+    }
+
+    /** For a kind that no request changes. */
+    private static <V> Sample typedSample(ResourceKind<String, V> kind, Function<String, V> create, Function<V, String> read) {
+        return new Sample((admin, value) -> {
+            AdminContext context = contextOf(admin);
+            return CompletableFuture.runAsync(() -> context.cache().publish(value == null ? without(kind, context)
+                    : kind.write(context.store(), context.image(), "sample", create.apply(value), Set.of())), context.serial());
+        }, image -> image.get(kind).values().stream().map(read).findAny().orElse(null));
+    }
+
+    private static MetadataImage without(ResourceKind<String, ?> kind, AdminContext context) {
+        Map<String, String> removals = new HashMap<>(kind.encode(context.image()).get("sample"));
+        removals.replaceAll((name, value) -> null);
+        context.store().alterConfigs(kind.type(), "sample", removals);
+        return kind.apply(context.image(), new Changes(0, false, List.of(), Set.of(), Map.of(), Set.of()));
     }
 
     private static Sample configSample(ResourceKind<String, Map<String, String>> kind, ConfigResource.Type type, String name, String key) {

@@ -126,6 +126,7 @@ public final class FaultyBucket {
             public void close() {
                 failAll();
                 store.close();
+                recover(); // The broker may have opened the bucket only for the import of a recovery point.
             }
         };
     }

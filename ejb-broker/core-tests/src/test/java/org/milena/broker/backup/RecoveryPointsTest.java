@@ -240,6 +240,7 @@ class RecoveryPointsTest {
             Wait.until("the standby's report", () -> standby.poll(finder).isEmpty() && !original.status().kept().standbys().isEmpty());
             assertThat(promotion.promote(Selection.NEWEST, true).isFinal()).isTrue();
             assertThatThrownBy(() -> producer.send(new ProducerRecord<>("orders", "refused")).get()).hasMessageContaining("has been promoted");
+            assertThat(standby.poll(finder)).isPresent();
             promotion.cancel();
             Wait.until("the end of the fence", () -> !original.status().isFenced());
 

@@ -247,7 +247,7 @@ class MetadataKindsTest {
     }
 
     private static MetadataImage without(ResourceKind<String, ?> kind, AdminContext context) {
-        Map<String, String> removals = new HashMap<>(kind.encode(context.image()).get("sample"));
+        Map<String, String> removals = new HashMap<>(kind.encode(context.image()).getOrDefault("sample", Map.of()));
         removals.replaceAll((name, value) -> null);
         context.store().alterConfigs(kind.type(), "sample", removals);
         return kind.apply(context.image(), new Changes(0, false, List.of(), Set.of(), Map.of(), Set.of()));

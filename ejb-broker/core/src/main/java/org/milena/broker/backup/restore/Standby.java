@@ -93,9 +93,10 @@ public final class Standby {
         return Stream.concat(reached, staged.stream().map(StagedPoint::point)).map(Snapshot::header).toList();
     }
 
-    /** The point on which the server may start, if this node has already stopped following. */
+    /** The point on which the server may start, if this node was promoted without the bucket. Any other promotion may have been cancelled. */
     public Optional<Snapshot> promoted() {
-        return node.state().filter(state -> state.ready() != null && state.ready().mode() != Restore.Mode.REHEARSAL).map(RestoreState::point);
+        return node.state().filter(state -> state.ready() != null && state.ready().mode() == Restore.Mode.WITHOUT_BUCKET)
+                .map(RestoreState::point);
     }
 
     /**

@@ -242,7 +242,7 @@ class RecoveryPointsTest {
             assertThatThrownBy(() -> producer.send(new ProducerRecord<>("orders", "refused")).get()).hasMessageContaining("has been promoted");
             assertThat(standby.poll(finder)).isPresent();
             promotion.cancel();
-            Wait.until("the end of the fence", () -> !original.status().isFenced());
+            Wait.until("the end of the fence", () -> !original.broker.broker().replicas().hold().isFenced());
 
             Thread load = new Thread(() -> {
                 while (isAcknowledged(producer)) {

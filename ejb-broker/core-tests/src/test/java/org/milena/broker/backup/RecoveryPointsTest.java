@@ -213,6 +213,26 @@ class RecoveryPointsTest {
     }
 
     @Test
+    void afterDamageANewBaseLetsAStandbyGoOn() throws Exception {
+        backUpOrders();
+        PointFinder finder = second.finder();
+        try (RestoredNode node = new RestoredNode(second.context(), null)) {
+            new Standby(node).poll(finder);
+        }
+        original.send("orders", "c");
+        PointId damaged = original.awaitPoint();
+        for (Path pack : BackupSite.files(firstObject("pack").getParent()).keySet()) {
+            Files.delete(pack);
+        }
+
+        assertThat(Verification.requestNewBase(finder.bucket(), damaged.chain())).isTrue();
+        Wait.until("a new chain", () -> !original.awaitPoint().chain().equals(damaged.chain()));
+        original.stop();
+        second.restore(Selection.NEWEST, false);
+        assertThat(second.start().committed("orders")).containsExactly("a", "b", "c");
+    }
+
+    @Test
     void anInterruptedRestoreKeepsTheServerFromStartingAndResumes() throws Exception {
         backUpOrders();
         original.stop();

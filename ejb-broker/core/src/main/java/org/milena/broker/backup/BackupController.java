@@ -303,13 +303,15 @@ public final class BackupController {
             isReviewing = true;
             reviewDueMs = clock.monotonicMillis() + Math.min(REVIEW_MS, 6 * environment.intervalMs());
             long generation = Restore.generationOf(metadata.image());
-            List<ChainId> own = chains.stream().map(ChainWriter::id).toList();
+            List<ChainWriter> writers = List.copyOf(chains);
+            List<ChainId> own = writers.stream().map(ChainWriter::id).toList();
             then(environment.bucket().chains().thenComposeAsync(listed -> {
                 List<ChainId> ids = listed.stream().map(BackupBucket.Chain::id).filter(id -> id.generation() == generation).toList();
                 if (!ids.containsAll(own) || !metadata.status().written().containsKey(ids.get(ids.size() - 1).toString())) {
                     chains = null;
                     return metadata.write(status -> ids.containsAll(own) ? status : status.withNewest(BackupStatus.Newest.NONE));
                 }
+                writers.forEach(writer -> writer.review(listed));
                 List<BackupBucket.Chain> expired = expiry.expired(listed, generation);
                 List<BackupBucket.Chain> remaining = listed.stream().filter(chain -> !expired.contains(chain)).toList();
                 return expiry.kept(remaining, generation, metadata.status().newest().timeMs())

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.backup.format.ChainId;
@@ -31,6 +32,7 @@ final class ChainWriter {
     private boolean isBusy;
     private boolean isBehind;
     private boolean hasCaughtUp;
+    private boolean isDamaged;
 
     ChainWriter(BackupEnvironment environment, ChainId id, Snapshot last, boolean isListedAsComplete) {
         this.environment = environment;
@@ -89,7 +91,12 @@ final class ChainWriter {
         return new Plan(id.point(lastNumber() + 1), copies);
     }
 
-    /** Whether a new base would make a restore shorter, or is needed so that this chain can expire. */
+    /** @param listed all chains of the bucket */
+    void review(List<BackupBucket.Chain> listed) {
+        isDamaged = listed.stream().anyMatch(chain -> chain.id().equals(id) && chain.isDamaged());
+    }
+
+    /** Whether a new base would make a restore possible or shorter, or is needed so that this chain can expire. */
     boolean needsSuccessor() {
         if (last == null || !last.header().isComplete()) {
             return false;
@@ -97,7 +104,7 @@ final class ChainWriter {
         PointHeader.Totals totals = last.header().totals();
         long minBytes = environment.sizes().chainBytes();
         long later = totals.bytes() - totals.baseBytes() + lastNumber() * (minBytes / POINTS_PER_CHAIN_BYTES);
-        return later > Math.max(totals.baseBytes(), minBytes)
+        return isDamaged || later > Math.max(totals.baseBytes(), minBytes)
                 || last.header().timeMs() - id.startMs() > Math.min(MAX_AGE_MS, BackupKeys.retentionMs(environment.config()));
     }
 

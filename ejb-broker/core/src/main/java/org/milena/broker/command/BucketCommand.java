@@ -5,12 +5,17 @@ import static org.milena.broker.backup.restore.RestoreContext.await;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
+import org.milena.broker.backup.format.BackupException;
+import org.milena.broker.backup.format.ChainId;
 import org.milena.broker.backup.format.Generations;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.backup.restore.PointFinder;
 import org.milena.broker.backup.restore.Promotion;
+import org.milena.broker.backup.restore.Selection;
 import org.milena.broker.backup.restore.Verification;
+import org.milena.broker.objects.ObjectStoreException;
 
 /** The commands that need only the bucket, so that they run on any machine, also beside a server or a standby. */
 final class BucketCommand {
@@ -51,11 +56,28 @@ final class BucketCommand {
     }
 
     void verify() {
-        Snapshot point = session.retries().limited(() -> finder.find(arguments.selection()));
+        Selection selection = arguments.selection();
+        Snapshot point = orNewBase(selection.isNewest(), null, () -> finder.find(selection));
         session.print("Verifying recovery point " + point.header().describe() + ".");
-        long bytes = session.retries().limited(() -> Verification.verify(finder.bucket(), point, session.context().listener()));
+        long bytes = orNewBase(true, point.id().chain(), () -> Verification.verify(finder.bucket(), point, session.context().listener()));
         session.print("Recovery point " + point.id() + " is intact, with " + Progress.size(bytes) + " of records.");
         Summary.contents(point).forEach(session::print);
+    }
+
+    /** @param concernsChain false if a failure may only mean that the operator has named a point that never existed */
+    private <T> T orNewBase(boolean concernsChain, ChainId chain, Supplier<T> step) {
+        try {
+            return session.retries().limited(step);
+        } catch (BackupException.Damaged damage) {
+            try {
+                if (concernsChain && Verification.requestNewBase(finder.bucket(), chain)) {
+                    session.print("The cluster is told to upload a new base. Verify again when backup list shows it.");
+                }
+            } catch (ObjectStoreException e) {
+                session.print("Repeat this command with credentials that may write, so that the cluster uploads a new base: " + e.getMessage() + ".");
+            }
+            throw damage;
+        }
     }
 
     void promote() {
@@ -74,6 +96,6 @@ final class BucketCommand {
     void cancel() {
         new Promotion(session.context(), finder).cancel();
         session.print("The promotion is cancelled, and the old cluster accepts writes again.");
-        session.print("On each standby node that has already ended, empty the log directories and run restore --follow again.");
+        session.print("On each standby node that has already ended, run restore --follow again.");
     }
 }

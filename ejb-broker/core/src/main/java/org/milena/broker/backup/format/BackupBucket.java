@@ -23,8 +23,17 @@ import org.milena.broker.remote.Checksums;
 /** One cluster's recovery points in a bucket. No object is ever changed. Thread-safe; nothing blocks. */
 public final class BackupBucket {
 
-    /** @param completeMs the time of its first complete point; 0 if it has none */
-    public record Chain(ChainId id, long completeMs, boolean isExpired) {
+    /**
+     * A chain as its markers describe it.
+     *
+     * @param completeMs the time of its first complete point; 0 if it has none
+     * @param isDamaged  a verification has failed, so the cluster is to begin another
+     */
+    public record Chain(ChainId id, long completeMs, boolean isExpired, boolean isDamaged) {
+
+        private Chain merge(Chain other) {
+            return new Chain(id, Math.max(completeMs, other.completeMs), isExpired || other.isExpired, isDamaged || other.isDamaged);
+        }
     }
 
     /** A node of a standby site has the point of this time. */
@@ -35,7 +44,7 @@ public final class BackupBucket {
     static final ObjectContent MARKER = ObjectContent.of(new byte[] {'\n'});
 
     private static final String CLUSTERS = "backup/";
-    private static final Pattern CHAIN_MARKER = Pattern.compile(ChainId.PATTERN + "/(?:begun|(expired)|complete-(\\d{1,18}))");
+    private static final Pattern CHAIN_MARKER = Pattern.compile(ChainId.PATTERN + "/(?:begun|(expired)|complete-(\\d{1,18})|(damaged))");
     private static final Pattern STANDBY_REPORT = Pattern.compile("(\\d{1,18})-(\\d{1,10})-(\\d{1,18})");
     private static final int DELETE_BATCH = 1_000;
 
@@ -90,8 +99,8 @@ public final class BackupBucket {
             Map<ChainId, Chain> chains = new TreeMap<>();
             names.stream().map(CHAIN_MARKER::matcher).filter(Matcher::matches).forEach(name -> {
                 ChainId id = new ChainId(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)));
-                chains.merge(id, new Chain(id, name.group(4) == null ? 0 : Long.parseLong(name.group(4)), name.group(3) != null),
-                        (one, other) -> new Chain(id, Math.max(one.completeMs, other.completeMs), one.isExpired || other.isExpired));
+                long completeMs = name.group(4) == null ? 0 : Long.parseLong(name.group(4));
+                chains.merge(id, new Chain(id, completeMs, name.group(3) != null, name.group(5) != null), Chain::merge);
             });
             return List.copyOf(chains.values());
         });
@@ -103,6 +112,10 @@ public final class BackupBucket {
 
     public CompletableFuture<Void> markComplete(ChainId chain, long timeMs) {
         return mark(chainMarkers + chain + "/complete-" + timeMs);
+    }
+
+    public CompletableFuture<Void> markDamaged(ChainId chain) {
+        return mark(chainMarkers + chain + "/damaged");
     }
 
     /** Hides a chain from restores, and then deletes its objects. It can be repeated after a failure. */

@@ -76,9 +76,13 @@ public final class Restorer {
     /** Where a chain has handed over to the next, the logs go on from its last point, and are not copied again. */
     void moveTo(Snapshot point) {
         ChainReader reader = new ChainReader(bucket, context.listener());
-        for (Optional<Snapshot> last = handOverBefore(point); last.isPresent(); last = handOverBefore(point)) {
-            node.reach(bucket.clusterId(), last.get(), reader);
-            node.reach(bucket.clusterId(), await(bucket.snapshot(last.get().header().twin())), reader);
+        try {
+            for (Optional<Snapshot> last = handOverBefore(point); last.isPresent(); last = handOverBefore(point)) {
+                node.reach(bucket.clusterId(), last.get(), reader);
+                node.reach(bucket.clusterId(), await(bucket.snapshot(last.get().header().twin())), reader);
+            }
+        } catch (BackupException.Damaged e) {
+            context.listener().message(e.getMessage() + ", so the logs are copied again from a later base");
         }
         node.reach(bucket.clusterId(), point, reader);
     }

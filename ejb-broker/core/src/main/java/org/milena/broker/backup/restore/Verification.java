@@ -7,10 +7,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupException;
+import org.milena.broker.backup.format.ChainId;
 import org.milena.broker.backup.format.Extent;
 import org.milena.broker.backup.format.PartitionId;
 import org.milena.broker.backup.format.Run;
@@ -19,7 +21,7 @@ import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.remote.RemoteRecords;
 import org.milena.broker.remote.Slots;
 
-/** Checks that a recovery point can be restored. It writes nothing. */
+/** Checks that a recovery point can be restored. */
 public final class Verification {
 
     private Verification() {
@@ -61,6 +63,19 @@ public final class Verification {
             }
         });
         return bytes.get();
+    }
+
+    /**
+     * Has the cluster upload a new base after damage was found, because every later point of a chain depends on its earlier objects.
+     *
+     * @param damaged null for the last chain
+     * @return false if the cluster no longer continues that chain
+     */
+    public static boolean requestNewBase(BackupBucket bucket, ChainId damaged) {
+        Optional<ChainId> current = await(bucket.chains()).stream().filter(chain -> chain.completeMs() > 0).map(BackupBucket.Chain::id)
+                .max(ChainId::compareTo).filter(chain -> damaged == null || chain.equals(damaged));
+        current.ifPresent(chain -> await(bucket.markDamaged(chain)));
+        return current.isPresent();
     }
 
     static BackupException lacks(Snapshot point, PartitionId partition, long offset) {

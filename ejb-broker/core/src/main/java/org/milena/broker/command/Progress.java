@@ -19,6 +19,7 @@ final class Progress implements RestoreContext.Listener {
     private long firstMs;
     private long printedMs;
     private long furthestBytes;
+    private String lastMessage;
 
     Progress(PrintWriter out, BrokerClock clock) {
         this.out = out;
@@ -27,7 +28,10 @@ final class Progress implements RestoreContext.Listener {
 
     @Override
     public void message(String text) {
-        out.println(text.endsWith(".") ? text : text + ".");
+        if (!text.equals(lastMessage)) { // Each retry repeats the messages of its attempt.
+            out.println(text.endsWith(".") ? text : text + ".");
+        }
+        lastMessage = text;
         restart();
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.Snapshot;
@@ -45,18 +46,30 @@ final class RestoreCommand {
     }
 
     void restore() {
-        try (RestoredNode node = open()) {
-            PointFinder finder = session.openBucket(clusterId(node));
-            Restorer restorer = new Restorer(node, finder);
+        use(open(), node -> {
+            Restorer restorer = new Restorer(node, session.openBucket(clusterId(node)));
             finish(node, session.retries().limited(() -> restorer.restore(arguments.selection(), isRehearsal())));
-        }
+        });
     }
 
     /** Returns when the node has been promoted. */
     void follow() {
-        try (RestoredNode node = open()) {
+        use(open(), node -> {
             Standby standby = new Standby(node);
             finish(node, standby.promoted().orElseGet(() -> followUntilPromoted(node, standby)));
+        });
+    }
+
+    /** Closes the logs with the interrupt suspended, which would otherwise end the wait for their last flush. */
+    private static void use(RestoredNode node, Consumer<RestoredNode> work) {
+        try {
+            work.accept(node);
+        } finally {
+            boolean isInterrupted = Thread.interrupted();
+            node.close();
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -114,7 +127,7 @@ final class RestoreCommand {
 
     void promoteWithoutBucket() {
         ensureNodeId();
-        try (RestoredNode node = new RestoredNode(session.context(), null)) {
+        use(new RestoredNode(session.context(), null), node -> {
             Standby standby = new Standby(node);
             List<PointHeader> available = standby.available();
             if (available.isEmpty()) {
@@ -129,7 +142,7 @@ final class RestoreCommand {
             }
             finish(node, standby.stopWithoutBucket(arguments.selection().point()));
             session.print("The old cluster is not fenced: make sure that it is stopped. Tiered topics have lost their remote records.");
-        }
+        });
     }
 
     private boolean isRehearsal() {

@@ -37,7 +37,9 @@ final class Summary {
     /** What is lost, and in which window the topics and an application's database may differ. */
     static List<String> losses(PointHeader point, Selection selection) {
         if (point.kind() == PointHeader.Kind.FINAL) {
-            return List.of("This is the old cluster's final point, so nothing was lost.");
+            String condition = selection.isNewest() ? "" : ", unless a cluster has accepted writes since";
+            return List.of("This is the old cluster's final point, so nothing was lost" + condition + ".",
+                    "XA branches that were undecided at the fence stay in doubt. Complete them with milena-transactions.");
         }
         Instant time = Instant.ofEpochMilli(point.timeMs());
         Instant outcomes = Instant.ofEpochMilli(point.outcomesMs());

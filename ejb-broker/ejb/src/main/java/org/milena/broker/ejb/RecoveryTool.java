@@ -22,7 +22,18 @@ public final class RecoveryTool {
     }
 
     public static void main(String[] arguments) {
-        System.exit(RecoveryCommands.runInThisProcess(List.of(arguments), () -> installation(Settings.ofThisServer())));
+        System.exit(RecoveryCommands.runInThisProcess(List.of(arguments), () -> installation(settings())));
+    }
+
+    /** As in WildFly, the properties of {@code standalone.xml} override those of the command line. */
+    private static Settings settings() {
+        String base = System.getProperty("jboss.server.base.dir");
+        if (base != null) {
+            Settings.PlainSource given = new Settings.PlainSource(System::getProperty, System::getenv);
+            WildFlyProperties.read(Path.of(base, "configuration", "standalone.xml"), name -> given.apply(name).isPresent())
+                    .forEach(System::setProperty);
+        }
+        return Settings.ofThisServer();
     }
 
     static Installation installation(Settings settings) {

@@ -109,6 +109,13 @@ class NodeIdResolverTest {
     }
 
     @Test
+    void aRestoredDatabaseMayHaveReplicasBeforeItHasBrokers() throws Exception {
+        store.alterConfigs("import", "import", Map.of("source", "a recovery point"));
+        createTopicOn(store, 1);
+        assertThat(ids("b").choose(OptionalInt.of(2))).isEqualTo(2);
+    }
+
+    @Test
     void noBrokerCanJoinABrokerOfAnEarlierRelease() throws Exception {
         createTopicOn(store, 1);
         assertThatThrownBy(() -> ids("b").choose(UNSET)).isInstanceOf(ConfigException.class)

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.config.ObjectStoreKeys;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStore;
+import org.milena.broker.objects.ObjectTooShortException;
 import org.milena.broker.objects.PooledObjectStore;
 import org.milena.broker.objects.S3Settings;
 import org.milena.broker.platform.Resources;
@@ -115,7 +116,14 @@ class S3FaultsTest {
     @CsvSource({"206, bytes 2-4/9, ab", "206, bytes 2-4/9, abcd", "206, bytes 0-2/9, abc", "200, , abc", "200, , abcdefghi"})
     void anotherRangeThanTheRequestedOneFails(int status, String range, String body) throws IOException {
         ObjectStore store = storeOn(range == null ? ok(body) : reply(status, body, "Content-Range", range));
-        assertThat(failure(store.read("a/b", 2, 3))).hasMessageContaining("exactly the bytes 2-4");
+        assertThat(failure(store.read("a/b", 2, 3))).hasMessageContaining("exactly the bytes 2-4").isNotInstanceOf(ObjectTooShortException.class);
+    }
+
+    @Test
+    void anObjectThatEndsBeforeTheRangeIsTooShort() throws IOException {
+        ObjectStore store = storeOn(reply(206, "ab", "Content-Range", "bytes 2-3/4"), error(416, "InvalidRange", ""));
+        assertThat(failure(store.read("a/b", 2, 3))).isInstanceOf(ObjectTooShortException.class);
+        assertThat(failure(store.read("a/b", 8, 3))).isInstanceOf(ObjectTooShortException.class).hasMessageContaining("Cannot read a/b");
     }
 
     @ParameterizedTest

@@ -95,7 +95,7 @@ public final class FaultyBucket {
         return call.get();
     }
 
-    ObjectStore wrap(ObjectStore store) {
+    public ObjectStore wrap(ObjectStore store) {
         return new ObjectStore() {
             @Override
             public CompletableFuture<Boolean> create(String key, ObjectContent content) {

@@ -77,6 +77,23 @@ class LauncherTest {
     }
 
     @Test
+    void aRehearsalDeploysNoServices() throws IOException {
+        write(home.resolve("archives/milena-connect.war"), "");
+        write(base.resolve("rehearsal"), "");
+        environment.put("MILENA_SERVICES", "connect");
+        assertThat(milena(0, "start")).contains("Connect and SQL do not start");
+        assertThat(base.resolve("deployments/milena-connect.war")).doesNotExist();
+        assertThat(milena(1, "restore")).contains("Stop it first");
+    }
+
+    @Test
+    void theBrokersRefusalIsPrintedWithoutWildFlysErrors() {
+        environment.putAll(Map.of("OUTCOME", "failed", "LOGGED", "[org.milena.broker] (pool) Milena does not start: Repeat milena restore\n"
+                + "2026-01-01 00:00:00,000 ERROR MSC000001: Failed to start service"));
+        assertThat(milena(1, "start")).contains("Milena does not start: Repeat milena restore").doesNotContain("MSC000001");
+    }
+
+    @Test
     void aStalePidFileNeitherStopsAnotherProcessNorPreventsAStart() throws IOException {
         try (ExternalProcess other = ExternalProcess.start(List.of("cat"), Map.of())) {
             write(base.resolve("milena.pid"), other.pid() + "\n");

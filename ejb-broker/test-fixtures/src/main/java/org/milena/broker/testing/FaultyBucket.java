@@ -21,6 +21,7 @@ public final class FaultyBucket {
     private Fault fault = Fault.NONE;
     private int failures;
     private int downloads;
+    private int calls;
 
     public void holdDownloads() {
         change(Fault.HOLD_DOWNLOADS);
@@ -68,6 +69,11 @@ public final class FaultyBucket {
         return downloads;
     }
 
+    /** The calls of all kinds that have reached the bucket since the broker started. */
+    public synchronized int calls() {
+        return calls;
+    }
+
     private void change(Fault next) {
         List<Runnable> released;
         synchronized (this) {
@@ -91,6 +97,7 @@ public final class FaultyBucket {
                 return release.thenCompose(released -> call(isDownload, call));
             }
             downloads += isDownload ? 1 : 0;
+            calls++;
         }
         return call.get();
     }

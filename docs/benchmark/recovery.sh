@@ -2,7 +2,7 @@
 # recovery.sh [rate] [latency] [requests] [restore] [promotion]: the costs of recovery points; all five parts by default.
 # docs/reference/performance.md has the method. Exits with 1 if a target is missed.
 #
-# ROUNDS (5), RATE (10000 records/s, for latency), IDLE_PARTITIONS (3000), RESTORE_MB (256, the smaller restore), JVM_OPTIONS (of the embedded brokers).
+# ROUNDS (5), RATE (10000 records/s, for latency), IDLE_PARTITIONS (3000), RESTORE_MB (256, the smaller one), JVM_OPTIONS (of embedded brokers).
 # Needs a build with -Pdist, a PostgreSQL's programs, unzip, 25 GB of disk, and the ports of arquillian-tests/cluster/nodes.
 set -euo pipefail
 parts=("$@")

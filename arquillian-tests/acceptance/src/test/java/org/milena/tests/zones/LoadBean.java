@@ -20,8 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 @ApplicationScoped
 public class LoadBean {
 
-    static final String SWITCH = "load";
-    static final int PARTITIONS = 3;
+    public static final String SWITCH = "load";
+    public static final int PARTITIONS = 3;
 
     private static final long INTERVAL_MS = 400;
 

@@ -16,7 +16,7 @@ import org.milena.cdi.Topic;
 @ApplicationScoped
 public class OrderBean {
 
-    static final String TOPIC = "orders";
+    public static final String TOPIC = "orders";
 
     @Inject
     @Topic(TOPIC)

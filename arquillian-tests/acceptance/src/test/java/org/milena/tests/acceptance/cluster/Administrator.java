@@ -38,7 +38,17 @@ public final class Administrator implements AutoCloseable {
     private final Admin kafka;
 
     Administrator(List<Server> servers, Path security) throws IOException, GeneralSecurityException {
+        this(servers, writtenUser(servers, security));
+    }
+
+    /** For a cluster whose administrator comes from elsewhere, such as a bundle or a restore. */
+    public Administrator(List<Server> servers, User user) {
         this.servers = servers;
+        this.user = user;
+        kafka = Admin.create(user.clientConfig(Map.of("default.api.timeout.ms", Cluster.TIMEOUT_MS)));
+    }
+
+    private static User writtenUser(List<Server> servers, Path security) throws IOException, GeneralSecurityException {
         Properties written = new Properties();
         try (InputStream in = Files.newInputStream(security.resolve("admin.properties"))) {
             written.load(in);
@@ -47,8 +57,7 @@ public final class Administrator implements AutoCloseable {
         written.forEach((key, value) -> config.put(key.toString(), value));
         assertThat(config).containsEntry("bootstrap.servers", servers.get(0).kafkaAddress());
         config.put("bootstrap.servers", String.join(",", servers.stream().map(Server::kafkaAddress).toList()));
-        user = new User("admin", Files.readString(security.resolve("cluster/admin-password")).strip(), config, new Https(security.resolve("ca.pem")));
-        kafka = Admin.create(user.clientConfig(Map.of("default.api.timeout.ms", Cluster.TIMEOUT_MS)));
+        return new User("admin", Files.readString(security.resolve("cluster/admin-password")).strip(), config, new Https(security.resolve("ca.pem")));
     }
 
     public User user() {

@@ -31,7 +31,7 @@ public final class Https {
         }
     }
 
-    Https(Path authority) throws IOException, GeneralSecurityException {
+    public Https(Path authority) throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         try (InputStream pem = Files.newInputStream(authority)) {

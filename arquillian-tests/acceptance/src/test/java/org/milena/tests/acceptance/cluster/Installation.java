@@ -25,11 +25,11 @@ public final class Installation {
 
     private final Path directory;
 
-    Installation(Path directory) {
+    public Installation(Path directory) {
         this.directory = directory;
     }
 
-    void unpack() throws IOException {
+    public void unpack() throws IOException {
         Files.createDirectories(directory);
         for (String archive : List.of("deploy/distribution/target/milena-", "deploy/services/target/milena-services-")) {
             run("tar", "-xf", CHECKOUT.resolve(archive + VERSION + ".tar.gz"), "-C", directory);
@@ -48,19 +48,30 @@ public final class Installation {
 
     /** Starts a program of {@code bin} as the servers' account, with none of the test's environment. */
     ExternalProcess start(Path base, String program, String... arguments) throws IOException {
+        List<String> line = new ArrayList<>(List.of(home().resolve("bin").resolve(program).toString()));
+        line.addAll(List.of(arguments));
+        return launch(base, program + " " + String.join(" ", arguments), line, Map.of());
+    }
+
+    /** Starts a shell script in the same way, in the installation's directory. It ends at the first command that fails. */
+    public ExternalProcess shell(Path base, Map<String, String> variables, String script) throws IOException {
+        return launch(base, script, List.of("sh", "-ec", script), variables);
+    }
+
+    private ExternalProcess launch(Path base, String name, List<String> line, Map<String, String> variables) throws IOException {
         List<String> command = new ArrayList<>(ROOT ? List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups") : List.of());
-        command.add(home().resolve("bin").resolve(program).toString());
-        command.addAll(List.of(arguments));
+        command.addAll(line);
         ProcessBuilder builder = new ProcessBuilder(command).directory(home().toFile());
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "JAVA_HOME", jre().toString(), "MILENA_BASE", base.toString()));
-        ExternalProcess process = new ExternalProcess(base.getFileName() + ": " + program + " " + String.join(" ", arguments), builder.start());
+        builder.environment().putAll(variables);
+        ExternalProcess process = new ExternalProcess(base.getFileName() + ": " + name, builder.start());
         process.closeInput();
         return process;
     }
 
     /** Makes the servers' account the owner of a file that the test has created. */
-    static Path handOver(Path file) throws IOException {
+    public static Path handOver(Path file) throws IOException {
         return ROOT ? Files.setAttribute(file, "unix:uid", Integer.valueOf(NOBODY)) : file;
     }
 

@@ -18,8 +18,8 @@ import org.milena.testing.process.ExternalProcess;
 /** One application server with its broker: a base directory, which {@code bin/milena} operates, and three consecutive ports. */
 public record Server(Installation installation, Path base, int id, int kafkaPort) {
 
-    static final String HOST = "127.0.0.1";
-    static final int PORTS = 3;
+    public static final String HOST = "127.0.0.1";
+    public static final int PORTS = 3;
 
     public int httpsPort() {
         return kafkaPort + 1;

@@ -150,6 +150,28 @@ class RecoveryPointsTest {
     }
 
     @Test
+    void aRestoredClusterWithATieredTopicWritesPointsBeforeItHasConfirmedThatItOwnsTheBucket() throws Exception {
+        original.configs.putAll(Map.of(RemoteStorageKeys.SYSTEM_ENABLE, "true", RemoteStorageKeys.TASK_INTERVAL_MS, "20"));
+        original.start().createTopic("orders", 1, Map.of("remote.storage.enable", "true", "segment.bytes", "1048576", "local.retention.bytes", "1"));
+        original.send("orders", "a".repeat(600_000), "b".repeat(600_000));
+        Wait.until("local deletion", () -> original.broker.broker().logs().log(ORDERS).orElseThrow().localStartOffset() >= 1);
+        original.awaitPoint();
+        original.stop();
+
+        second.configs.putAll(Map.of(RemoteStorageKeys.SYSTEM_ENABLE, "true", RemoteStorageKeys.TASK_INTERVAL_MS, "3600000"));
+        second.restore(Selection.NEWEST, false);
+        second.start().send("orders", "c");
+        PointId point = second.awaitPoint();
+        second.stop();
+
+        try (BackupSite third = new BackupSite(directory.resolve("third"), bucket)) {
+            third.configs.put(RemoteStorageKeys.SYSTEM_ENABLE, "true");
+            third.restore(Selection.of(point), true);
+            assertThat(third.start().committed("orders")).map(value -> value.charAt(0)).containsExactly('a', 'b', 'c');
+        }
+    }
+
+    @Test
     void aRestoreThatWouldFenceARunningClusterIsRefused() throws Exception {
         backUpOrders();
         second.onSleep = original::awaitPoint;

@@ -65,8 +65,19 @@ final class HistoryCheck {
 
     /** An empty bucket would look like a partition without remote records. */
     private CompletableFuture<Manifest> load() {
-        return remote.loadManifest().thenCompose(manifest -> manifest.number() > 0 ? CompletableFuture.completedFuture(manifest)
+        return loadManifest().thenCompose(manifest -> manifest.number() > 0 ? CompletableFuture.completedFuture(manifest)
                 : ownership.verifyBucket().thenApply(verified -> manifest));
+    }
+
+    /** The manifest of this cluster's own restore continues its logs. The backup may use it at once, long before the ownership is confirmed. */
+    private CompletableFuture<Manifest> loadManifest() {
+        return remote.loadManifest().thenApply(manifest -> {
+            boolean isRestored = manifest.number() > 0 && manifest.writer().equals(RemoteTakeover.writer(ownership.generation()));
+            if (isRestored && !ownership.hasOtherOwner() && partition.online()) {
+                remote.verified(partition, manifest);
+            }
+            return manifest;
+        });
     }
 
     private CompletableFuture<Finding> compare(Manifest manifest, long generation) {
@@ -191,7 +202,7 @@ final class HistoryCheck {
     /** Until an operator claims the bucket, a restored leader that has not seen it could give away the offsets of its records. */
     private CompletableFuture<Boolean> lookWithoutOwnership() {
         if (!remote.mayBeBehind() || !partition.log().config().remote().isEnabled()) {
-            return remote.isManifestCurrent() ? CompletableFuture.completedFuture(false) : remote.loadManifest().thenApply(loaded -> false);
+            return remote.isManifestCurrent() ? CompletableFuture.completedFuture(false) : loadManifest().thenApply(loaded -> false);
         }
         return load().thenCompose(manifest -> compare(manifest, ownership.generation()))
                 .thenCompose(finding -> finding.verdict() instanceof Behind ? stopServing(finding) : CompletableFuture.completedFuture(false));

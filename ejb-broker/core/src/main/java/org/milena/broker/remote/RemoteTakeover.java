@@ -76,7 +76,12 @@ public final class RemoteTakeover {
     /** Writes the partition's next manifest. Its generation fences the leaders of the cluster before. */
     public CompletableFuture<Void> rewrite(Log log, BucketOwner owner) {
         ManifestStore manifests = new ManifestStore(store, slots, random::nextLong, () -> { }, layout.partition(log.topicId, log.partition));
-        return rewrite(manifests, log, new Manifest.Writer(owner.generation(), -1), ATTEMPTS);
+        return rewrite(manifests, log, writer(owner.generation()), ATTEMPTS);
+    }
+
+    /** It precedes every leader of the generation. */
+    static Manifest.Writer writer(long generation) {
+        return new Manifest.Writer(generation, -1);
     }
 
     private CompletableFuture<Void> rewrite(ManifestStore manifests, Log log, Manifest.Writer writer, int attempts) {

@@ -4,13 +4,20 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import org.milena.broker.access.AccessStore;
+import org.milena.broker.api.TopicRestores;
 import org.milena.broker.backup.BackupController;
 import org.milena.broker.backup.BackupEnvironment;
 import org.milena.broker.backup.BackupLeader;
 import org.milena.broker.backup.BackupMetadata;
 import org.milena.broker.backup.BackupRequests;
 import org.milena.broker.backup.format.BackupBucket;
+import org.milena.broker.backup.topic.PointLookup;
+import org.milena.broker.backup.topic.RestoreController;
+import org.milena.broker.backup.topic.RestoreWorkers;
+import org.milena.broker.backup.topic.TopicRestoreApis;
+import org.milena.broker.backup.topic.TopicRestoreRequests;
 import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
@@ -18,6 +25,7 @@ import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.Restore;
+import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.platform.Platform;
 import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.replication.CommitHold;
@@ -30,17 +38,20 @@ final class BackupSetup {
 
     /** One for each of two chains, and one for the database and the outcomes of branches. */
     private static final int BLOCKING_THREADS = 3;
+    /** So many topics are restored at a time on a broker. */
+    private static final int RESTORE_THREADS = 2;
     private static final String FENCED = "This cluster accepts no writes, because another site has been promoted in its place";
 
     private BackupSetup() {
     }
 
-    static void start(BrokerContext context, LogStage logs, PartitionStage partitions, RemoteLogManager remoteLogs, AccessStore users,
-                      ApiRegistry apis) {
+    /** @return empty if the backup is off */
+    static Optional<BackupEnvironment> start(BrokerContext context, LogStage logs, PartitionStage partitions, RemoteLogManager remoteLogs,
+                                             AccessStore users, ApiRegistry apis) {
         BrokerConfig config = context.config().get();
         if (!BackupKeys.isEnabled(config) || Restore.isRehearsal(context.metadata().image())) {
             apis.register(BackupRequests.api(Optional.empty()));
-            return;
+            return Optional.empty();
         }
         // In the reverse order, the store fails its calls first, and their callbacks still find the executors.
         Scheduler scheduler = context.resources().add("backup", context.threads().scheduler("backup"));
@@ -63,6 +74,33 @@ final class BackupSetup {
                 new BackupRequests(context.nodeId(), leader, partitions.topology().peers()));
         context.resources().add(controller::close);
         controller.start();
+        return Optional.of(environment);
+    }
+
+    /** Its pools start no thread until a topic is restored. */
+    static TopicRestores startTopicRestores(BrokerContext context, Optional<BackupEnvironment> backup, PartitionStage partitions, GroupStage groups,
+                                            RequestRouter router, ApiRegistry apis) {
+        TopicAdministration topics = partitions.topics();
+        Optional<PointLookup> lookup =
+                backup.map(environment -> new PointLookup(environment.bucket(), interruptedPool(context, "restore-lookup", 1)));
+        RestoreController controller = new RestoreController(topics, context.environment().store().get(), context.config(),
+                partitions.metadataThread(), context.clock());
+        TopicRestoreApis requests = new TopicRestoreApis(lookup, controller, topics, partitions.topology().peers());
+        requests.register(apis);
+        backup.ifPresent(environment -> {
+            RestoreWorkers workers = new RestoreWorkers(environment, interruptedPool(context, "topic-restore", RESTORE_THREADS),
+                    partitions.replicas(), groups.coordinator(), requests);
+            context.resources().add(workers::close);
+            context.observe((before, after) -> workers.metadataChanged());
+        });
+        return new TopicRestoreRequests(lookup, router, apis.authorizer());
+    }
+
+    /** For threads that wait for the bucket, which is closed after them. They must not use a log's files. */
+    private static Executor interruptedPool(BrokerContext context, String name, int size) {
+        ExecutorService pool = context.pool(name, size);
+        context.resources().add((AutoCloseable) pool::shutdownNow);
+        return pool;
     }
 
     private static void fence(CommitHold hold, BackupStatus status) {

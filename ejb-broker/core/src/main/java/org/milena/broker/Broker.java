@@ -10,6 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.BackupReport;
+import org.milena.broker.api.TopicRestores;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaValidatorSlot;
 import org.milena.broker.backup.format.BackupException;
@@ -245,6 +246,10 @@ public final class Broker implements AutoCloseable {
     /** For callers inside the application server, such as the console and the REST API. */
     public Operations operations() {
         return listeners.get().operations();
+    }
+
+    public TopicRestores topicRestores() {
+        return listeners.get().topicRestores();
     }
 
     /** For Kafka Connect and streaming SQL. */

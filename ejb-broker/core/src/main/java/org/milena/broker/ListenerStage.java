@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
+import org.milena.broker.api.TopicRestores;
+import org.milena.broker.backup.BackupEnvironment;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.CordonedLogDirs;
 import org.milena.broker.config.Endpoint;
@@ -56,7 +58,7 @@ import org.milena.broker.share.ExpirySweep;
  * @param self the advertised addresses, with the ports that were bound
  */
 record ListenerStage(ApiRegistry apis, Operations operations, Server server, BrokerImage self, BrokerMonitoring monitoring, ShareDelivery shares,
-                     ServiceOperations services, ProblemMonitor problems) {
+                     ServiceOperations services, ProblemMonitor problems, TopicRestores topicRestores) {
 
     /** With two threads, a large page of records does not delay other operations. */
     private static final int OPERATION_THREADS = 2;
@@ -91,7 +93,8 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
                 () -> BrokerShare.of(remoteLogs, partitions.replicas(), context.clock().millis())));
         operations.registerFinishRecords(apis, shares.browsers());
         topology.registerInterBrokerApis(apis, operations, transactions);
-        BackupSetup.start(context, logs, partitions, remoteLogs, access.store(), apis);
+        Optional<BackupEnvironment> backup = BackupSetup.start(context, logs, partitions, remoteLogs, access.store(), apis);
+        TopicRestores topicRestores = BackupSetup.startTopicRestores(context, backup, partitions, groups, operations.router(), apis);
         ReplyTopicCleanup replyTopics = new ReplyTopicCleanup(context.metadata()::image, operations.topics(), operations.records());
         access.control().onUserDeleted(user -> replyTopics.afterDeletionOf(user).join());
 
@@ -137,7 +140,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
                 new DeliveryProblems(shares.partitions()::statistics, partition -> isLedElsewhere(context, partition)),
                 new GroupProblems(groups.coordinator(), groupListeners));
         housekeeping.tasks().everySecond(problems::tick);
-        return new ListenerStage(apis, operations, server, self, monitoring, shares, services, problems);
+        return new ListenerStage(apis, operations, server, self, monitoring, shares, services, problems, topicRestores);
     }
 
     private static ListenerRegistry startGroupListeners(BrokerContext context, GroupStage groups, HousekeepingStage housekeeping, ApiRegistry apis) {

@@ -43,6 +43,7 @@ import org.milena.protocol.schema.StalledFollowerSchemas;
 import org.milena.protocol.schema.StatisticsSchemas;
 import org.milena.protocol.schema.ThrottledClientSchemas;
 import org.milena.protocol.schema.TieredStorageSchemas;
+import org.milena.protocol.schema.TopicRestoreSchemas;
 import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
 import org.milena.protocol.schema.XaAdminSchemas;
 import org.milena.protocol.schema.XaBranchSchemas;
@@ -106,6 +107,10 @@ public enum PrivateApiKey {
             new Version(ShareRecordSchemas.ALTER_REQUEST, ShareRecordSchemas.ALTER_RESPONSE)),
     /** Deletes or moves records of a share group, or discards or replays dead letters. */
     FINISH_RECORDS(30_035, "FinishRecords", GROUP_OPERATIONS, new Version(FinishRecordSchemas.REQUEST, FinishRecordSchemas.RESPONSE)),
+    /** Creates a topic that its leaders fill from a recovery point. */
+    RESTORE_TOPIC(30_036, "RestoreTopic", GROUP_OPERATIONS, new Version(TopicRestoreSchemas.REQUEST, TopicRestoreSchemas.RESPONSE)),
+    /** Reports to the controller how far a broker has come with the restore of a topic. */
+    REPORT_TOPIC_RESTORE(30_037, "ReportTopicRestore", BROKER, new Version(TopicRestoreSchemas.REPORT_REQUEST, TopicRestoreSchemas.RESPONSE)),
     /** Finds or creates the topics and share groups of JMS destinations and subscriptions, and guards client ids. */
     JMS_CATALOG(30_027, "JmsCatalog", CONNECTOR, new Version(JmsCatalogSchemas.REQUEST, JmsCatalogSchemas.RESPONSE),
             new Version(JmsCatalogSchemas.REQUEST_WITH_DEFAULTS, JmsCatalogSchemas.RESPONSE)),
@@ -176,9 +181,10 @@ public enum PrivateApiKey {
             RETENTION_OFFSETS, DESCRIBE_RETENTION, JMS_CATALOG, FETCH_CACHED_CHUNK, DESCRIBE_TIERED_STORAGE, RECONCILE_PARTITIONS,
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
-            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS, FINISH_RECORDS, TAKE_RECOVERY_POINT);
+            LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS, FINISH_RECORDS, TAKE_RECOVERY_POINT,
+            RESTORE_TOPIC, REPORT_TOPIC_RESTORE);
     private static final Set<PrivateApiKey> FORWARDED = EnumSet.of(LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, LIST_DISPLACED_RECORDS,
-            EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, FINISH_RECORDS, JMS_CATALOG);
+            EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, FINISH_RECORDS, JMS_CATALOG, RESTORE_TOPIC);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

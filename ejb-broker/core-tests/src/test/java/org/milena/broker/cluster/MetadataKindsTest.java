@@ -45,6 +45,7 @@ import org.milena.broker.metadata.RemoteDeletions;
 import org.milena.broker.metadata.ResourceKind;
 import org.milena.broker.metadata.ResourceKind.Backup;
 import org.milena.broker.metadata.Restore;
+import org.milena.broker.metadata.TopicRestore;
 import org.milena.broker.testing.TestAuthorizers;
 
 /** Takes every declared kind of metadata through writes, followers, restarts and database rollbacks. A new kind fails until it has a sample. */
@@ -67,6 +68,8 @@ class MetadataKindsTest {
                     image -> image.topic("orders") == null ? null : image.topic("orders").configs().getOrDefault("retention.ms", "none")),
             MetadataKinds.ACLS, new Sample(MetadataKindsTest::setAcl, image -> AclMetadata.of(image).filter(AclBindingFilter.ANY).stream()
                     .map(stored -> stored.acl().resourceName()).reduce(String::concat).orElse(null)),
+            MetadataKinds.TOPIC_RESTORES, new Sample(MetadataKindsTest::setTopicRestore,
+                    image -> TopicRestore.of(image, Uuid.ONE_UUID).map(TopicRestore::point).orElse(null)),
             MetadataKinds.CLIENT_QUOTAS, new Sample(MetadataKindsTest::setQuota, image -> image.get(MetadataKinds.CLIENT_QUOTAS).values().stream()
                     .map(quota -> String.valueOf(quota.limits().get(QuotaType.PRODUCER_BYTE_RATE).longValue())).findAny().orElse(null)),
             MetadataKinds.BROKER_CONFIGS, configSample(MetadataKinds.BROKER_CONFIGS, ConfigResource.Type.BROKER, "", "log.retention.ms"),
@@ -229,6 +232,11 @@ class MetadataKindsTest {
                 context.cache().publish(RemoteDeletions.add(context.store(), context.image(), new Uuid(1, Long.parseLong(id))));
             }
         }, context.serial());
+    }
+
+    private static CompletableFuture<?> setTopicRestore(TopicAdministration admin, String point) {
+        TopicRestore restore = point == null ? null : new TopicRestore("orders", point, 1, 2, TopicRestore.Stage.RECORDS, 1, "");
+        return CompletableFuture.runAsync(() -> admin.updateRestore(Uuid.ONE_UUID, restore), contextOf(admin).serial());
     }
 
     private static AdminContext contextOf(TopicAdministration admin) {

@@ -24,6 +24,7 @@ import org.milena.broker.backup.format.Run;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Restore;
+import org.milena.broker.metadata.TopicRestore;
 import org.milena.broker.time.Timer;
 import org.milena.common.retry.Backoff;
 
@@ -71,7 +72,7 @@ final class PointRound {
     /** Completes when all holds have been released. Fails if the cut is not that of one instant; nothing has been uploaded then. */
     CompletableFuture<Void> cut(List<ChainWriter> chains, List<ChainId> continued, long holdLimitMs) {
         Map<Integer, List<PartitionId>> led = new TreeMap<>();
-        for (TopicImage topic : metadata.image().topicsById().values()) {
+        for (TopicImage topic : TopicRestore.otherTopics(metadata.image())) {
             topic.partitions().stream().filter(partition -> partition.leader() >= 0).forEach(partition ->
                     led.computeIfAbsent(partition.leader(), leader -> new ArrayList<>()).add(new PartitionId(topic.id(), partition.index())));
         }
@@ -174,7 +175,7 @@ final class PointRound {
 
     private static Map<PartitionId, Integer> leaderEpochs(MetadataImage image) {
         Map<PartitionId, Integer> epochs = new HashMap<>();
-        image.topicsById().values().forEach(topic ->
+        TopicRestore.otherTopics(image).forEach(topic ->
                 topic.partitions().forEach(partition -> epochs.put(new PartitionId(topic.id(), partition.index()), partition.leaderEpoch())));
         return epochs;
     }

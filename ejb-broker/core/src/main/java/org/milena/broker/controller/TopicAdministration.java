@@ -27,6 +27,7 @@ import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
@@ -90,6 +91,7 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.broker.metadata.ReconciliationRequest;
+import org.milena.broker.metadata.TopicRestore;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -304,6 +306,21 @@ public final class TopicAdministration {
 
     public CompletableFuture<CreateTopicsResponseData> createTopics(CreateTopicsRequestData request) {
         return begin(request.timeoutMs(), inTime -> creation.create(request, inTime));
+    }
+
+    /** Creates a topic that serves no client until {@link #updateRestore} has removed its restore. Only for the controller. */
+    public CompletableFuture<Void> createForRestore(CreatableTopic topic, Uuid id, TopicRestore restore) {
+        return begin(0, inTime -> creation.create(topic, id, () -> updateRestore(id, restore)));
+    }
+
+    /**
+     * Called on the controller's serial executor.
+     *
+     * @param next null to remove the restore
+     */
+    public void updateRestore(Uuid topicId, TopicRestore next) {
+        context.cache().publish(TopicRestore.write(context.store(), context.image(), topicId, next));
+        settings.save();
     }
 
     /**

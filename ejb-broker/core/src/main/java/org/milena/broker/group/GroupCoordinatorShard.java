@@ -271,7 +271,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return group;
     }
 
-    private static boolean isShareGroup(Group group) {
+    static boolean isShareGroup(Group group) {
         return group != null && group.type() == Group.Type.SHARE;
     }
 

@@ -414,7 +414,7 @@ final class ProducerStates {
     }
 
     synchronized long maxProducerId() {
-        return entries.keySet().stream().mapToLong(Long::longValue).max().orElse(-1);
+        return entries.keySet().stream().mapToLong(Long::longValue).filter(id -> !RestoredBatches.isRestoredProducer(id)).max().orElse(-1);
     }
 
     /** Forgets idle producers without an open transaction, and guards that nobody came back with. */

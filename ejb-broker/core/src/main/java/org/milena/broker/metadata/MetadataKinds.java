@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.Uuid;
 import org.milena.broker.acl.AclSet;
 import org.milena.broker.api.security.QuotaOperations.Quota;
 import org.milena.broker.metadata.ResourceKind.Backup;
@@ -54,6 +55,10 @@ public final class MetadataKinds {
     /** The recovery point that the cluster was restored from. Without it, the cluster would take its own generation for a later one. */
     public static final ResourceKind<String, Restore> RESTORE =
             declare(new ResourceKind<>("restore", Codec.identity(), new Codec<>(Restore::encode, Restore::decode), Backup.LOG_DIRS));
+
+    /** See {@link TopicRestore}. Without the copy, a topic that is half filled would look whole after a loss of the database. */
+    public static final ResourceKind<Uuid, Map<String, String>> TOPIC_RESTORES =
+            declare(new ResourceKind<>("topic-restore", new Codec<>(Uuid::toString, Uuid::fromString), Codec.identity(), Backup.LOG_DIRS));
 
     private MetadataKinds() {
     }

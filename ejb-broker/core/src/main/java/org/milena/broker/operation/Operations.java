@@ -95,6 +95,7 @@ public final class Operations implements AutoCloseable {
 
     private final int nodeId;
     private final LocalBrokerTarget localBroker;
+    private final RequestRouter router;
     private final TopicOperations topics;
     private final BrokerOperations brokers;
     private final TransactionOperations transactions;
@@ -136,7 +137,7 @@ public final class Operations implements AutoCloseable {
                       Supplier<CompletableFuture<Set<Integer>>> cordonedBrokers, Supplier<BrokerShare> tieredShare) {
         this.nodeId = config.get().nodeId();
         this.localBroker = new LocalBrokerTarget(registry, eventLoops, responseExecutor, timer);
-        RequestRouter router = new RequestRouter(registry, metadata, limits, nodeId, localBroker,
+        this.router = new RequestRouter(registry, metadata, limits, nodeId, localBroker,
                 id -> new RemoteBrokerTarget(id, localBroker, peers), sources.features());
         this.sources = sources;
         this.responseExecutor = responseExecutor;
@@ -241,6 +242,11 @@ public final class Operations implements AutoCloseable {
     public void tick() {
         waitingLoader.tick();
         lagSampler.tick();
+    }
+
+    /** For operations that are implemented outside this layer. */
+    public RequestRouter router() {
+        return router;
     }
 
     public RetentionReport retention() {

@@ -1,16 +1,34 @@
 package org.milena.broker.remote;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.log.ClosedSegment;
+import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStore;
 
 /** The remote records of a partition at one time, as a recovery point keeps them: a manifest without pages, garbage and displaced records. */
 public final class RemoteRecords {
 
     public static final RemoteRecords NONE = new RemoteRecords("", Manifest.NONE);
+
+    /** Whole batches of an object. {@code content} downloads and verifies them. */
+    public record Chunk(Supplier<CompletableFuture<ByteBuffer>> content) {
+    }
+
+    /**
+     * What is left of one object from some offset on.
+     *
+     * @param endOffset its batches from here on are not part of the log
+     * @param aborted   all aborted transactions that have records in the chunks
+     */
+    public record Segment(long endOffset, List<Chunk> chunks, List<ClosedSegment.Aborted> aborted) {
+    }
 
     /** The number of the stored manifest. */
     static final long NUMBER = 1;
@@ -63,5 +81,32 @@ public final class RemoteRecords {
     public CompletableFuture<Optional<String>> firstMissing(ObjectStore store, long fromOffset) {
         return store.list(partition, Integer.MAX_VALUE).thenApply(Set::copyOf).thenApply(keys -> manifest.overlapping(fromOffset, endOffset())
                 .stream().map(segment -> partition + segment.name()).filter(key -> !keys.contains(key)).findFirst());
+    }
+
+    /** Reads the index of the object that has an offset, which must be between {@link #logStartOffset} and {@link #endOffset}. */
+    public CompletableFuture<Segment> segmentAt(ObjectStore store, long offset) {
+        RemoteSegment segment = manifest.segments().get(manifest.indexOf(offset));
+        String key = partition + segment.name();
+        return read(store, key, segment.recordBytes(), segment.index().length(), segment.index().checksum()).thenApply(bytes -> {
+            SegmentIndex index = new SegmentIndex(bytes);
+            List<Chunk> chunks = IntStream.range(index.chunkOf(index.blockOf(offset)), index.chunks()).mapToObj(chunk -> new Chunk(() ->
+                    read(store, key, index.chunkPosition(chunk), index.chunkLength(chunk), index.chunkChecksum(chunk)).thenApply(ByteBuffer::wrap)))
+                    .toList();
+            return new Segment(segment.endOffset(), chunks, index.aborted(offset, segment.endOffset()));
+        });
+    }
+
+    /** Whether a read has failed because an object is missing or has other bytes than were written. */
+    public static boolean isDamage(Throwable failure) {
+        return failure instanceof DamagedObjectException || failure instanceof ObjectMissingException;
+    }
+
+    private static CompletableFuture<byte[]> read(ObjectStore store, String key, long position, int length, int checksum) {
+        return store.read(key, position, length).thenApply(bytes -> {
+            if (Checksums.of(bytes) != checksum) {
+                throw new DamagedObjectException("Object " + key + " is damaged: the checksum of its bytes from position " + position + " is wrong");
+            }
+            return bytes;
+        });
     }
 }

@@ -185,6 +185,12 @@ public final class Partition implements ReadableReplica {
         return append(batches, origin, acks, null, listener);
     }
 
+    /** Appends batches of a recovery point, which have their offsets and this leader's epoch. Like a client's, they wait for disk space. */
+    public LogAppendInfo appendRestored(ByteBuffer batches, CommitListener listener) {
+        gate.check(log.directory(), AppendOrigin.CLIENT);
+        return append(batches, AppendOrigin.REPLICATION, -1, listener);
+    }
+
     /**
      * Appends the marker that ends a transaction.
      *
@@ -244,7 +250,7 @@ public final class Partition implements ReadableReplica {
      *
      * @return their lowest log start offset; fails within about a second after {@code timeoutMs}
      */
-    CompletableFuture<Long> awaitDeleted(long logStartOffset, long timeoutMs) {
+    public CompletableFuture<Long> awaitDeleted(long logStartOffset, long timeoutMs) {
         followers.wake();
         return protocol.awaitLowWatermark(logStartOffset, timeoutMs);
     }

@@ -2,8 +2,10 @@ package org.milena.broker.replication;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.milena.broker.log.LogConfig;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -19,6 +21,10 @@ public interface PartitionLifecycle {
      * by {@link #remove}.
      */
     void open(TopicImage topic, List<PartitionImage> partitions, LogConfig config);
+
+    /** The topics that are being restored from a recovery point, and serve no client. Precedes the other calls for an image. No I/O. */
+    default void setRestoring(Set<Uuid> topicIds) {
+    }
 
     /** The log of a replica could not be opened. It counts as stalled until {@link #open} succeeds. No I/O. */
     default void notOpened(TopicPartition partition, Throwable cause) {

@@ -79,7 +79,7 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
         }
         List<Unconfirmed> all = new ArrayList<>();
         for (Partition partition : replicas.partitions()) {
-            if (partition.online()) {
+            if (partition.online() && !replicas.isRestoring(partition.topicId())) {
                 partition.log().unconfirmedTransactions().forEach(each ->
                         all.add(new Unconfirmed(partition.topicPartition(), each.producerId(), each.producerEpoch())));
             }
@@ -106,7 +106,10 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
     private CompletableFuture<Void> write(TopicPartition tp, TransactionEnd end, boolean flushed) {
         CompletableFuture<Void> written = new CompletableFuture<>();
         try {
-            Partition partition = replicas.partition(tp.topic(), tp.partition());
+            Partition partition = replicas.partitionForFetch(tp.topic(), tp.partition());
+            if (replicas.isRestoring(partition.topicId())) { // It has no record of this transaction, and a marker would take a restored offset.
+                return CompletableFuture.completedFuture(null);
+            }
             if (tp.topic().equals(offsetsTopic)) {
                 return offsets.write(tp.partition(), end, flushed);
             }

@@ -61,6 +61,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     private final CommitHold hold = new CommitHold();
     private final LeaderContext context;
     private final ReplicationMode mode;
+    private volatile Set<Uuid> restoring = Set.of();
     /** What topics that are gone had counted, so that the broker's totals never go back. Guarded by this. */
     private TopicCounters.Sums retired = TopicCounters.Sums.ZERO;
 
@@ -338,6 +339,11 @@ public final class ReplicaManager implements PartitionLifecycle {
      * @throws UnknownTopicOrPartitionException there is no such topic or partition
      */
     public Partition partition(String topic, int index) {
+        return unlessRestoring(partitionForFetch(topic, index));
+    }
+
+    /** As {@link #partition}, but also of a topic that {@link #isRestoring}, which followers fetch. */
+    public Partition partitionForFetch(String topic, int index) {
         return find(byName.get(topic), index, topic);
     }
 
@@ -349,6 +355,10 @@ public final class ReplicaManager implements PartitionLifecycle {
 
     /** As by name. @throws UnknownTopicIdException there is no topic of that id */
     public Partition partition(Uuid topicId, int index) {
+        return unlessRestoring(partitionForFetch(topicId, index));
+    }
+
+    public Partition partitionForFetch(Uuid topicId, int index) {
         Topic topic = byId.get(topicId);
         if (topic != null) {
             return find(topic, index, topic.name);
@@ -384,6 +394,24 @@ public final class ReplicaManager implements PartitionLifecycle {
         if (read.remove(partition)) {
             retired = retired.plus(partition.counters().sums());
         }
+    }
+
+    @Override
+    public void setRestoring(Set<Uuid> topicIds) {
+        restoring = topicIds;
+    }
+
+    /** Whether the topic is being restored from a recovery point, or that has failed. Only the restore may then write to its logs. */
+    public boolean isRestoring(Uuid topicId) {
+        return restoring.contains(topicId);
+    }
+
+    /** @throws NotLeaderOrFollowerException if its topic {@link #isRestoring} */
+    public Partition unlessRestoring(Partition partition) {
+        if (isRestoring(partition.topicId())) {
+            throw new NotLeaderOrFollowerException("Partition " + partition.topicPartition() + " is still being restored from a recovery point");
+        }
+        return partition;
     }
 
     private Partition find(Topic topic, int index, String name) {

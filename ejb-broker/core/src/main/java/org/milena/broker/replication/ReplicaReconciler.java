@@ -34,6 +34,7 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
+import org.milena.broker.metadata.TopicRestore;
 import org.milena.broker.replication.PartitionReports.Opened;
 
 /**
@@ -105,6 +106,7 @@ public final class ReplicaReconciler implements MetadataCache.Listener {
     @Override
     public void changed(MetadataImage before, MetadataImage after) {
         image = after;
+        partitions.setRestoring(TopicRestore.topicIds(after));
         // underway() holds the topics whose creation or deletion is in progress.
         if (before.underway() != after.underway()) { // Deletions come first: one image may delete a topic and create another with its name.
             addedOrChanged(before.underway().deleted(), after.underway().deleted()).forEach(this::deleteTopicLogs);

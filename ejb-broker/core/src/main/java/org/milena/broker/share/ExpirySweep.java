@@ -55,7 +55,7 @@ public final class ExpirySweep {
         swept.keySet().retainAll(targets);
         for (Target target : targets) {
             Partition partition = replicas.led(target.topic, target.partition);
-            if (partition == null || !partition.knowsCommitted()) {
+            if (partition == null || !partition.knowsCommitted() || replicas.isRestoring(partition.topicId())) {
                 swept.remove(target);
             } else if (isDue(swept.get(target), partition) && running.add(target)) {
                 sweep(target, partition);

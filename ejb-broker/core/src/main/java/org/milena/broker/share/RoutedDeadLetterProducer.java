@@ -47,7 +47,7 @@ public record RoutedDeadLetterProducer(ReplicaManager replicas, InterBrokerSende
         int index = sourcePartition % topic.partitions().size();
         Partition local = replicas.led(name, index);
         if (local != null) {
-            return append(local, records);
+            return append(replicas.unlessRestoring(local), records);
         }
         int leader = topic.partitions().get(index).leader();
         if (leader < 0 || replicas.broker() < 0 || leader == replicas.broker()) {

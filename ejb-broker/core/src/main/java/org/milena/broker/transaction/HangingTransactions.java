@@ -61,7 +61,7 @@ public final class HangingTransactions {
     }
 
     /** What its coordinator makes of it. */
-    private enum Fate {
+    enum Fate {
         /** It ends it. */
         KNOWN,
         /** It does not know that this partition is part of it, and would let its producer commit the others. */
@@ -127,7 +127,7 @@ public final class HangingTransactions {
     }
 
     /** @param owner null when no coordinator knows the producer */
-    private static Fate fate(Owner owner, Unconfirmed of) {
+    static Fate fate(Owner owner, Unconfirmed of) {
         if (owner == null) {
             return Fate.LOST;
         }

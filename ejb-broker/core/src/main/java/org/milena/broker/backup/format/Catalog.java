@@ -16,6 +16,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataKinds;
+import org.milena.broker.metadata.TopicRestore;
 
 /**
  * The metadata of a recovery point: everything in the metadata database that a restored cluster keeps.
@@ -52,7 +53,7 @@ public record Catalog(Map<Integer, String> racks, List<Topic> topics, Map<String
         Map<String, String> clusterWide = new HashMap<>(image.brokerConfigs().getOrDefault(CLUSTER_WIDE, Map.of()));
         clusterWide.remove(RemoteStorageKeys.CLAIM);
         resources.put(MetadataKinds.BROKER_CONFIGS.type(), clusterWide.isEmpty() ? Map.of() : Map.of(CLUSTER_WIDE, clusterWide));
-        List<Topic> topics = image.topicsById().values().stream().map(Topic::of).sorted(Comparator.comparing(Topic::name)).toList();
+        List<Topic> topics = TopicRestore.otherTopics(image).stream().map(Topic::of).sorted(Comparator.comparing(Topic::name)).toList();
         return new Catalog(racks, topics, resources, access);
     }
 

@@ -78,7 +78,7 @@ public final class Verification {
         return current.isPresent();
     }
 
-    static BackupException lacks(Snapshot point, PartitionId partition, long offset) {
+    public static BackupException lacks(Snapshot point, PartitionId partition, long offset) {
         String topic = point.catalog().topics().stream().filter(each -> each.id().equals(partition.topicId())).findAny().orElseThrow().name();
         return new BackupException.Damaged("Recovery point " + point.id() + " lacks the records of " + topic + "-" + partition.index()
                 + " from offset " + offset);

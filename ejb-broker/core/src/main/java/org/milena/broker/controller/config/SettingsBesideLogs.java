@@ -156,7 +156,7 @@ public final class SettingsBesideLogs {
      * Writes the image's into each directory, in its own time: the database has the truth, so nobody waits, nor fails with it. All calls that are
      * made while a directory's write is waiting share that write.
      */
-    void save() {
+    public void save() {
         for (LogDirectory directory : context.logs().directories()) {
             try {
                 if (pending.add(directory)) {

@@ -82,6 +82,20 @@ public final class TopicCreation {
         });
     }
 
+    /**
+     * Creates a topic with a given id.
+     *
+     * @param beforeStoring runs once the topic has been found valid
+     */
+    public CompletableFuture<Void> create(CreatableTopic topic, Uuid id, Runnable beforeStoring) {
+        return changes.run(topic.name(), () -> {
+            checkName(topic.name(), 1);
+            TopicRow row = plan(topic, partitions.placement());
+            beforeStoring.run();
+            return make(new TopicRow(id, row.name(), false, false, row.partitions(), row.configs()), new Publication(context, partitions).begun());
+        });
+    }
+
     private CompletableFuture<CreatableTopicResult> create(CreatableTopic topic, int occurrences, boolean validateOnly,
                                                            Placement placement, Publication publication) {
         checkName(topic.name(), occurrences);

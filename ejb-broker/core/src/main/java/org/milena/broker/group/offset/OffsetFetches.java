@@ -27,6 +27,7 @@ import org.milena.broker.group.UnreadRecords;
 import org.milena.broker.group.record.GroupValue.OffsetCommit;
 import org.milena.broker.log.RetentionGroups;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.TopicRestore;
 import org.milena.protocol.TaggedFields;
 
 /** Reads committed offsets. */
@@ -77,6 +78,7 @@ public final class OffsetFetches {
         for (OffsetFetchRequestTopics topic : request.topics()) {
             OffsetFetchResponseTopics answered = new OffsetFetchResponseTopics().setName(topic.name()).setTopicId(topic.topicId());
             response.topics().add(answered);
+            boolean isRestoring = TopicRestore.awaitsOffsets(context.metadata().get(), topic.name());
             for (int index : topic.partitionIndexes()) {
                 TopicPartition tp = new TopicPartition(topic.name(), index);
                 OffsetCommit offset = known ? store.offset(request.groupId(), tp) : null;
@@ -84,8 +86,8 @@ public final class OffsetFetches {
                     offset = null;
                 }
                 long holder = known && requireStable ? store.pendingProducer(request.groupId(), tp) : -1;
-                OffsetFetchResponsePartitions partition = partition(index, offset, holder >= 0);
-                if (offset == null && holder < 0 && retentionWaitsFor(request.groupId(), tp)) {
+                OffsetFetchResponsePartitions partition = partition(index, offset, holder >= 0 || isRestoring);
+                if (offset == null && holder < 0 && !isRestoring && retentionWaitsFor(request.groupId(), tp)) {
                     partition.setCommittedOffset(0);
                 }
                 if (holder >= 0 && TaggedFields.has(request, HOLDER)) {

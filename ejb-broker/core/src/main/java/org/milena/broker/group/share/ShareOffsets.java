@@ -195,4 +195,17 @@ public final class ShareOffsets {
         }
         return Result.of(null, records);
     }
+
+    /** Gives the group its states in a topic that is being restored. It may have members, because none can fetch that topic yet. */
+    public Result<Void> restore(String groupId, Uuid topicId, Map<Integer, ShareState> byPartition) {
+        TopicImage topic = context.metadata().get().topic(topicId);
+        ShareGroup group = ShareGroups.existingOrNew(context, groupId);
+        List<CoordinatorRecord> records = new ArrayList<>();
+        if (context.groups().get(groupId) == null) {
+            records.add(group.record(new ShareGroupValue.Metadata(group.epoch(), group.metadataHash())));
+        }
+        byPartition.forEach((index, state) ->
+                records.addAll(states.restore(new ShareKey(groupId, topicId, index), topic.partitions().get(index).leaderEpoch(), state)));
+        return Result.<Void>of(null, records).inParts();
+    }
 }

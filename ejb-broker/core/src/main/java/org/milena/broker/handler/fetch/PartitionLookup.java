@@ -39,7 +39,7 @@ record PartitionLookup(ReplicaManager replicas, RequestContext context, String r
         ReadableReplica partition = rack.isEmpty() ? null : replicas.readableFollower(
                 byName ? replicas.metadata().topic(key.topic()) : replicas.metadata().topic(key.topicId()), key.index(), requested.fetchOffset());
         if (partition == null) {
-            partition = byName ? replicas.partition(key.topic(), key.index()) : findById(requested);
+            partition = byName ? replicas.partitionForFetch(key.topic(), key.index()) : findById(requested);
         }
         ensureReadable(partition);
         return partition;
@@ -70,14 +70,14 @@ record PartitionLookup(ReplicaManager replicas, RequestContext context, String r
     private ReadableReplica findById(FetchPartition requested) {
         FetchPartition.Key key = requested.key();
         try {
-            ReadableReplica partition = replicas.partition(key.topicId(), key.index());
+            ReadableReplica partition = replicas.partitionForFetch(key.topicId(), key.index());
             requested.found(partition.topicPartition().topic()); // remembers the topic's name, to detect later that the topic was recreated
             return partition;
         } catch (UnknownTopicIdException e) {
             if (requested.name() == null) {
                 throw e;
             }
-            replicas.partition(requested.name(), key.index()); // throws if the partition no longer exists under this topic name
+            replicas.partitionForFetch(requested.name(), key.index()); // throws if the partition no longer exists under this topic name
             throw new InconsistentTopicIdException("Topic " + requested.name() + " no longer has the id " + key.topicId());
         }
     }

@@ -67,7 +67,9 @@ final class PartitionReads {
             wait.replacePartition(partitions[i], partition);
             partitions[i] = partition;
             int preferredReplica = lookup.preferredReadReplica(partition, fetchPartition);
-            if (preferredReplica >= 0) {
+            if (!reader.follows() && lookup.replicas().isRestoring(partition.log().topicId())) {
+                results[i] = PartitionResult.RESTORING;
+            } else if (preferredReplica >= 0) {
                 results[i] = PartitionReader.elsewhere(partition, preferredReplica); // no records; redirects the consumer to that replica
             } else if (fetchPartition.late()) { // a read for an earlier fetch has timed out and is still running
                 results[i] = PartitionReader.nothing(partition); // a result without records
@@ -161,7 +163,7 @@ final class PartitionReads {
         boolean truncated = anySkipped;
         for (PartitionResult result : results) {
             // An error, a diverging epoch or a redirect to another replica. One of remote storage waits, or the client would retry without pause.
-            if (result.isUrgent() && result.remote() == null) {
+            if (result.isUrgent() && result.remote() == null && result != PartitionResult.RESTORING) {
                 return true;
             }
             bytes += result.bytes();

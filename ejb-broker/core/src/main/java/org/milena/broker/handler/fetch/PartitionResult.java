@@ -23,6 +23,9 @@ record PartitionResult(Errors error, LogRead read, long highWatermark, long last
                        List<FetchResponseData.AbortedTransaction> aborted, EpochEnd diverging, int elsewhere, ReplicaStart start,
                        RemoteReadException remote) {
 
+    /** The topic is being restored from a recovery point. The fetch waits before it returns this, because clients retry at once. */
+    static final PartitionResult RESTORING = new PartitionResult(Errors.NOT_LEADER_OR_FOLLOWER, null, -1, -1, -1, null, null);
+
     /** Older clients don't know the code, and would not ask for metadata. */
     private static final short STORAGE_ERROR_SINCE = 6;
 

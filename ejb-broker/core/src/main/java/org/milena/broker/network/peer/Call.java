@@ -95,7 +95,8 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
             case PING -> Lane.PING;
             case TAKE_RECOVERY_POINT -> Lane.RECOVERY_POINT;
             case UPDATE_SHARE_STATE -> Lane.SHARE_STATE;
-            case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, FINISH_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS -> Lane.HISTORY;
+            case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, FINISH_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, RESTORE_TOPIC ->
+                    Lane.HISTORY;
             default -> api.isDirect() ? Lane.DIRECT : Lane.ANY;
         };
     }

@@ -26,6 +26,9 @@ import org.milena.broker.coordinator.Result;
 import org.milena.broker.coordinator.ShardTimer;
 import org.milena.broker.group.share.state.ShareStateRecord.Acknowledgement;
 import org.milena.broker.group.share.state.ShareStateRecord.AcknowledgementValue;
+import org.milena.broker.group.share.state.ShareStateRecord.Page;
+import org.milena.broker.group.share.state.ShareStateRecord.PageValue;
+import org.milena.broker.group.share.state.ShareStateRecord.Snapshot;
 import org.milena.broker.group.share.state.ShareStateRecord.SnapshotValue;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.transaction.BranchContent;
@@ -264,6 +267,16 @@ public final class ShareStates {
             scheduleCheckpoint();
         }
         return partition.startRecord(nextStateEpoch(), leaderEpoch, startOffset, partitionCount.applyAsInt(key.topicId()));
+    }
+
+    /** As {@link #reset}, but with the state that another topic had at a recovery point. The records may be appended in parts. */
+    public List<ShareStateRecord> restore(ShareKey key, int leaderEpoch, ShareState state) {
+        SnapshotValue start = ((Snapshot) reset(key, leaderEpoch, state.startOffset())).value();
+        List<ShareStateRecord> records = new ArrayList<>();
+        state.pages().byOffset().forEach((offset, page) -> records.add(new Page(key, offset, new PageValue(start.pageEpoch(), page))));
+        records.add(new Snapshot(key, new SnapshotValue(start.stateEpoch(), leaderEpoch, leaderEpoch, state.startOffset(), state.ranges(),
+                start.topicPartitions(), start.pageEpoch(), state.skipped(), null)));
+        return records;
     }
 
     /**

@@ -22,6 +22,7 @@ import org.milena.broker.cluster.Feature;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.Restore;
@@ -30,6 +31,7 @@ import org.milena.broker.platform.Platform;
 import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.replication.CommitHold;
 import org.milena.broker.time.Scheduler;
+import org.milena.protocol.StructMessage;
 
 /** Wires the backup. With it off, no thread is started and the bucket is not opened. */
 final class BackupSetup {
@@ -50,7 +52,7 @@ final class BackupSetup {
                                              AccessStore users, ApiRegistry apis) {
         BrokerConfig config = context.config().get();
         if (!BackupKeys.isEnabled(config) || Restore.isRehearsal(context.metadata().image())) {
-            apis.register(BackupRequests.api(Optional.empty()));
+            registerBetweenBrokers(partitions, apis, BackupRequests.api(Optional.empty()));
             return Optional.empty();
         }
         // In the reverse order, the store fails its calls first, and their callbacks still find the executors.
@@ -63,7 +65,7 @@ final class BackupSetup {
         BackupLeader leader = new BackupLeader(environment, partitions.replicas(), remoteLogs, () -> logs.descriptors().logFiles() / 2,
                 logs.network().timer());
         logs.manager().compactBelow(leader::compactionLimit);
-        apis.register(BackupRequests.api(Optional.of(leader)));
+        registerBetweenBrokers(partitions, apis, BackupRequests.api(Optional.of(leader)));
         context.observe((before, after) -> fence(partitions.replicas().hold(), BackupStatus.of(after)));
 
         TopicAdministration topics = partitions.topics();
@@ -86,7 +88,8 @@ final class BackupSetup {
         RestoreController controller = new RestoreController(topics, context.environment().store().get(), context.config(),
                 partitions.metadataThread(), context.clock());
         TopicRestoreApis requests = new TopicRestoreApis(lookup, controller, topics, partitions.topology().peers());
-        requests.register(apis);
+        apis.register(requests.restoreApi());
+        registerBetweenBrokers(partitions, apis, requests.reportApi());
         backup.ifPresent(environment -> {
             RestoreWorkers workers = new RestoreWorkers(environment, interruptedPool(context, "topic-restore", RESTORE_THREADS),
                     partitions.replicas(), groups.coordinator(), requests);
@@ -94,6 +97,12 @@ final class BackupSetup {
             context.observe((before, after) -> workers.metadataChanged());
         });
         return new TopicRestoreRequests(lookup, router, apis.authorizer());
+    }
+
+    private static void registerBetweenBrokers(PartitionStage partitions, ApiRegistry apis, Api<StructMessage, StructMessage> api) {
+        if (partitions.topology() instanceof Clustered) {
+            apis.register(api);
+        }
     }
 
     /** For threads that wait for the bucket, which is closed after them. They must not use a log's files. */

@@ -28,7 +28,6 @@ import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.AccessRule;
 import org.milena.broker.handler.Api;
-import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.ResponseFilter;
@@ -69,13 +68,16 @@ public final class TopicRestoreApis {
         Failures.check(response.getShort(ERROR.name), response.getString(MESSAGE.name));
     }
 
-    public void register(ApiRegistry registry) {
-        registry.register(new Api<StructMessage, StructMessage>(ApiSpec.of(PrivateApiKey.RESTORE_TOPIC), Routing.addressed(),
+    public Api<StructMessage, StructMessage> restoreApi() {
+        return new Api<StructMessage, StructMessage>(ApiSpec.of(PrivateApiKey.RESTORE_TOPIC), Routing.addressed(),
                 AccessRule.onCluster(Operation.ALTER), ResponseFilter.none(),
                 Audit.always(TopicRestoreApis::audit, (response, results) -> results.others(response.struct().getShort(ERROR.name))),
-                Throttling.REQUEST, (context, request) -> serve(context, request, () -> start(context, request.struct()))));
-        registry.register(Api.interBroker(PrivateApiKey.REPORT_TOPIC_RESTORE, Routing.addressed(), (context, request) -> serve(context, request,
-                () -> controller.report(RestoreReport.read(new Decoder(Utils.toArray((ByteBuffer) request.struct().get(REPORT.name))))))));
+                Throttling.REQUEST, (context, request) -> serve(context, request, () -> start(context, request.struct())));
+    }
+
+    public Api<StructMessage, StructMessage> reportApi() {
+        return Api.interBroker(PrivateApiKey.REPORT_TOPIC_RESTORE, Routing.addressed(), (context, request) -> serve(context, request,
+                () -> controller.report(RestoreReport.read(new Decoder(Utils.toArray((ByteBuffer) request.struct().get(REPORT.name)))))));
     }
 
     private static void audit(StructMessage message, Changes changes) {

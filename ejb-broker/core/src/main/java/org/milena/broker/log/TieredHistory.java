@@ -65,7 +65,7 @@ public final class TieredHistory {
         boolean metadata = disk.list(directory).stream().flatMap(path -> LogNames.partition(path).stream())
                 .anyMatch(partition -> partition.topic().equals(METADATA_TOPIC));
         hasMetadata |= metadata;
-        if (disk.exists(directory.resolve(SettingsFile.NAME)) || disk.exists(directory.resolve(SpaceReserve.NAME))) {
+        if (hasFilesOfMilena(directory)) {
             return;
         }
         firstAdoption |= metadata;
@@ -78,6 +78,12 @@ public final class TieredHistory {
                 firstAdoption = true;
             }
         }
+    }
+
+    /** A directory that was restored from a recovery point has no settings yet, and no reserve if its disk is nearly full. */
+    private boolean hasFilesOfMilena(Path directory) throws IOException {
+        return disk.exists(directory.resolve(SettingsFile.NAME)) || disk.exists(directory.resolve(SpaceReserve.NAME))
+                || disk.list(directory).stream().anyMatch(log -> disk.exists(log.resolve(RemoteMarker.NAME)));
     }
 
     private long firstLocalOffset(Path partition) throws IOException {

@@ -61,6 +61,10 @@ public final class PointFinder {
         return await(bucket.chains()).stream().filter(chain -> !chain.isExpired()).toList();
     }
 
+    boolean isKept(ChainId id) {
+        return chains().stream().anyMatch(chain -> chain.id().equals(id));
+    }
+
     PointHeader header(PointId id) {
         return await(bucket.point(id)).header();
     }
@@ -81,7 +85,7 @@ public final class PointFinder {
     /** @throws BackupException if there is no such point, or it is partial and that is not allowed */
     public Snapshot find(Selection selection) {
         PointId id = selection.point() != null ? selection.point() : search(selection).orElseThrow(() -> nothingFound(selection));
-        if (chains().stream().noneMatch(chain -> chain.id().equals(id.chain()))) {
+        if (!isKept(id.chain())) {
             throw new BackupException("The bucket has no recovery point " + id + ". It may have expired");
         }
         Snapshot snapshot = await(bucket.snapshot(id));

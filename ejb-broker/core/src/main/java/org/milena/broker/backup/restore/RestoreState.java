@@ -32,7 +32,9 @@ record RestoreState(String clusterId, Nodes nodes, List<String> logDirs, Phase p
         /** They had another point before. */
         MOVING,
         /** They have the point, durably. */
-        REACHED
+        REACHED,
+        /** They had the point, and the logs that do not lead to the next one are being deleted. */
+        LEAVING
     }
 
     /**
@@ -81,6 +83,11 @@ record RestoreState(String clusterId, Nodes nodes, List<String> logDirs, Phase p
 
     boolean isAt(PointId id) {
         return phase == Phase.REACHED && point.id().equals(id);
+    }
+
+    /** Whether the logs that exist have all their records of the point. */
+    boolean hasWholeLogs() {
+        return phase == Phase.REACHED || phase == Phase.LEAVING;
     }
 
     /** The partitions of a point that have a replica on a node, with their topics. */

@@ -184,8 +184,19 @@ public final class RestoredNode implements AutoCloseable {
         }
         Map<PartitionId, Catalog.Topic> replicas = state.replicasOf(config.nodeId(), point);
         deleteOtherCopies(point, replicas);
+        if (!state.hasWholeLogs()) {
+            checkpoint(); // What a killed process has appended counts from here on, so a power cut must not take it.
+        }
         long fromNumber = fromNumber(point, replicas);
-        save(state.with(state.phase() == RestoreState.Phase.FILLING ? state.phase() : RestoreState.Phase.MOVING, point, fromNumber));
+        boolean lacksNothing = state.isAt(point.id()) && fromNumber > point.id().number();
+        if (!lacksNothing) {
+            save(state.with(state.phase() == RestoreState.Phase.FILLING ? state.phase() : RestoreState.Phase.MOVING, point, fromNumber));
+        }
+        fill(point, replicas, fromNumber, source);
+        save(state.with(RestoreState.Phase.REACHED, point, 0));
+    }
+
+    private void fill(Snapshot point, Map<PartitionId, Catalog.Topic> replicas, long fromNumber, RecordSource source) {
 
         Map<PartitionId, PartitionLog> opened = openLogs(point, replicas);
         Map<PartitionId, Long> fromOffsets = new LinkedHashMap<>();
@@ -195,25 +206,38 @@ public final class RestoredNode implements AutoCloseable {
         filler.finish();
         opened.forEach((partition, log) -> log.updateConfig(replicas.get(partition).configsHeld() ? log.config().asHeld() : log.config()));
         checkpoint();
-        save(state.with(RestoreState.Phase.REACHED, point, 0));
     }
 
     private void deleteOtherCopies(Snapshot point, Map<PartitionId, Catalog.Topic> replicas) {
-        Snapshot before = state.point();
-        boolean isTwin = state.phase() == RestoreState.Phase.REACHED && point.id().equals(before.header().twin());
-        boolean isLater = point.id().chain().equals(before.id().chain()) && point.id().number() >= before.id().number();
         for (PartitionLog log : List.copyOf(logs.logs())) {
             PartitionId partition = new PartitionId(log.topicId(), log.topicPartition().partition());
-            boolean continues = isTwin || isLater && before.copy(partition).since() == point.copy(partition).since();
-            if (!continues || !replicas.containsKey(partition)) {
-                logs.delete(log.topicPartition(), log.topicId());
+            if (!replicas.containsKey(partition) || !leadsTo(point, partition, log)) {
+                delete(log.topicPartition(), log.topicId());
             }
         }
         replicas.forEach((partition, topic) -> {
             if (logs.failure(nameOf(partition, topic)).isPresent()) {
-                logs.delete(nameOf(partition, topic), topic.id());
+                delete(nameOf(partition, topic), topic.id());
             }
         });
+    }
+
+    private boolean leadsTo(Snapshot point, PartitionId partition, PartitionLog log) {
+        Snapshot before = state.point();
+        boolean isTwin = state.hasWholeLogs() && point.id().equals(before.header().twin());
+        boolean isLater = point.id().chain().equals(before.id().chain()) && point.id().number() >= before.id().number();
+        boolean isSameCopy = isTwin || isLater && before.copy(partition).since() == point.copy(partition).since();
+        boolean hasLostItsEnd = state.hasWholeLogs() && log.logEndOffset() < before.copy(partition).endOffset();
+        // A stop without the bucket, even an interrupted one, gives up the remote records.
+        boolean hasLostItsStart = log.logStartOffset() > point.copy(partition).logStartOffset();
+        return isSameCopy && !hasLostItsEnd && !hasLostItsStart;
+    }
+
+    private void delete(TopicPartition partition, Uuid topicId) {
+        if (state.phase() == RestoreState.Phase.REACHED) {
+            save(state.with(RestoreState.Phase.LEAVING, state.point(), 0));
+        }
+        logs.delete(partition, topicId);
     }
 
     private static TopicPartition nameOf(PartitionId partition, Catalog.Topic topic) {
@@ -221,7 +245,7 @@ public final class RestoredNode implements AutoCloseable {
     }
 
     private long fromNumber(Snapshot point, Map<PartitionId, Catalog.Topic> replicas) {
-        long ofKeptLogs = state.phase() == RestoreState.Phase.REACHED ? state.point().id().number() + 1 : state.fromNumber();
+        long ofKeptLogs = state.hasWholeLogs() ? state.point().id().number() + 1 : state.fromNumber();
         long first = point.id().number() + 1;
         for (Map.Entry<PartitionId, Catalog.Topic> replica : replicas.entrySet()) {
             Copy copy = point.copy(replica.getKey());
@@ -277,7 +301,8 @@ public final class RestoredNode implements AutoCloseable {
     /** Lets the server start on the point that has been reached. Without the bucket, tiered logs begin after their remote records. */
     void finish(RestoreState.Ready ready) {
         Snapshot point = state.point();
-        reach(state.clusterId(), point, (target, fromOffsets, fromNumber, sink) -> { }); // Checks the logs once more.
+        check(state.clusterId(), point);
+        fill(point, state.replicasOf(config.nodeId(), point), 0, (target, fromOffsets, fromNumber, sink) -> { }); // Checks the logs once more.
         if (ready.mode() == Restore.Mode.WITHOUT_BUCKET) {
             logs.logs().forEach(log -> {
                 Copy copy = point.copy(new PartitionId(log.topicId(), log.topicPartition().partition()));

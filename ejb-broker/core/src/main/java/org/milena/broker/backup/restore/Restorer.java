@@ -90,8 +90,7 @@ public final class Restorer {
     private Optional<Snapshot> handOverBefore(Snapshot point) {
         ChainId target = point.id().chain();
         ChainId current = node.state().map(state -> state.point().id().chain()).orElse(target);
-        if (current.generation() != target.generation() || current.compareTo(target) >= 0
-                || await(bucket.chains()).stream().noneMatch(chain -> chain.id().equals(current) && !chain.isExpired())) {
+        if (current.generation() != target.generation() || current.compareTo(target) >= 0 || !finder.isKept(current)) {
             return Optional.empty();
         }
         PointId last = current.point(await(bucket.lastNumber(current)));

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupException;
+import org.milena.broker.backup.format.ChainId;
 import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.Generations;
 import org.milena.broker.backup.format.PartitionId;
@@ -70,7 +71,7 @@ public final class Standby {
         List<StagedPoint> all = StagedPoint.readAll(context.disk(), directory);
         PointId reached = state.point().id();
         Optional<StagedPoint> next = all.stream()
-                .filter(each -> state.isAt(reached) ? each.from().equals(reached) : each.point().id().equals(reached)).findAny();
+                .filter(each -> state.hasWholeLogs() ? each.from().equals(reached) : each.point().id().equals(reached)).findAny();
         while (next.isPresent()) {
             StagedPoint last = next.get();
             staged.add(last);
@@ -118,7 +119,7 @@ public final class Standby {
             search(finder, latest);
         }
         if (lastRead != null) {
-            follow(finder.bucket());
+            followUnlessExpired(finder);
         }
         return Optional.empty();
     }
@@ -184,6 +185,19 @@ public final class Standby {
         lastRead = null;
         if (node.state().isPresent()) {
             onDisk(this::deleteUnusedFiles);
+        }
+    }
+
+    /** A node that has fallen behind by the whole retention finds its next objects deleted. */
+    private void followUnlessExpired(PointFinder finder) {
+        ChainId chain = lastRead.id().chain();
+        try {
+            follow(finder.bucket());
+        } catch (BackupException.Damaged e) {
+            lastRead = null;
+            if (finder.isKept(chain)) {
+                throw e;
+            }
         }
     }
 

@@ -191,6 +191,7 @@ public final class BackupController {
             isStarting = true;
             then(round.cut(taking, chains.stream().map(ChainWriter::id).toList(), HOLD_LIMIT.delayMs(expiredHolds)), (done, error) -> {
                 isStarting = false;
+                loader.held(round.timeMs());
                 expiredHolds = error == null ? 0 : expiredHolds + 1;
                 if (error != null) {
                     taking.forEach(ChainWriter::pause);

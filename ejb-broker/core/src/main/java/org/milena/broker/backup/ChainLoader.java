@@ -2,9 +2,11 @@ package org.milena.broker.backup;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.protocol.Errors;
@@ -28,10 +30,15 @@ final class ChainLoader {
 
     private static final long QUIET_INTERVALS = 3;
     private static final long QUIET_SLACK_MS = 30_000;
+    /** A point whose upload has failed may still arrive, some rounds later. */
+    private static final int REMEMBERED_HOLDS = 256;
 
     private final BackupEnvironment environment;
     private final BackupBucket bucket;
     private final BackupMetadata metadata;
+    /** The last hold of any earlier controller. */
+    private final long inheritedHoldMs;
+    private final Queue<Long> ownHoldsMs = new ArrayDeque<>();
     /** The last foreign point, and since when it has been the last. */
     private PointId watched;
     private long watchedSinceMs;
@@ -40,6 +47,7 @@ final class ChainLoader {
         this.environment = environment;
         this.bucket = environment.bucket();
         this.metadata = metadata;
+        this.inheritedHoldMs = metadata.status().heldMs();
     }
 
     /** The oldest first; none if a chain has to begin. */
@@ -52,15 +60,37 @@ final class ChainLoader {
                 return CompletableFuture.completedFuture(List.of());
             }
             ChainId newest = own.get(own.size() - 1).id();
-            return bucket.lastNumber(newest).thenComposeAsync(number -> {
-                Long known = written.get(newest.toString());
-                if (known == null || number > known + 1) { // A controller may have failed between a point and its record.
+            return bucket.lastNumber(newest).thenCompose(number -> isOwn(newest.point(number), written).thenComposeAsync(isOwn -> {
+                if (!isOwn) {
                     ensureQuiet(newest.point(number));
                     return CompletableFuture.completedFuture(List.of());
                 }
                 return open(own.stream().filter(chain -> written.containsKey(chain.id().toString())).toList(), written);
-            }, environment.scheduler());
+            }, environment.scheduler()));
         }, environment.scheduler());
+    }
+
+    /** This controller has taken a cut, and may write a point with its time. */
+    void held(long timeMs) {
+        ownHoldsMs.add(timeMs);
+        if (ownHoldsMs.size() > REMEMBERED_HOLDS) {
+            ownHoldsMs.remove();
+        }
+    }
+
+    /**
+     * A controller may have failed between a point and its record. But a clone that has started at the same moment writes the same number, and two
+     * clusters must not take turns in one chain. The point's time tells them apart.
+     */
+    private CompletableFuture<Boolean> isOwn(PointId last, Map<String, Long> written) {
+        Long known = written.get(last.chain().toString());
+        if (known == null || last.number() != known + 1) {
+            return CompletableFuture.completedFuture(known != null && last.number() <= known);
+        }
+        return bucket.point(last).thenApply(point -> point.header().timeMs())
+                .thenApplyAsync(timeMs -> timeMs <= inheritedHoldMs || ownHoldsMs.contains(timeMs), environment.scheduler())
+                .exceptionallyCompose(error -> Errors.maybeUnwrapException(error) instanceof BackupException.Damaged
+                        ? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(error));
     }
 
     /** A cluster that was promoted without its bucket does so with the first one that it reaches. */

@@ -108,6 +108,11 @@ final class PointRound {
         });
     }
 
+    /** The instant of the cut. */
+    long timeMs() {
+        return timeMs;
+    }
+
     /** Completes on the scheduler. */
     private CompletableFuture<Decoder> send(int broker, Step step, Encoder argument) {
         CompletableFuture<Decoder> response = requests.send(broker, id, step, argument);

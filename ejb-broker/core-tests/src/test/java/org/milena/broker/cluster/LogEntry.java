@@ -36,7 +36,7 @@ record LogEntry(long offset, int leaderEpoch, long checksum, Kind kind, long pro
         return entries;
     }
 
-    private static Kind kind(RecordBatch batch, Record record) {
+    static Kind kind(RecordBatch batch, Record record) {
         if (batch.isControlBatch()) {
             return ControlRecordType.parse(record.key()) == ControlRecordType.COMMIT ? Kind.COMMIT : Kind.ABORT;
         }

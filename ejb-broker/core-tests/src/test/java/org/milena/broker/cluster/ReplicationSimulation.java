@@ -14,6 +14,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.milena.broker.cluster.Membership;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
@@ -27,7 +28,7 @@ import org.milena.broker.transaction.TransactionTopic;
 final class ReplicationSimulation {
 
     /** What a run has in addition to the usual clients and faults. */
-    private enum Extra { SHARE_GROUP, LOG_DIR_MOVES, TIERED_TOPIC }
+    private enum Extra { SHARE_GROUP, LOG_DIR_MOVES, TIERED_TOPIC, BACKUP }
 
     static final String TOPIC = "t";
     static final List<TopicPartition> PARTITIONS = List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1));
@@ -55,6 +56,8 @@ final class ReplicationSimulation {
     private final SimLogDirMoves moves;
     /** Null in a run without tiered storage. */
     private final SimTiering tiering;
+    /** Null in a run without recovery points. */
+    final SimBackup backup;
 
     /** @param storeMayRollBack whether the metadata store may lose its latest changes */
     ReplicationSimulation(long seed, boolean storeMayRollBack) {
@@ -78,6 +81,17 @@ final class ReplicationSimulation {
                 seed % 2 == 0 ? Set.of(Extra.TIERED_TOPIC) : Set.of(Extra.TIERED_TOPIC, Extra.LOG_DIR_MOVES));
     }
 
+    /** A share group expects all records to stay, so it is not combined with a tiered topic. */
+    static ReplicationSimulation withBackup(long seed) {
+        Set<Extra> extras = switch (Math.floorMod(seed, 5)) {
+            case 0, 3 -> Set.of(Extra.BACKUP, Extra.TIERED_TOPIC);
+            case 1 -> Set.of(Extra.BACKUP, Extra.SHARE_GROUP);
+            case 2 -> Set.of(Extra.BACKUP, Extra.LOG_DIR_MOVES);
+            default -> Set.of(Extra.BACKUP);
+        };
+        return new ReplicationSimulation(seed, false, SimCaches.Mode.ON, extras);
+    }
+
     private static SimCaches.Mode cacheMode(long seed) {
         return SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)];
     }
@@ -86,13 +100,17 @@ final class ReplicationSimulation {
         boolean hasShareGroup = extras.contains(Extra.SHARE_GROUP);
         random = new Random(seed * 0x9E3779B97F4A7C15L); // Scrambled, because the first numbers of adjacent seeds are similar.
         minIsr = 1 + random.nextInt(2);
-        cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, configs(extras), new SimCaches(cacheMode, seed));
+        int size = random.nextInt(8) == 0 ? 5 : 3;
+        boolean hasBackup = extras.contains(Extra.BACKUP);
+        cluster = hasBackup ? SimBackup.start(random, size, configs(extras))
+                : new SimCluster(random, size, configs(extras), new SimCaches(cacheMode, seed));
         moves = extras.contains(Extra.LOG_DIR_MOVES) ? new SimLogDirMoves(cluster, this::runClients) : null;
         history = new ClusterHistory(cluster, ALL_PARTITIONS);
         staleLeaders = new StaleLeaderCheck(cluster);
         workload = new SimWorkload(cluster, history, staleLeaders);
         faults = new SimFaults(cluster, minIsr, storeMayRollBack, this::runClients);
         tiering = extras.contains(Extra.TIERED_TOPIC) ? new SimTiering(cluster, history) : null;
+        backup = hasBackup ? new SimBackup(cluster, new CommitTimeline(cluster.world, false), tiering == null) : null;
         Map<String, String> topicConfig = new HashMap<>(tiering == null ? Map.of() : tiering.topicConfig());
         topicConfig.putAll(Map.of("leader.replication.throttled.replicas", "*", "follower.replication.throttled.replicas", "*"));
         create(TOPIC, PARTITIONS.size(), topicConfig);
@@ -100,6 +118,9 @@ final class ReplicationSimulation {
         create(TransactionTopic.NAME, 1, Map.of());
         if (hasShareGroup) {
             create(SimQueue.DEAD_LETTERS, 1, Map.of());
+        }
+        if (hasBackup) {
+            SimLedger.TOPICS.forEach(name -> create(name, 1, Map.of()));
         }
         this.storeMayRollBack = storeMayRollBack;
         changelog = new SimChangelog(cluster, () -> randomBrokers(REPLICAS));
@@ -194,6 +215,9 @@ final class ReplicationSimulation {
             if (tiering != null) {
                 tiering.step();
             }
+            if (backup != null) {
+                stepBackup();
+            }
             // Short steps let the next fault occur between a request and its response.
             runClients(random.nextInt(random.nextInt(12) == 0 ? 5_000 : random.nextBoolean() ? 100 : 10));
         }
@@ -201,11 +225,26 @@ final class ReplicationSimulation {
             queue.endFaults();
         }
         faults.repairAll();
+        if (backup != null) {
+            backup.endFaults();
+        }
         if (tiering == null) {
             finish();
         } else {
             finishTiered();
         }
+        if (backup != null) {
+            backup.finish(this::advance);
+        }
+    }
+
+    /** The changelog changes faster, so that compaction can overtake the backup. */
+    private void stepBackup() {
+        for (int i = random.nextInt(8); i > 0; i--) {
+            changelog.step();
+            runClients(random.nextInt(5));
+        }
+        backup.step(this::runClients);
     }
 
     /** Replication, producers and tail consumers recover while the bucket is unreachable, and all the rest after it has returned. */
@@ -228,13 +267,19 @@ final class ReplicationSimulation {
         if (tiering != null) {
             workload.reread();
         }
+        if (backup != null) {
+            backup.ledger.step();
+        }
         advance(ms);
     }
 
     private void advance(long ms) {
+        if (backup != null) {
+            backup.check();
+        }
         cluster.world.advance(ms);
         cluster.nodes.stream().filter(SimNode::isResponsive).forEach(SimNode::stepCache);
-        if (queue != null) { // Otherwise only private requests make a broker flush, and the marker of an XA branch is not one.
+        if (queue != null || backup != null) { // Otherwise only private requests make a broker flush, and the marker of an XA branch is not one.
             cluster.nodes.stream().filter(SimNode::isResponsive).forEach(node -> node.threads().execute(node::serveFlushes));
         }
         if (tiering != null) {

@@ -50,6 +50,10 @@ final class SimBranch {
         this.transactionalId = transactionalId;
     }
 
+    long producerId() {
+        return producerId;
+    }
+
     CompletableFuture<Errors> init(SimNode coordinator) {
         InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(transactionalId).setTransactionTimeoutMs(60_000);
         return send(coordinator, 5, request, InitProducerIdResponseData.class).thenApply(response -> {

@@ -102,7 +102,7 @@ final class SimBucket {
     /** Makes a creation replace an existing object, as some stores do. */
     Predicate<String> ignoresCondition = key -> false;
 
-    private final SimWorld world;
+    final SimWorld world;
     private final Random random;
     private final List<Runnable> held = new ArrayList<>();
     private final Map<String, byte[]> everCreated = new HashMap<>();
@@ -166,10 +166,11 @@ final class SimBucket {
             if (outcome == Outcome.SAID_TO_BE_TAKEN || objects.containsKey(key) && !ignoresCondition.test(key)) {
                 return false;
             }
-            // Only the numbers of manifests and owners are contended. Any other key belongs to one content, even after its deletion.
+            // Only manifests, owners and generations are contended. Any other key belongs to one content, even after its deletion.
             byte[] before = everCreated.put(key, content);
             check(() -> Invariant.BUCKET.check(before == null || Arrays.equals(before, content)
-                    || !objects.containsKey(key) && (call.isManifest() || key.contains("/owner/")), () -> key + " is overwritten"));
+                    || !objects.containsKey(key) && (call.isManifest() || key.contains("/owner/") || key.contains("/generation/")),
+                    () -> key + " is overwritten"));
             objects.put(key, content);
             check(() -> onChange.accept(call));
             return true;

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.group.SimWorld;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.protocol.PrivateApiKey;
@@ -55,6 +56,11 @@ final class SimCluster {
     Consumer<ApiMessage> requestObserver = request -> { };
     /** Is called with each private request that one broker sends to another. If it returns false, the request is dropped and times out. */
     Predicate<PrivateRequest> privateRequestFilter = request -> true;
+    /** Is called after each task of a broker, and so sees every state that another thread could see. */
+    Consumer<SimNode> afterTask = node -> { };
+    /** For the brokers that start from now on. */
+    BackupSizes backupSizes = BackupSizes.DEFAULT;
+
     private final Set<Link> cutLinks = new HashSet<>();
     private final Set<Integer> delayedBrokers = new HashSet<>();
     private final Set<Integer> duplicatedBrokers = new HashSet<>();
@@ -93,6 +99,11 @@ final class SimCluster {
         cluster.node(1).isStandalone = true;
         cluster.node(1).start();
         return cluster;
+    }
+
+    /** Empty machines and an empty database. No broker is started. */
+    static SimCluster site(Random random, int size, Map<String, String> configOverrides, SimBucket bucket) {
+        return new SimCluster(random, configOverrides, new SimCaches(SimCaches.Mode.ON, 0), bucket.world, new InMemoryMetadataStore(), bucket, size);
     }
 
     /** Returns a backup of the metadata store and all disks, as a cluster whose brokers are down. It shares this one's time and bucket. */

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -20,6 +21,9 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
+import org.milena.broker.cluster.Member;
+import org.milena.broker.cluster.MemberStore;
+import org.milena.broker.cluster.Membership;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.RequestProcessor;
@@ -97,6 +101,8 @@ final class SimNode {
     SimBucket bucket;
     Map<String, String> configOverrides = Map.of();
     boolean isStandalone;
+    /** Whether the next call to the bucket fails while this node imports a recovery point. */
+    BooleanSupplier importFaults = () -> false;
 
     SimNode(int id, SimCluster cluster, InMemoryMetadataStore store) {
         this.id = id;
@@ -158,13 +164,9 @@ final class SimNode {
         store.decideAs(0); // The store object is reused, so reset the controller epoch that the previous process left in it.
         threads = new SimThreads(cluster.world);
         SimPlatform platform = new SimPlatform(this, cluster, threads);
-        Map<String, String> config = new HashMap<>(DEFAULT_CONFIG);
-        config.putAll(Map.of("node.id", String.valueOf(id), "listeners", "PLAINTEXT://node-" + id + ":9092"));
-        config.putAll(cluster.configOverrides);
-        config.putAll(configOverrides);
         MetadataStore metadata = slowStore.proxyFor(platform.scheduler("metadata"), MetadataStore.class);
         MemberStore members = slowStore.proxyFor(platform.scheduler("membership"), MemberStore.class);
-        broker = new Broker(new BrokerEnvironment(BrokerConfig.of(config), platform, () -> metadata,
+        broker = new Broker(new BrokerEnvironment(config(), platform, () -> metadata,
                 () -> isStandalone ? Optional.empty() : Optional.of(members), null));
         broker.metadata().addListener((before, after) -> cluster.trace(() -> "broker " + id + " sees controller " + after.controllerId() + ", topics "
                 + after.topicsByName().values().stream().map(topic -> topic.name() + topic.partitions()).toList()));
@@ -174,6 +176,16 @@ final class SimNode {
         broker.logs().compactWith(() -> CLEANER, ms -> { });
         replicas = broker.replicas();
         topics = broker.topics();
+        threads.afterTask = () -> cluster.afterTask.accept(this);
+    }
+
+    /** The static configs of the next process. */
+    BrokerConfig config() {
+        Map<String, String> config = new HashMap<>(DEFAULT_CONFIG);
+        config.putAll(Map.of("node.id", String.valueOf(id), "listeners", "PLAINTEXT://node-" + id + ":9092"));
+        config.putAll(cluster.configOverrides);
+        config.putAll(configOverrides);
+        return BrokerConfig.of(config);
     }
 
     Broker broker() {

@@ -25,7 +25,7 @@ record SimObjectStore(SimBucket bucket, SimNode node, SimThreads process) implem
         return opened.thenCompose(now -> inProcess(bucket.create(node, key, bytes(content))));
     }
 
-    private static byte[] bytes(ObjectContent content) {
+    static byte[] bytes(ObjectContent content) {
         try (InputStream in = content.open()) {
             return in.readNBytes(Math.toIntExact(content.length()));
         } catch (IOException e) {

@@ -9,6 +9,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
+import org.milena.broker.backup.format.BackupSizes;
+import org.milena.broker.cluster.InterBrokerSender;
+import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.housekeeping.Pulse;
@@ -101,7 +104,14 @@ final class SimPlatform implements Platform, Threads, Network {
 
     @Override
     public ObjectStore openObjectStore(BrokerConfig config, Resources resources) {
-        return new SimObjectStore(node.bucket, node, process);
+        // The import of a recovery point waits for its calls, and simulated time does not pass meanwhile.
+        boolean isImporting = disk.exists(config.logDirs().get(0).resolve("milena-restore"));
+        return isImporting ? new SimToolStore(node.bucket, node.importFaults) : new SimObjectStore(node.bucket, node, process);
+    }
+
+    @Override
+    public BackupSizes backupSizes() {
+        return cluster.backupSizes;
     }
 
     /**

@@ -20,6 +20,9 @@ final class SimThreads implements Executor, Timer, DirectoryExecutor, BrokerCloc
     private boolean ended;
     private boolean hung;
 
+    /** Runs after each task that the process has survived. */
+    Runnable afterTask = () -> { };
+
     SimThreads(SimWorld world) {
         this.world = world;
     }
@@ -41,6 +44,9 @@ final class SimThreads implements Executor, Timer, DirectoryExecutor, BrokerCloc
             deferredTasks.add(task);
         } else if (!ended) {
             task.run();
+            if (!ended) {
+                afterTask.run();
+            }
         }
     }
 

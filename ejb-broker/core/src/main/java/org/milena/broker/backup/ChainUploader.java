@@ -137,9 +137,9 @@ final class ChainUploader {
             LogRead read = null;
             try {
                 read = partition.read(cut.highWatermark(), OUTCOMES_BYTES, end, true);
-                byte[] batches = Packs.contentOf(read);
+                ByteBuffer batches = new ReadBuffer().contentOf(read);
                 if (partition.online()) {
-                    outcomes.add(ByteBuffer.wrap(batches));
+                    outcomes.add(batches);
                 }
             } catch (IOException | ApiException e) {
                 return Map.of();

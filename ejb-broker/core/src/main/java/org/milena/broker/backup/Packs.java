@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -34,20 +35,20 @@ final class Packs {
         private final byte[] bytes;
         private final LogRead read;
 
-        private Piece(byte[] content, LogRead read) {
-            this.length = content.length;
+        private Piece(ByteBuffer content, LogRead read) {
+            this.length = content.limit();
             this.checksum = Checksums.of(content);
-            this.bytes = read == null ? content : null;
+            this.bytes = read == null ? Arrays.copyOf(content.array(), length) : null;
             this.read = read;
         }
 
         /** The file has other bytes if a new leader has truncated it. */
-        private synchronized InputStream open() throws IOException {
-            byte[] content = read == null ? bytes : Packs.contentOf(read);
+        private synchronized InputStream open(ReadBuffer buffer) throws IOException {
+            ByteBuffer content = read == null ? ByteBuffer.wrap(bytes) : buffer.contentOf(read);
             if (read != null && Checksums.of(content) != checksum) {
                 throw new IOException("A log was truncated during its upload");
             }
-            return new ByteArrayInputStream(content);
+            return new ByteArrayInputStream(content.array(), 0, length);
         }
 
         private synchronized void release() {
@@ -77,6 +78,7 @@ final class Packs {
         public InputStream open() {
             Iterator<Piece> remaining = pieces.iterator();
             return new InputStream() {
+                private final ReadBuffer buffer = new ReadBuffer();
                 private InputStream current = InputStream.nullInputStream();
 
                 @Override
@@ -91,7 +93,7 @@ final class Packs {
 
                 private InputStream filled() throws IOException {
                     while (current.available() == 0 && remaining.hasNext()) {
-                        current = remaining.next().open();
+                        current = remaining.next().open(buffer);
                     }
                     return current;
                 }
@@ -110,6 +112,7 @@ final class Packs {
     private final List<Pack> packs = new ArrayList<>();
     private final List<Piece> pieces = new ArrayList<>();
     private final Set<PartitionLog> openLogs = new HashSet<>();
+    private final ReadBuffer buffer = new ReadBuffer();
     private long bytes;
     private long bytesInMemory;
 
@@ -118,14 +121,9 @@ final class Packs {
         this.maxOpenFiles = maxOpenFiles;
     }
 
-    static byte[] contentOf(LogRead read) throws IOException {
-        ByteBuffer content = ByteBuffer.allocate(read.sizeInBytes());
-        while (content.hasRemaining()) {
-            if (read.read(content, content.position()) <= 0) {
-                throw new IOException("A segment ends before its last batch");
-            }
-        }
-        return content.array();
+    /** The result is valid until the next call. */
+    ByteBuffer contentOf(LogRead read) throws IOException {
+        return buffer.contentOf(read);
     }
 
     /** Whether the round has as much as it uploads. */
@@ -134,22 +132,22 @@ final class Packs {
     }
 
     /** Takes the read over. The piece is uploaded only if it is {@linkplain #place placed}. */
-    Piece keep(PartitionLog log, LogRead read, byte[] content) {
-        boolean staysInMemory = content.length <= SMALL_PIECE_BYTES && bytesInMemory < MEMORY_BYTES;
+    Piece keep(PartitionLog log, LogRead read, ByteBuffer content) {
+        boolean staysInMemory = content.limit() <= SMALL_PIECE_BYTES && bytesInMemory < MEMORY_BYTES;
         if (staysInMemory) {
             read.release();
-            bytesInMemory += content.length;
+            bytesInMemory += content.limit();
         } else {
             openLogs.add(log);
         }
-        bytes += content.length;
+        bytes += content.limit();
         Piece piece = new Piece(content, staysInMemory ? null : read);
         pieces.add(piece);
         return piece;
     }
 
     Extent place(byte[] content) {
-        return place(new Piece(content, null));
+        return place(new Piece(ByteBuffer.wrap(content), null));
     }
 
     Extent place(Piece piece) {

@@ -143,7 +143,7 @@ final class PartitionCopier {
             }
             boolean isKept = false;
             try {
-                byte[] content = Packs.contentOf(read);
+                ByteBuffer content = packs.contentOf(read);
                 Batches batches = Batches.inspect(content, offset);
                 if (batches.hasGaps && !allowsGaps) {
                     return false;
@@ -163,12 +163,12 @@ final class PartitionCopier {
     private record Batches(long end, int lastEpoch, boolean hasGaps) {
 
         /** Refuses what a restore could not append, so that no point that is called complete depends on it. */
-        static Batches inspect(byte[] content, long from) throws IOException {
+        static Batches inspect(ByteBuffer content, long from) throws IOException {
             long end = from;
             int lastEpoch = -1;
             boolean hasGaps = false;
             int size = 0;
-            for (RecordBatch batch : MemoryRecords.readableRecords(ByteBuffer.wrap(content)).batches()) {
+            for (RecordBatch batch : MemoryRecords.readableRecords(content.duplicate()).batches()) {
                 if (batch.magic() < RecordBatch.MAGIC_VALUE_V2) {
                     throw new IOException("its records at offset " + end + " have a message format from before Kafka 0.11");
                 }
@@ -181,7 +181,7 @@ final class PartitionCopier {
                 lastEpoch = batch.partitionLeaderEpoch();
                 size += batch.sizeInBytes();
             }
-            if (end <= from || size != content.length) {
+            if (end <= from || size != content.limit()) {
                 throw new IOException("its log has no whole batch at offset " + end);
             }
             return new Batches(end, lastEpoch, hasGaps);

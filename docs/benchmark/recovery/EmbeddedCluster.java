@@ -19,18 +19,15 @@ final class EmbeddedCluster implements AutoCloseable {
     private final Brokers brokers;
     private final Admin admin;
 
-    EmbeddedCluster(Path directory, boolean hasBackup) throws IOException {
+    /** @param bucket null for a cluster without the backup */
+    EmbeddedCluster(Path directory, Path bucket) throws IOException {
         Map<String, String> configs = new HashMap<>(Map.of("milena.segment.cache.bytes", "0", "log.segment.delete.delay.ms", "0"));
-        if (hasBackup) {
-            configs.put("milena.remote.url", "file:" + Files.createDirectories(bucketIn(directory)));
+        if (bucket != null) {
+            configs.put("milena.remote.url", "file:" + Files.createDirectories(bucket));
             configs.put("milena.backup.interval.ms", String.valueOf(Recovery.INTERVAL_MS));
         }
         brokers = new Brokers(directory, id -> configs, new NioDisk());
         admin = Admin.create(brokers.properties());
-    }
-
-    static Path bucketIn(Path directory) {
-        return directory.resolve("bucket");
     }
 
     String bootstrap() {

@@ -19,7 +19,7 @@ final class IdleRequests {
         Rounds rounds = new Rounds();
         Map<String, Integer> sides = Map.of("few", 3, "many", MANY);
         sides.keySet().stream().map(side -> CompletableFuture.runAsync(() -> {
-            try (EmbeddedCluster cluster = new EmbeddedCluster(directory.resolve(side), true)) {
+            try (EmbeddedCluster cluster = new EmbeddedCluster(directory.resolve(side), directory.resolve("bucket-" + side))) {
                 measure(cluster, sides.get(side), rounds, side);
             } catch (Exception e) {
                 throw new CompletionException(e);

@@ -1,6 +1,7 @@
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.milena.testing.server.FileTrees;
 
 /**
  * What the backup costs a producer. Two clusters take turns, and share this JVM's compiled code. A turn lasts two intervals, of which the second is
@@ -41,12 +42,14 @@ final class ProducerCost {
 
     private static Rounds compare(Path directory, Workload workload) throws Exception {
         Rounds rounds = new Rounds();
-        try (EmbeddedCluster with = new EmbeddedCluster(directory.resolve("with"), true);
-             EmbeddedCluster without = new EmbeddedCluster(directory.resolve("without"), false)) {
+        Path bucket = Path.of(System.getProperty("bucket")).resolve(directory.getFileName());
+        try (EmbeddedCluster with = new EmbeddedCluster(directory.resolve("with"), bucket);
+             EmbeddedCluster without = new EmbeddedCluster(directory.resolve("without"), null)) {
             turn(with, workload, Rounds.discarded(), WITH);
             turn(without, workload, Rounds.discarded(), WITHOUT);
             Rounds.alternate(side -> turn(side.equals(WITH) ? with : without, workload, rounds, side), WITH, WITHOUT);
         }
+        FileTrees.delete(bucket);
         rounds.print();
         return rounds;
     }

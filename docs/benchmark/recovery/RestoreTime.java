@@ -16,11 +16,12 @@ final class RestoreTime {
     }
 
     static boolean run(Path home, Path directory) throws Exception {
-        Map<String, String> points = takePoints(directory.resolve("cluster"));
+        Path bucket = directory.resolve("bucket");
+        Map<String, String> points = takePoints(directory.resolve("cluster"), bucket);
         Base base = new Base(home, directory.resolve("base"), 1, "-Xmx192m");
         Rounds rounds = new Rounds();
         Rounds.Turn restore = side -> {
-            base.configure(EmbeddedCluster.bucketIn(directory.resolve("cluster"))).run("sync");
+            base.configure(bucket).run("sync");
             long start = System.nanoTime();
             base.run("bin/milena restore --rehearsal --nodes 1 --point " + points.get(side));
             rounds.add(WHAT, side, (System.nanoTime() - start) / 1e9);
@@ -34,10 +35,10 @@ final class RestoreTime {
         return Rounds.atMost("time, ten times / once the data", rounds.median(WHAT, LARGE) / rounds.median(WHAT, SMALL), 12);
     }
 
-    private static Map<String, String> takePoints(Path directory) throws Exception {
+    private static Map<String, String> takePoints(Path directory, Path bucket) throws Exception {
         Map<String, String> points = new HashMap<>();
         long records = ((long) MEBIBYTES << 20) / Sender.VALUE_BYTES;
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, true); Sender sender = new Sender(cluster.bootstrap(), "records")) {
+        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, bucket); Sender sender = new Sender(cluster.bootstrap(), "records")) {
             cluster.createTopic("records", Sender.PARTITIONS);
             points.put(EMPTY, cluster.awaitPoint().id());
             sender.send(records);
@@ -45,9 +46,7 @@ final class RestoreTime {
             sender.send(9 * records);
             points.put(LARGE, cluster.awaitPoint().id());
         }
-        for (int id = 1; id <= 3; id++) { // The bucket then fits in the page cache.
-            FileTrees.delete(directory.resolve("node-" + id));
-        }
+        FileTrees.delete(directory); // The bucket then fits in the page cache.
         return points;
     }
 }

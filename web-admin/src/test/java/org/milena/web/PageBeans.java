@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.milena.broker.Broker;
 import org.milena.broker.api.Configuration;
 import org.milena.broker.api.Monitoring;
+import org.milena.broker.api.TopicRestores;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.SplitTransactions;
@@ -54,6 +55,7 @@ public final class PageBeans {
             }
         }
         beans.put(Monitoring.class, broker.monitoring());
+        beans.put(TopicRestores.class, broker.topicRestores());
         beans.put(SplitTransactions.class, broker.access().splits());
         beans.put(AuditTrail.class, broker.access().trail());
         beans.put(Configuration.class, Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Configuration.class},

@@ -4,10 +4,14 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.List;
 import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.BackupReport.State;
 import org.milena.broker.api.Monitoring;
+import org.milena.broker.api.TopicRestores;
+import org.milena.broker.api.TopicRestores.Job;
 import org.milena.web.login.CurrentUser;
+import org.milena.web.page.Await;
 
 /** The state of the backup as the user may see it, for its page, the overview and REST. Loaded once per request. */
 @Named
@@ -16,10 +20,13 @@ public class BackupPage {
 
     @EJB
     private Monitoring monitoring;
+    @EJB
+    private TopicRestores restores;
     @Inject
     private CurrentUser me;
 
     private BackupReport report;
+    private List<Job> jobs;
 
     /** The cause of a problem can name any topic, so a limited user gets none. */
     public BackupReport getReport() {
@@ -30,6 +37,19 @@ public class BackupPage {
             }
         }
         return report;
+    }
+
+    /** The running and the failed restores of topics that the user may see. */
+    public List<Job> getJobs() {
+        if (jobs == null) {
+            jobs = Await.result(restores.jobs(me.caller()));
+        }
+        return jobs;
+    }
+
+    /** Whether to offer the restore of a topic. */
+    public boolean isRestoreOffered() {
+        return me.isAdministrator() && isEnabled() && !isFenced();
     }
 
     public boolean isEnabled() {

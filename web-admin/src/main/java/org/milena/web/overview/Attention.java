@@ -162,6 +162,7 @@ public class Attention {
         TransactionPoints transactionPoints = new TransactionPoints(transactionList::address, clock.instant());
 
         check(() -> BackupPoints.of(backup.getReport()));
+        check(() -> List.of(BackupPoints.failed(backup.getJobs())));
         check(() -> brokerProblems(Await.result(reported)));
         List<BrokerProblem> problems = resultSoFar(reported, all -> all.rows((broker, own) -> own.stream()));
         if (getDatabaseFailure() == null) { // else the query would wait for its timeout

@@ -45,7 +45,7 @@ public class Menu {
             new Section("", new Entry("overview", Role.VIEWER)),
             new Section("data",
                     new Entry("topics", Role.VIEWER, "topic", "new-topic", "topic-settings", "topic-cleanup", "topic-bulk", "more-copies",
-                            "topic-displaced"),
+                            "topic-displaced", "topic-restore"),
                     new Entry("messages", Role.READER, "new-message"),
                     new Entry("schemas", Role.VIEWER, "schema", "new-schema", "schema-config", "schema-delete"),
                     new Entry("groups", Role.VIEWER, "group", "new-group", "group-offsets", "group-cleanup"),

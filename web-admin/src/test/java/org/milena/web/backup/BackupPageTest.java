@@ -1,6 +1,7 @@
 package org.milena.web.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.CheckNames;
+import org.milena.broker.api.TopicRestores;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.metadata.InMemoryMetadataStore;
@@ -29,10 +32,11 @@ import org.milena.web.FacesRequest;
 import org.milena.web.PageBeans;
 import org.milena.web.overview.Attention;
 import org.milena.web.page.Await;
+import org.milena.web.page.Notices;
 import org.milena.web.rest.BackupResource;
 import org.milena.web.rest.view.BackupView;
 
-/** The state of a broker's real backup, in the console, the REST API and the readiness check. */
+/** A broker's real backup in the console, the REST API and the readiness check. */
 @ExtendWith(FacesRequest.Extension.class)
 class BackupPageTest {
 
@@ -76,6 +80,48 @@ class BackupPageTest {
         assertThat(view.newest().orElseThrow().topics()).isEqualTo(1);
         assertThat(view.restorableFrom().orElseThrow()).isBeforeOrEqualTo(view.newest().orElseThrow().time());
         assertThat(view.restoredFrom()).isEmpty();
+    }
+
+    private TopicRestorePage restorePage(String url) {
+        TopicRestorePage page = new PageBeans(broker.broker(), url).with(Notices.class, new Notices() {
+            @Override
+            public void addAndRedirect(String text, String target) {
+                add(text);
+            }
+        }).get(TopicRestorePage.class);
+        page.load();
+        return page;
+    }
+
+    @Test
+    void aDeletedTopicIsFoundThroughItsDeletionAndRestored() {
+        TopicOperations topics = broker.broker().operations().topics();
+        List.of("bills", "orders").forEach(name -> Await.result(topics.create(ANNA, new NewTopic(name, 2, 1, Map.of()))));
+        TopicRestorePage before = Wait.forValue("a point with both topics", () -> restorePage("/milena/topic-restore"),
+                page -> page.getTotal() == 2 && rest(VIEWER).restorableFrom().isPresent());
+        assertThat(restorePage(before.url(before.getRows().get(0))).getName()).isEqualTo("bills-restored");
+
+        Await.result(topics.delete(ANNA, "orders"));
+        TopicRestorePage newest = Wait.forValue("a point without the topic", () -> restorePage("/milena/topic-restore"),
+                page -> page.getTotal() == 1 && !page.getDeletions().isEmpty());
+        assertThat(restorePage("/milena/topic-restore?at=" + before.getPoint().time()).getRows()).extracting(TopicRestores.Topic::name)
+                .containsExactly("orders", "bills");
+        TopicRestorePage found = restorePage(newest.urlBefore(newest.getDeletions().get(0)));
+        while (found.getTotal() == 0) {
+            found = restorePage(found.getPreviousUrl());
+        }
+        restorePage(found.url(found.getRows().get(0))).start();
+
+        Wait.until("the restore is complete", () -> page(VIEWER).get(BackupPage.class).getJobs().isEmpty());
+        assertThat(Await.result(topics.describe(ANNA, "orders")).partitions()).hasSize(2);
+    }
+
+    @Test
+    void aWrongTimeOrTopicRestoresNothing() {
+        assertThat(restorePage("/milena/topic-restore?at=noon").getProblem()).contains("is not a time");
+        assertThat(restorePage("/milena/topic-restore?at=2001-01-01").getProblem()).contains("point");
+        assertThatThrownBy(restorePage("/milena/topic-restore?topic=unknown")::start).hasMessageContaining("has no topic unknown");
+        assertThatThrownBy(page(LIMITED).get(TopicRestorePage.class)::load).hasMessageContaining("administrator");
     }
 
     @Test

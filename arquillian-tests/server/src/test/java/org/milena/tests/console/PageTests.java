@@ -78,6 +78,7 @@ public final class PageTests {
         tests.put("Streams groups: tasks are shown with their owners and lag", StreamsGroupPages::tasksAreShownWithTheirOwnersAndLag);
         tests.put("listeners appear on both group pages and in REST", ListenerPages::reportsAppearOnBothGroupPagesAndInRest);
         tests.put("held records appear on both pages and in REST", RetentionPages::heldRecordsAndTheRefusalAppearOnBothPagesAndInRest);
+        tests.put("the backup's page explains how to turn it on", BackupPages::thePageExplainsHowToTurnItOn);
         tests.put("a tiered topic shows its local and remote size", TieredStoragePages::aTieredTopicShowsItsLocalAndRemoteSize);
         tests.put("share groups: one is created, fails on a record, and is reset and deleted", ShareGroupPages::aShareGroupIsOperated);
         tests.put("share groups: unfinished records are listed, delivered and moved", ShareGroupPages::unfinishedRecordsAreBrowsed);

@@ -41,6 +41,7 @@ import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.api.TopicRestores;
 import org.milena.broker.api.TopicRestores.Job;
 import org.milena.broker.api.TopicRestores.Presence;
+import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
@@ -50,6 +51,7 @@ import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.QueueOptions;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.config.RetentionKeys;
 import org.milena.broker.log.PartitionLog;
@@ -73,6 +75,7 @@ class TopicRestoreTest {
 
     private static final long INTERVAL_MS = 50;
 
+    private final FaultyAccessStore users = FaultyAccessStore.withAdministrator("anna");
     private Path root;
     private Path directory;
     private InMemoryMetadataStore store;
@@ -100,7 +103,7 @@ class TopicRestoreTest {
         Map<String, String> configs = RestoreScene.configs(directory.resolve("bucket"));
         configs.putAll(Map.of(RemoteStorageKeys.SYSTEM_ENABLE, "true", RemoteStorageKeys.TASK_INTERVAL_MS, "20", "log.cleaner.backoff.ms", "20",
                 BackupKeys.INTERVAL_MS, String.valueOf(intervalMs)));
-        broker = EmbeddedBroker.startWithUsers(directory.resolve("broker"), store, configs, FaultyAccessStore.withAdministrator("anna"));
+        broker = EmbeddedBroker.startWithUsers(directory.resolve("broker"), store, configs, users);
         scene = new RestoreScene(broker, directory.resolve("bucket"));
         admin = Admin.create(broker.properties());
     }
@@ -180,6 +183,8 @@ class TopicRestoreTest {
         assertThat(scene.committed("bills")).containsExactly("a", "b");
         assertThat(scene.committed("bills-copy")).containsExactly("a", "c");
         assertThat(RestoredBatches.isRestoredProducer(broker.broker().logs().maxProducerId())).isFalse();
+        Wait.untilAsserted("the audit", () -> assertThat(users.searchAudit(new AuditTrail.Query("bills-copy", null, null, Long.MAX_VALUE, 10)))
+                .singleElement().asString().contains("anna", "RestoreTopic", "bills at recovery point", "done"));
     }
 
     @Test
@@ -350,6 +355,29 @@ class TopicRestoreTest {
             assertThat(image().topic(name).configs()).containsEntry(RetentionKeys.GROUPS, name);
             assertThat(receive(name, "d", "b", "d")).containsExactly("b", "d");
         }
+    }
+
+    @Test
+    void aQueueKeepsFinishedRecordsThatAreStoredInPages() throws Exception {
+        create("paged", 1, Map.of(DestinationKind.CONFIG, "queue"));
+        admin.alterShareGroupOffsets("paged", Map.of(new TopicPartition("paged", 0), 0L)).all().get();
+        for (String group : List.of("paged", "paged-copy")) { // Only a group with waiting records uses pages.
+            broker.broker().operations().shareGroups().alterSettings(OPERATOR, group, Map.of(QueueOptions.DELAYED_DELIVERY, "true"))
+                    .toCompletableFuture().join();
+        }
+        try (Producer<String, String> producer = new KafkaProducer<>(broker.properties("linger.ms", "60000"), new StringSerializer(),
+                new StringSerializer())) {
+            ProducerRecord<String, String> delayed = new ProducerRecord<>("paged", "delayed");
+            delayed.headers().add("milena.deliver-at", "2200-01-01T00:00:00Z".getBytes(StandardCharsets.UTF_8));
+            producer.send(delayed);
+            IntStream.range(0, 400).forEach(value -> producer.send(new ProducerRecord<>("paged", String.valueOf(value))));
+        }
+        receive("paged", "399", IntStream.range(0, 200).mapToObj(half -> String.valueOf(2 * half)).toArray(String[]::new));
+        assertThat(broker.broker().groups().shareGroups().states("paged").join().values()).noneMatch(state -> state.pages().isEmpty());
+
+        scene.restore(scene.point(), "paged", "paged-copy");
+
+        assertThat(receive("paged-copy", "399")).isEqualTo(IntStream.range(0, 200).mapToObj(half -> String.valueOf(2 * half + 1)).toList());
     }
 
     @Test

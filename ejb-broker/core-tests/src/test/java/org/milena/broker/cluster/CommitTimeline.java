@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.milena.broker.backup.format.PartitionId;
+import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.group.SimWorld;
 import org.milena.broker.log.EpochHistory;
@@ -101,6 +102,11 @@ final class CommitTimeline {
         highestProducerId = Math.max(highestProducerId, entry.producerId());
     }
 
+    /** False for a point of an earlier generation. */
+    boolean covers(PointHeader point) {
+        return moments.size() > 1 && moments.get(1).timeMs <= point.timeMs();
+    }
+
     int highestEpoch() {
         return highestEpoch;
     }
@@ -134,7 +140,7 @@ final class CommitTimeline {
         return moments.subList(Math.max(0, first), end);
     }
 
-    /** The records that a complete point must have. Fails unless its offsets are those of one moment within the point's millisecond. */
+    /** The records that a point must have of its complete partitions. Fails unless their offsets are those of one moment within its millisecond. */
     Map<PartitionId, List<KeyedEntry>> at(Snapshot point) {
         long timeMs = point.header().timeMs();
         List<Moment> candidates = between(timeMs, timeMs);
@@ -143,6 +149,10 @@ final class CommitTimeline {
                 + candidates.stream().map(moment -> differences(point, moment)).toList());
         Map<PartitionId, List<KeyedEntry>> logs = new LinkedHashMap<>();
         point.copies().forEach((partition, copy) -> {
+            if (!copy.isComplete()) {
+                RECOVERY_POINT.check(!point.header().isComplete(), () -> "point " + point.id() + " is called complete, but has " + copy);
+                return;
+            }
             long lowest = logStarts(between(timeMs - MAX_HOLD_MS, timeMs), partition).min().orElseThrow();
             long highest = logStarts(between(Long.MIN_VALUE, timeMs), partition).max().orElseThrow();
             RECOVERY_POINT.check(copy.logStartOffset() >= Math.min(lowest, copy.endOffset()) && copy.logStartOffset() <= highest,
@@ -160,7 +170,8 @@ final class CommitTimeline {
         return point.catalog().topics().stream().flatMap(topic -> topic.partitionIds().flatMap(partition -> {
             State state = moment.states.get(partition);
             long end = point.copy(partition).endOffset();
-            return state != null && state.highWatermark == end ? Stream.empty()
+            boolean matches = state != null && state.highWatermark == end;
+            return matches || !point.copy(partition).isComplete() ? Stream.empty()
                     : Stream.of(topic.name() + "-" + partition.index() + " ends at " + end + ", but was " + state);
         })).toList();
     }

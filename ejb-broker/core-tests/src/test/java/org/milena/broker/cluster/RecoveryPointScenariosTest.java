@@ -1,7 +1,9 @@
 package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +37,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.backup.format.BackupSizes;
+import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.backup.restore.Restorer;
 import org.milena.broker.backup.restore.Selection;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.QueueOptions;
@@ -44,6 +48,7 @@ import org.milena.broker.config.ShareKeys;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.SimulatedDisk;
 import org.milena.broker.metadata.BackupStatus;
 import org.milena.protocol.DeliveryTime;
 
@@ -253,6 +258,34 @@ class RecoveryPointScenariosTest {
         PointHeader own = awaitPoint();
         assertThat(own.id().chain()).isNotEqualTo(last.id().chain());
         assertThat(new SimTopics(restore(own)).read(TOPIC)).containsExactly("common", "clone");
+    }
+
+    /** The second attempt finds all records in the page cache. */
+    @Test
+    void aRestoreResumesAfterAKillAndThenAPowerCut() {
+        start();
+        topics.create(TOPIC, 1, 2, 3);
+        List.of("a", "b", "c").forEach(value -> write("k", value));
+        Selection point = Selection.of(awaitPoint().id());
+        SimCluster site = SimCluster.site(cluster.random, 1, cluster.configOverrides, cluster.bucket);
+        SimulatedDisk disk = site.node(1).disk();
+        List<Runnable> crashes = List.of(disk::kill, () -> disk.powerCut(new Random(4)));
+        for (Runnable crash : crashes) {
+            disk.fault((operation, file) -> {
+                if (operation == SimulatedDisk.Operation.FORCE && file.toString().endsWith(".log")) {
+                    throw new IOException("The process ends here");
+                }
+            });
+            SimTool tool = new SimTool(site, site.node(1), backup::count);
+            assertThatThrownBy(() -> new Restorer(tool.node(), tool.finder()).restore(point, true)).hasStackTraceContaining("ends here");
+            crash.run();
+        }
+
+        SimTool tool = new SimTool(site, site.node(1), backup::count);
+        Snapshot restored = new Restorer(tool.node(), tool.finder()).restore(point, true);
+
+        RestoredLogs.check(site, site.node(1), restored, backup.timeline, true);
+        assertThat(restored.copies().values()).extracting(Copy::endOffset).containsExactly(3L);
     }
 
     @Test

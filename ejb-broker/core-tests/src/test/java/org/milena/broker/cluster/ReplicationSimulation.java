@@ -89,7 +89,8 @@ final class ReplicationSimulation {
             case 2 -> Set.of(Extra.BACKUP, Extra.LOG_DIR_MOVES);
             default -> Set.of(Extra.BACKUP);
         };
-        return new ReplicationSimulation(seed, false, SimCaches.Mode.ON, extras);
+        boolean storeMayRollBack = Math.floorMod(seed, 10) == 9;
+        return new ReplicationSimulation(seed, storeMayRollBack, SimCaches.Mode.ON, extras);
     }
 
     private static SimCaches.Mode cacheMode(long seed) {

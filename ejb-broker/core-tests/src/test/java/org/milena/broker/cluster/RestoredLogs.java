@@ -63,7 +63,9 @@ final class RestoredLogs {
                 RECOVERY_POINT.check(log != null, () -> name + " has no log");
                 checkOffsets(name, log, point.copy(partition), hasBucket);
                 long from = Math.max(log.logStartOffset(), log.localStartOffset());
-                compare(name, topic, KeyedEntry.read(log, from, log.logEndOffset()), expected.get(partition), from);
+                if (point.copy(partition).isComplete()) {
+                    compare(name, topic, KeyedEntry.read(log, from, log.logEndOffset()), expected.get(partition), from);
+                }
             });
         }
         RECOVERY_POINT.check(found.isEmpty(), () -> "node " + machine.id + " has logs that point " + point.id() + " does not give it: " + found);

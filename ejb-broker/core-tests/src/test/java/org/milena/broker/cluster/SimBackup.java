@@ -52,13 +52,15 @@ final class SimBackup {
     private static final Pattern POINT_KEY = Pattern.compile("([^/]+)/backup/([\\d-]+)/point/(\\d+)");
     /** A controller that does not know the bucket's last point watches it for half a minute. */
     private static final long RESUME_TIMEOUT_MS = 60_000;
+    /** At most so many partial points are restored, too. */
+    private static final int PARTIAL_POINTS = 5;
 
     final SimCluster cluster;
     final CommitTimeline timeline;
     final SimLedger ledger;
-    final SimStandby standby;
     /** How often each kind of event has happened. */
     final Map<String, Long> counts = new TreeMap<>();
+    SimStandby standby;
 
     private final Random random;
     /** Null if another part of the simulation has them. */
@@ -234,7 +236,10 @@ final class SimBackup {
         for (int i = 0; i < complete.size(); i++) {
             restore(samples.get(complete.get(i).id()), i < clusters);
         }
-        points.stream().filter(point -> !point.isComplete()).forEach(point -> count("partial points"));
+        List<PointHeader> partial = points.stream().filter(point -> !point.isComplete()).toList();
+        for (int i = 0; i < partial.size(); i += 1 + partial.size() / PARTIAL_POINTS) {
+            restore(samples.get(partial.get(i).id()), false);
+        }
         points.stream().map(point -> point.id().chain()).distinct()
                 .filter(chain -> cluster.bucket.objects.keySet().stream().noneMatch(key -> key.contains("/" + chain + "/")))
                 .forEach(chain -> count("expired chains"));
@@ -250,19 +255,19 @@ final class SimBackup {
         boolean isRehearsal = itsRandom.nextInt(3) == 0;
         site.trace(() -> "RESTORE of " + sample.point + " onto " + site.nodes.size() + " nodes, as a rehearsal: " + isRehearsal);
         PointFinder finder = PointFinder.open(new SimToolStore(bucket), null);
-        Selection selection = Selection.of(sample.point.id());
+        Selection selection = new Selection(sample.point.id(), Long.MAX_VALUE, !sample.point.isComplete());
         Snapshot point = finder.find(selection);
-        checkCatalog(point);
+        if (point.header().isComplete()) {
+            checkCatalog(point);
+            checkSelectionByTime(finder, point.header());
+        }
         boolean startsCluster = mayStartCluster && Stream.of(TransactionTopic.NAME, SimLedger.TOPICS.get(1)) // The first points precede them.
                 .allMatch(name -> point.catalog().topic(name).isPresent());
         Verification.verify(finder.bucket(), point, SimTool.SILENT);
-        PointHeader byTime = finder.find(Selection.at(sample.point.outcomesMs())).header();
-        boolean isSuperseded = finder.bucket().generations().latest().join().number() > point.id().chain().generation();
-        RECOVERY_POINT.check(isSuperseded || byTime.timeMs() >= sample.point.timeMs(), () -> "the time of " + sample.point + " selects " + byTime);
         for (SimNode machine : startsCluster ? site.nodes : List.of(site.randomNode())) {
             RestoredLogs.check(site, machine, new SimTool(site, machine, this::count).restore(selection, isRehearsal), timeline, true);
         }
-        count("complete points");
+        count(point.header().isComplete() ? "complete points" : "partial points");
         if (startsCluster) {
             RestoredCluster restored = new RestoredCluster(site, point, sample.original, this::count);
             restored.start();
@@ -271,6 +276,13 @@ final class SimBackup {
             RECOVERY_POINT.check(!isRehearsal || bucket.objects.equals(sample.objects), () -> "a rehearsal has changed the bucket");
             count(isRehearsal ? "rehearsals" : site.node(1).isStandalone ? "restored standalone brokers" : "restored clusters");
         }
+    }
+
+    /** After a promotion, a time selects the promoted point, whatever the old cluster has written since. */
+    private static void checkSelectionByTime(PointFinder finder, PointHeader point) {
+        PointHeader selected = finder.find(Selection.at(point.outcomesMs())).header();
+        boolean isSuperseded = finder.bucket().generations().latest().join().number() > point.id().chain().generation();
+        RECOVERY_POINT.check(isSuperseded || selected.timeMs() >= point.timeMs(), () -> "the time of " + point + " selects " + selected);
     }
 
     private void checkCatalog(Snapshot point) {

@@ -39,7 +39,7 @@ final class SimStandby {
 
     /** A copy of the node's disk must reach each point that the node offers. */
     private void checkWithoutBucket(SimTool tool, CommitTimeline timeline) {
-        List<PointHeader> available = tool.standby().available();
+        List<PointHeader> available = tool.standby().available().stream().filter(timeline::covers).toList();
         if (!available.isEmpty()) {
             SimCluster copy = SimCluster.site(random, site.nodes.size(), site.configOverrides, new SimBucket(site.world, random));
             SimTool other = new SimTool(copy, copy.node(tool.machine.id), counter);

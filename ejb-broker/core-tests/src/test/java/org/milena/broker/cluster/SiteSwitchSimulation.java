@@ -257,7 +257,11 @@ final class SiteSwitchSimulation {
         RestoredCluster restored = new RestoredCluster(site, point, original, backup::count);
         restored.start();
         restored.check(kind != Switch.WITHOUT_BUCKET);
+        SimStandby standby = backup.standby;
         use(site, restored.timeline);
+        if (kind == Switch.RESTORE) {
+            backup.standby = standby; // It has to find the new generation.
+        }
         backup.succeeds(original);
         restored.checkProgress(backup.ledger);
         if (random.nextBoolean()) {

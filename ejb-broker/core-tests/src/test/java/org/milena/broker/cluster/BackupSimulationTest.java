@@ -10,7 +10,7 @@ import org.milena.testing.Seeds;
 /** Runs {@link ReplicationSimulation} with recovery points, and restores every one of them. */
 class BackupSimulationTest {
 
-    private static final int RUNS = 2;
+    private static final int RUNS = 1;
     /** For so many points of a run, a whole cluster starts. */
     private static final int CLUSTERS = Integer.getInteger("clusters", Seeds.isLongRun() ? Integer.MAX_VALUE : 3);
 

@@ -260,6 +260,8 @@ final class SimBackup {
         if (point.header().isComplete()) {
             checkCatalog(point);
             checkSelectionByTime(finder, point.header());
+        } else if (point.copies().values().stream().anyMatch(copy -> !copy.isComplete() && copy.hasRemoteRecords())) {
+            return; // That copy may be older than the retention, after which tiered storage deletes its objects.
         }
         boolean startsCluster = mayStartCluster && Stream.of(TransactionTopic.NAME, SimLedger.TOPICS.get(1)) // The first points precede them.
                 .allMatch(name -> point.catalog().topic(name).isPresent());

@@ -263,7 +263,9 @@ final class SiteSwitchSimulation {
             backup.standby = standby; // It has to find the new generation.
         }
         backup.succeeds(original);
-        restored.checkProgress(backup.ledger);
+        if (!losesRecords) {
+            restored.checkProgress(backup.ledger);
+        }
         if (random.nextBoolean()) {
             old.nodes.stream().filter(SimNode::running).forEach(SimNode::kill); // The others keep running, and must do no harm.
         }

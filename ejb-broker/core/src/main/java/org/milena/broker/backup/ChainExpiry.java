@@ -29,10 +29,14 @@ final class ChainExpiry {
         return environment.clock().millis() - BackupKeys.retentionMs(environment.config());
     }
 
-    /** A chain expires when a later one has a complete point from before the retention's start. So the newest complete point always stays. */
+    /**
+     * A chain expires when a later one of this generation has a complete point from before the retention's start. So the newest complete point
+     * always stays. A chain of an earlier generation does not count, because this one may have started from an older point, which stands for it
+     * until it has its own.
+     */
     List<BackupBucket.Chain> expired(List<BackupBucket.Chain> chains, long generation) {
         long horizonMs = horizonMs();
-        Optional<ChainId> covering = chains.stream().filter(chain -> chain.id().generation() <= generation && !chain.isExpired())
+        Optional<ChainId> covering = chains.stream().filter(chain -> chain.id().generation() == generation && !chain.isExpired())
                 .filter(chain -> chain.completeMs() > 0 && chain.completeMs() <= horizonMs).map(BackupBucket.Chain::id).max(ChainId::compareTo);
         return chains.stream().filter(chain -> chain.isExpired() || covering.filter(later -> later.compareTo(chain.id()) > 0).isPresent()).toList();
     }

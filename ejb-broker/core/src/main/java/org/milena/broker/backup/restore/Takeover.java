@@ -34,6 +34,11 @@ final class Takeover {
     /** Allows for the clocks of two sites. */
     private static final long CLOCK_MARGIN_MS = 60_000;
     private static final long IDS_PER_MS = 1_000;
+    /**
+     * More producer ids than a generation issues before its clock has passed its floor. It is far less than the margin, which must not add up: a
+     * promotion without the bucket has only the time to go by.
+     */
+    private static final long IDS_PER_GENERATION = 1_000_000;
 
     private final PointFinder finder;
     private final BackupBucket bucket;
@@ -60,9 +65,10 @@ final class Takeover {
             throw new BackupException("This cluster has been restored too often: its leader epochs are used up. Copy its topics to a new cluster");
         }
         long latestMs = known.stream().mapToLong(PointHeader::timeMs).reduce(clock.millis(), Math::max);
-        long usedId = Math.max(latestMs * IDS_PER_MS, previous.map(Generations.Origin::producerIdFloor).orElse(0L));
+        long byTime = (latestMs + CLOCK_MARGIN_MS) * IDS_PER_MS;
+        long byPrevious = previous.map(origin -> origin.producerIdFloor() + IDS_PER_GENERATION).orElse(0L);
         return new Generations.Origin(state.point().id(), clock.millis(), token, usedEpoch + StartupReconciliation.EPOCHS_WITHOUT_RECORDS,
-                usedId + CLOCK_MARGIN_MS * IDS_PER_MS);
+                Math.max(byTime, byPrevious));
     }
 
     /**

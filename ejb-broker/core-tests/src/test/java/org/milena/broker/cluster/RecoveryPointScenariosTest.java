@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -258,6 +260,27 @@ class RecoveryPointScenariosTest {
         PointHeader own = awaitPoint();
         assertThat(own.id().chain()).isNotEqualTo(last.id().chain());
         assertThat(new SimTopics(restore(own)).read(TOPIC)).containsExactly("common", "clone");
+    }
+
+    @Test
+    void aClusterThatWasPromotedWithoutItsBucketRegistersOneGenerationAlthoughResponsesAreLost() {
+        start();
+        topics.create(TOPIC, 1, 2, 3);
+        awaitPoint();
+        cluster.nodes.forEach(SimNode::kill);
+        cluster.world.advance(100);
+        backup.standby.catchUp();
+        SimCluster site = backup.standby.site;
+        Snapshot point = backup.standby.stopWithoutBucket(backup.timeline);
+        Set<String> failedOnce = new HashSet<>();
+        cluster.bucket.when(call -> call.isChange() && call.key().contains("/generation/") && failedOnce.add(call.key()),
+                SimBucket.Outcome.RESPONSE_LOST);
+        new RestoredCluster(site, point, backup.asOriginal(), backup::count).start();
+
+        PointHeader first = new SimBackup(site, new CommitTimeline(site.world, false), false).awaitPoint(site.world::advance);
+
+        assertThat(failedOnce).hasSize(2);
+        assertThat(first.id().chain().generation()).isEqualTo(1);
     }
 
     /** The second attempt finds all records in the page cache. */

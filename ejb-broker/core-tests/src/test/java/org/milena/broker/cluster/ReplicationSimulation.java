@@ -85,11 +85,11 @@ final class ReplicationSimulation {
     static ReplicationSimulation withBackup(long seed) {
         Set<Extra> extras = switch (Math.floorMod(seed, 5)) {
             case 0, 3 -> Set.of(Extra.BACKUP, Extra.TIERED_TOPIC);
-            case 1 -> Set.of(Extra.BACKUP, Extra.SHARE_GROUP);
+            case 4 -> Set.of(Extra.BACKUP, Extra.SHARE_GROUP);
             case 2 -> Set.of(Extra.BACKUP, Extra.LOG_DIR_MOVES);
             default -> Set.of(Extra.BACKUP);
         };
-        boolean storeMayRollBack = Math.floorMod(seed, 10) == 9;
+        boolean storeMayRollBack = Math.floorMod(seed, 10) == 6;
         return new ReplicationSimulation(seed, storeMayRollBack, SimCaches.Mode.ON, extras);
     }
 

@@ -10,6 +10,7 @@ import org.apache.kafka.common.errors.NotControllerException;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.backup.format.Access;
 import org.milena.broker.backup.format.Catalog;
+import org.milena.broker.backup.restore.RestoreImport;
 import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
@@ -77,6 +78,11 @@ public final class BackupMetadata {
             cache.publish(change.apply(image()));
             return image();
         }, serial);
+    }
+
+    /** Blocks on the database. Only for a restored cluster. */
+    long importToken() {
+        return RestoreImport.token(store);
     }
 
     /** Blocks on the database. The users are those of now, a moment after the image. */

@@ -99,15 +99,33 @@ final class ChainLoader {
         if (restore == null) {
             return CompletableFuture.completedFuture(null);
         }
+        return CompletableFuture.supplyAsync(metadata::importToken, environment.blocking())
+                .thenCompose(token -> bucket.generations().list().thenCompose(all -> registeredAs(all, token)
+                        .thenCompose(found -> found.map(CompletableFuture::completedFuture).orElseGet(() -> register(restore, all.get(0), token)))))
+                .thenCompose(number -> metadata.write(restore.takenOverAs(number)));
+    }
+
+    /** The generation that an earlier attempt has started. */
+    private CompletableFuture<Optional<Long>> registeredAs(List<Generations.Generation> all, long token) {
+        List<CompletableFuture<Optional<Long>>> matches = all.stream().filter(each -> each.has(Generations.Mark.START))
+                .map(each -> bucket.generations().origin(each.number(), Generations.Mark.START)
+                        .thenApply(origin -> Optional.of(each.number()).filter(number -> origin.token() == token))).toList();
+        return BackupEnvironment.all(matches).thenApply(done -> matches.stream().flatMap(match -> match.join().stream()).findFirst());
+    }
+
+    /** Every attempt chooses the same number, because the late fence of a higher one would stop this very cluster. */
+    private CompletableFuture<Long> register(Restore restore, Generations.Generation latest, long token) {
         Generations generations = bucket.generations();
-        return generations.latest().thenCompose(latest -> {
-            long number = Math.max(restore.generation(), latest.number() + 1);
-            Generations.Origin origin = new Generations.Origin(PointId.parse(restore.point()), environment.clock().millis(), 0,
-                    restore.epochFloor(), ProducerIds.latest(environment.clock()));
-            List<CompletableFuture<Void>> fences = LongStream.rangeClosed(latest.number() + 1, number)
-                    .mapToObj(each -> generations.create(each, Generations.Mark.FENCE)).toList();
-            return BackupEnvironment.all(fences).thenCompose(done -> generations.create(number, Generations.Mark.START, origin))
-                    .thenCompose(started -> metadata.write(restore.takenOverAs(number)));
+        long number = Math.max(restore.generation(), latest.isPending() ? latest.number() : latest.number() + 1);
+        Generations.Origin origin = new Generations.Origin(PointId.parse(restore.point()), environment.clock().millis(), token,
+                restore.epochFloor(), ProducerIds.latest(environment.clock()));
+        List<CompletableFuture<Void>> fences = LongStream.rangeClosed(latest.number() + 1, number)
+                .mapToObj(each -> generations.create(each, Generations.Mark.FENCE)).toList();
+        return BackupEnvironment.all(fences).thenCompose(done -> generations.create(number, Generations.Mark.START, origin)).thenApply(started -> {
+            if (started.token() != token) {
+                throw new BackupException("Another restored cluster has just started as generation " + number);
+            }
+            return number;
         });
     }
 

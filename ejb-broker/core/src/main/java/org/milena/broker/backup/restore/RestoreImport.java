@@ -73,6 +73,11 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
         return !metadata.loadConfigs(TYPE).isEmpty();
     }
 
+    /** The random number that tells this import from any other of the same point. The import must have begun. */
+    public static long token(MetadataStore metadata) {
+        return Long.parseLong(metadata.loadConfigs(TYPE).get(NAME).get(TOKEN));
+    }
+
     /** Whether an import at this time holds the retention of the point's topics. */
     public static boolean holdsRetention(PointHeader point, long nowMs) {
         return nowMs - point.timeMs() > HOLD_AFTER_MS;
@@ -99,7 +104,7 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
             if (config.nodeId() != state.nodes().first()) {
                 return OptionalInt.of(state.nodes().first());
             }
-            importPoint(state, metadata, source, begun.isEmpty() ? new SecureRandom().nextLong() : Long.parseLong(begun.get(TOKEN)));
+            importPoint(state, metadata, source, begun.isEmpty() ? new SecureRandom().nextLong() : token(metadata));
         }
         forget();
         return OptionalInt.empty();

@@ -125,7 +125,7 @@ public final class BackupPages {
             Files.writeString(Files.createDirectories(generation).resolve("fence"), "\n");
         }
         Wait.until("the fence", () -> rest.call("GET", "/backup", null, 200).get("state").getAsString().equals("fenced"));
-        Assertions.assertThat(rest.send("GET", "/milena/health/ready", null).statusCode()).isEqualTo(503);
+        Assertions.assertThat(page.request().get(console.url() + "/health/ready").status()).isEqualTo(503);
         page.navigate(console.url() + "/groups");
         assertThat(page.locator("#fenced")).containsText("refuses writes");
         page.navigate(console.url() + "/overview");

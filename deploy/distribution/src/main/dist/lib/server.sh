@@ -129,7 +129,7 @@ start_server() {
     echo "$pid" > "$base/milena.pid"
     if ! await_boot; then
         rm -f "$base/milena.pid"
-        grep -v '^[[:space:]]*at ' "$server/log/console.log" | tail -n 30 >&2
+        grep -o 'Milena does not start: .*' "$server/log/console.log" >&2 || grep -v '^[[:space:]]*at ' "$server/log/console.log" | tail -n 30 >&2
         fail "The server ended while it was starting. Its output is in $server/log/console.log."
     fi
     config_warnings >&2

@@ -234,6 +234,7 @@ class RecoveryCommandsTest {
         node.configs.put("node.id", "5");
         node.configs.put("broker.rack", "c");
         String output = node.run(0, "restore --rehearsal --nodes 5=b,4=a");
-        assertThat(output).contains("--point " + lastPoint(output, 1) + " --nodes 4=a,5=b", "Node 4 imports the metadata", "has broker.rack=c");
+        assertThat(output).contains("--point " + lastPoint(output, 1) + " --nodes 4=a,5=b --rehearsal", "Node 4 imports the metadata",
+                "has broker.rack=c");
     }
 }

@@ -200,7 +200,7 @@ final class RestoreCommand {
         if (isRehearsal()) {
             session.print("This is a rehearsal: the cluster only reads the bucket, and runs neither Connect nor SQL.");
         }
-        Summary.nextSteps(header, nodes).forEach(session::print);
+        Summary.nextSteps(header, nodes, isRehearsal()).forEach(session::print);
     }
 
     private void warnOfOtherRack(Nodes nodes) {

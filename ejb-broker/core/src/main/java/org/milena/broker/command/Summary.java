@@ -59,11 +59,12 @@ final class Summary {
                 "  To release a topic, set its cleanup.policy, retention.ms and retention.bytes.");
     }
 
-    static List<String> nextSteps(PointHeader point, Nodes nodes) {
+    static List<String> nextSteps(PointHeader point, Nodes nodes, boolean isRehearsal) {
         if (nodes.racks().size() == 1) {
             return List.of("Next, start the server with an empty metadata database, and restart the clients.");
         }
-        return List.of("Each node needs this same point: --point " + point.id() + " --nodes " + nodes,
+        String flags = (point.isComplete() ? "" : " --partial") + (isRehearsal ? " --rehearsal" : "");
+        return List.of("Each node needs this same point: --point " + point.id() + " --nodes " + nodes + flags,
                 "Next, start all servers with one empty metadata database, and restart the clients.",
                 "  Node " + nodes.first() + " imports the metadata, and the others wait for it.");
     }

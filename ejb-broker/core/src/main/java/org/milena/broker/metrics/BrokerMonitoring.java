@@ -98,7 +98,8 @@ public final class BrokerMonitoring implements Monitoring {
         long backupAgeMinutes = TimeUnit.MILLISECONDS.toMinutes(backup().ageMs()); // A backup that stands still changes nothing else.
         return Objects.hash(offsetsHash, parts.metadata.image().version(), history.trafficHash(), parts.server.connectionsSoFar(),
                 parts.server.connectionCount(), parts.space.states().stream().map(DiskSpaceGuard.State::clientsMayWrite).toList(),
-                parts.listenerChanges.getAsLong(), parts.logs.futureLogs().size(), parts.remote.get(RemoteCounters.Event.COPY_BYTES), backupAgeMinutes);
+                parts.listenerChanges.getAsLong(), parts.logs.futureLogs().size(), parts.remote.get(RemoteCounters.Event.COPY_BYTES),
+                backupAgeMinutes);
     }
 
     @Override

@@ -310,7 +310,8 @@ public final class BackupController {
                 List<ChainId> ids = listed.stream().map(BackupBucket.Chain::id).filter(id -> id.generation() == generation).toList();
                 if (!ids.containsAll(own) || !metadata.status().written().containsKey(ids.get(ids.size() - 1).toString())) {
                     chains = null;
-                    return metadata.write(status -> ids.containsAll(own) ? status : status.withNewest(BackupStatus.Newest.NONE));
+                    return metadata.write(status -> ids.containsAll(own) ? status
+                            : status.withNewest(BackupStatus.Newest.NONE).withKept(BackupStatus.Kept.NONE));
                 }
                 writers.forEach(writer -> writer.review(listed));
                 List<BackupBucket.Chain> expired = expiry.expired(listed, generation);

@@ -73,9 +73,9 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
         return !metadata.loadConfigs(TYPE).isEmpty();
     }
 
-    /** The random number that tells this import from any other of the same point. The import must have begun. */
+    /** The random number that tells this import from any other of the same point. 0 if the database was rebuilt since. */
     public static long token(MetadataStore metadata) {
-        return Long.parseLong(metadata.loadConfigs(TYPE).get(NAME).get(TOKEN));
+        return Long.parseLong(metadata.loadConfigs(TYPE).getOrDefault(NAME, Map.of()).getOrDefault(TOKEN, "0"));
     }
 
     /** Whether an import at this time holds the retention of the point's topics. */

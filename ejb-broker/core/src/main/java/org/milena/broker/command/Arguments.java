@@ -74,7 +74,7 @@ record Arguments(Action action, Selection selection, Nodes nodes, String cluster
 
             restore fills this node's empty log directories from a recovery point. Run it on each node, before the server starts.
             promote fences the cluster that writes the points, and makes the standby nodes stop at one. Run it once, on any machine.
-            backup lists the times that can be restored, or downloads and checks one point. It changes nothing.
+            backup lists the times that can be restored, or downloads and checks one point. After damage, the cluster uploads a new base.
             All of them read the server's configs, which name the bucket.
 
               --at TIME         the last point of this time or earlier, such as 2027-03-01T14:30:00+01:00. Default: the newest point

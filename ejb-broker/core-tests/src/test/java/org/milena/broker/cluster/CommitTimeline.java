@@ -4,6 +4,7 @@ import static org.milena.broker.cluster.Invariant.RECOVERY_POINT;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -30,7 +32,7 @@ import org.milena.broker.replication.Partition;
 final class CommitTimeline {
 
     /** A partition as the leader with the highest epoch has it. */
-    private record State(int leaderEpoch, long logStartOffset, long highWatermark, EpochHistory epochs) {
+    private record State(int leaderEpoch, long logStartOffset, long highWatermark, Set<EpochHistory.Entry> epochs) {
     }
 
     private record Moment(long timeMs, Map<PartitionId, State> states) {
@@ -83,8 +85,12 @@ final class CommitTimeline {
         boolean hasChanged = last == null || leader.leaderEpoch() > last.leaderEpoch || leader.leaderEpoch() == last.leaderEpoch
                 && (highWatermark != last.highWatermark || log.logStartOffset() != last.logStartOffset);
         if (hasChanged) {
+            Set<EpochHistory.Entry> epochs = new HashSet<>(RemoteTier.of(log).orElseThrow().epochs().entries());
+            if (last != null && last.leaderEpoch == leader.leaderEpoch()) {
+                epochs.addAll(last.epochs); // A point may have records that were deleted during its hold.
+            }
             Map<PartitionId, State> states = new HashMap<>(latest());
-            states.put(partition, new State(leader.leaderEpoch(), log.logStartOffset(), highWatermark, RemoteTier.of(log).orElseThrow().epochs()));
+            states.put(partition, new State(leader.leaderEpoch(), log.logStartOffset(), highWatermark, epochs));
             moments.add(new Moment(world.millis(), states));
         }
     }
@@ -129,8 +135,8 @@ final class CommitTimeline {
                 .filter(entry -> !mayLoseRecords || entry.leaderEpoch() == epochAt(state.epochs, entry.offset())).toList();
     }
 
-    private static int epochAt(EpochHistory epochs, long offset) {
-        return epochs.entries().stream().filter(entry -> entry.startOffset() <= offset).mapToInt(EpochHistory.Entry::epoch).max().orElse(-1);
+    private static int epochAt(Set<EpochHistory.Entry> epochs, long offset) {
+        return epochs.stream().filter(entry -> entry.startOffset() <= offset).mapToInt(EpochHistory.Entry::epoch).max().orElse(-1);
     }
 
     /** The moments that have lasted into a span of time. */

@@ -1,10 +1,6 @@
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +32,7 @@ import org.milena.testing.process.ExternalProcess;
  */
 final class PromotionTime {
 
-    private static final String DATABASE_SERVER = "jdbc:postgresql://127.0.0.1:20990/";
+    private static final String DATABASE_SERVER = "postgresql://127.0.0.1:20990/";
     private static final String BOOTSTRAP = IntStream.rangeClosed(1, 3).mapToObj(Base::address).collect(Collectors.joining(","));
     private static final String FIRST_WRITE = "seconds to the first write";
     private static final String LOST = "seconds of acknowledged records lost";
@@ -89,15 +85,15 @@ final class PromotionTime {
         return !BackupBucket.clusters(store).join().isEmpty() && !PointFinder.open(store, null).list().isEmpty();
     }
 
-    private List<Base> createSite(int number) throws IOException, SQLException {
-        try (Connection connection = DriverManager.getConnection(DATABASE_SERVER + "postgres?user=milena");
-             Statement statement = connection.createStatement()) {
-            statement.execute("CREATE DATABASE site" + number);
+    private List<Base> createSite(int number) throws IOException {
+        try (ExternalProcess psql = ExternalProcess.start(List.of("psql", "-X", "-c", "CREATE DATABASE site" + number,
+                DATABASE_SERVER + "postgres?user=milena"), Map.of())) {
+            psql.awaitSuccess(Base.PATIENCE);
         }
         List<Base> site = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             site.add(new Base(home, directory.resolve("site-" + number + "-" + id), id, "-Xms128m -Xmx1g").configure(bucket,
-                    "milena.datasource.url=" + DATABASE_SERVER + "site" + number + "?user=milena", "default.replication.factor=3",
+                    "milena.datasource.url=jdbc:" + DATABASE_SERVER + "site" + number + "?user=milena", "default.replication.factor=3",
                     "min.insync.replicas=2"));
         }
         bases.addAll(site);

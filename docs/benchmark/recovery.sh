@@ -22,7 +22,7 @@ trap '[ ! -d "$work/database" ] || arquillian-tests/cluster/nodes database "$wor
 mkdir "$work/home"
 tar -xzf "${archives[0]}" -C "$work/home" --strip-components 1
 unzip -qj "$work/home/archives/milena.ear" 'lib/*' -d "$work/lib"
-class_path=$work/classes:$work/lib/*:$(printf '%s/target/classes:' ejb-broker/{test-fixtures,in-memory} arquillian-tests/support)
+class_path="$work/classes:$work/lib/*:$(printf '%s/target/classes:' ejb-broker/{test-fixtures,in-memory} arquillian-tests/support)"
 "${bin}javac" -nowarn -proc:none -d "$work/classes" -cp "$class_path" docs/benchmark/recovery/*.java
 [[ ${parts[*]} != *promotion* ]] || arquillian-tests/cluster/nodes database "$work" start
 "${bin}java" "${options[@]}" -Dbucket="$bucket" -cp "$class_path" Recovery "$work" "${parts[@]}"

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.BucketOwner;
+import org.milena.broker.metadata.Restore;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStoreException;
 
@@ -109,8 +110,11 @@ final class BucketOwnership {
         });
     }
 
-    /** Why this broker cannot change the bucket; null if it can, or if it has just started. */
+    /** Why this broker cannot change the bucket; null if it can, if it has just started, or if it is a rehearsal, which must not. */
     RemoteProblem problem() {
+        if (Restore.isRehearsal(environment.image())) {
+            return null;
+        }
         BucketOwner state = state();
         long nowMs = environment.clock().millis();
         if (state.isForeign()) {

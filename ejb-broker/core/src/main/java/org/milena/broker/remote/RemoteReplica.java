@@ -194,8 +194,9 @@ final class RemoteReplica {
 
     private RemoteProblem problemOf(Manifest.Displaced first) {
         return new RemoteProblem(RemoteProblem.Kind.DISPLACED, "The remote records of " + log.topicPartition() + " from offset " + first.firstOffset()
-                + " to " + (first.page().endOffset() - 1) + " have left the log, because a leader has acknowledged other records at their offsets. "
-                + "They are kept until you discard them. Export or discard them on the topic's page in the console", first.sinceMs());
+                + " to " + (first.page().endOffset() - 1) + " have left the log, because a leader has acknowledged other records at their offsets, "
+                + "or the cluster was restored to an earlier point. They are kept until you discard them. Export or discard them on the "
+                + "topic's page in the console", first.sinceMs());
     }
 
     RemoteLogStatus status() {

@@ -46,6 +46,7 @@ import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.ObjectStoreKeys;
 import org.milena.broker.config.Proves;
 import org.milena.broker.config.RemoteStorageKeys;
+import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.Restore;
 import org.milena.testing.Wait;
@@ -145,6 +146,8 @@ class RecoveryPointsTest {
         second.start().send("orders", "rehearsed");
 
         assertThat(second.committed("orders")).hasSize(5).startsWith(values).endsWith("rehearsed");
+        Wait.until("the look at the bucket's owner", () -> BucketOwner.of(second.broker.broker().metadata().image()).isForeign());
+        assertThat(second.broker.broker().remoteLogs().problem()).as("advice to claim the bucket").isEmpty();
         assertThat(BackupSite.files(bucket)).isEqualTo(objects);
         assertThatThrownBy(() -> second.finder().find(Selection.at(1))).hasMessageContaining("The oldest is of");
     }

@@ -10,8 +10,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import org.milena.broker.backup.format.BackupSizes;
-import org.milena.broker.cluster.InterBrokerSender;
-import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.housekeeping.Pulse;

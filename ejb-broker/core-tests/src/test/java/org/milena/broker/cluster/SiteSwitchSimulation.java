@@ -26,7 +26,6 @@ import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.backup.restore.Promotion;
 import org.milena.broker.backup.restore.Selection;
-import org.milena.broker.cluster.Membership;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.group.SimWorld;
 import org.milena.broker.log.AppendOrigin;

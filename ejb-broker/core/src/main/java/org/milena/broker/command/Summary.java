@@ -39,7 +39,7 @@ final class Summary {
         if (point.kind() == PointHeader.Kind.FINAL) {
             String condition = selection.isNewest() ? "" : ", unless a cluster has accepted writes since";
             return List.of("This is the old cluster's final point, so nothing was lost" + condition + ".",
-                    "XA branches that were undecided at the fence stay in doubt. Complete them with milena-transactions.");
+                    "XA branches that were undecided at the fence stay in doubt. Complete them with bin/milena transactions.");
         }
         Instant time = Instant.ofEpochMilli(point.timeMs());
         Instant outcomes = Instant.ofEpochMilli(point.outcomesMs());
@@ -50,7 +50,7 @@ final class Summary {
                 "  Recover an application's database to that time or later.",
                 "  Its work between " + time + " and " + recovered + " is in the database without its records.",
                 "  Listeners repeat their work since the point.",
-                "  Undecided branches stay in doubt. Complete them with milena-transactions.");
+                "  Undecided branches stay in doubt. Complete them with bin/milena transactions.");
     }
 
     static List<String> heldRetention(PointHeader point, long nowMs) {

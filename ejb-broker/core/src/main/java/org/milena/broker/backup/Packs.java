@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.backup.format.ChainId;
 import org.milena.broker.backup.format.Extent;
@@ -113,7 +114,7 @@ final class Packs {
     private final List<Piece> pieces = new ArrayList<>();
     private final Set<PartitionLog> openLogs = new HashSet<>();
     private final ReadBuffer buffer = new ReadBuffer();
-    private long bytes;
+    private final AtomicLong totalBytes = new AtomicLong();
     private long bytesInMemory;
 
     Packs(BackupSizes sizes, int maxOpenFiles) {
@@ -128,7 +129,7 @@ final class Packs {
 
     /** Whether the round has as much as it uploads. */
     boolean isFull() {
-        return bytes >= sizes.roundBytes() || openLogs.size() > maxOpenFiles;
+        return totalBytes.get() >= sizes.roundBytes() || openLogs.size() > maxOpenFiles;
     }
 
     /** Takes the read over. The piece is uploaded only if it is {@linkplain #place placed}. */
@@ -140,7 +141,7 @@ final class Packs {
         } else {
             openLogs.add(log);
         }
-        bytes += content.limit();
+        totalBytes.addAndGet(content.limit());
         Piece piece = new Piece(content, staysInMemory ? null : read);
         pieces.add(piece);
         return piece;

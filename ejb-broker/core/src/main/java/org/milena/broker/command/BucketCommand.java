@@ -41,6 +41,9 @@ final class BucketCommand {
             session.print(cluster + " has recovery points of these times:");
             session.print(String.format(Locale.ROOT, ROW, "FROM", "TO", "SIZE", "LAST POINT"));
             ranges.forEach(range -> session.print(row(range)));
+            if (ranges.stream().map(range -> range.last().id().chain().generation()).distinct().count() > 1) {
+                session.print("An id begins with its generation. Where two overlap, --at selects the higher, which lacks the other's later records.");
+            }
         }
         Generations.Generation latest = session.retries().limited(() -> await(finder.bucket().generations().latest()));
         if (latest.isPending()) {
@@ -52,7 +55,7 @@ final class BucketCommand {
         PointHeader last = range.last();
         String kind = last.kind() == PointHeader.Kind.COMPLETE ? "" : " (" + last.kind().name().toLowerCase(Locale.ROOT) + ")";
         return String.format(Locale.ROOT, ROW, Instant.ofEpochMilli(range.firstMs()), Instant.ofEpochMilli(last.timeMs()),
-                Progress.size(last.totals().bytes()), last.id() + kind);
+                Progress.size(last.totals().bytes()), last.id() + kind + (range.isDamaged() ? " (has failed a verification)" : ""));
     }
 
     void verify() {

@@ -3,7 +3,9 @@ package org.milena.broker.remote;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.RemoteStorageKeys;
+import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.objects.ObjectMissingException;
@@ -21,6 +23,8 @@ final class BucketOwnership {
     private static final long SLACK_MS = 2_000;
     /** The controller of a restarted cluster needs three intervals, after its election. */
     private static final long OVERDUE_SLACK_MS = 60_000;
+
+    private static final String FENCED_MESSAGE = "The site that was promoted in this cluster's place owns the bucket. Stop this cluster";
 
     private record Confirmation(long generation, long seenMs) {
     }
@@ -118,7 +122,8 @@ final class BucketOwnership {
         BucketOwner state = state();
         long nowMs = environment.clock().millis();
         if (state.isForeign()) {
-            return new RemoteProblem(RemoteProblem.Kind.OWNERSHIP, foreignMessage(state), nowMs);
+            boolean isFenced = BackupKeys.isEnabled(environment.config()) && BackupStatus.of(environment.image()).isFenced();
+            return new RemoteProblem(RemoteProblem.Kind.OWNERSHIP, isFenced ? FENCED_MESSAGE : foreignMessage(state), nowMs);
         }
         Confirmation last = confirmation;
         long ageMs = environment.clock().monotonicMillis() - (last == null ? startedMs : last.seenMs());

@@ -20,7 +20,7 @@ import org.milena.broker.objects.ObjectStore;
 public final class PointFinder {
 
     /** The complete points of a chain, from the time of the first. */
-    public record Range(long firstMs, PointHeader last) {
+    public record Range(long firstMs, PointHeader last, boolean isDamaged) {
     }
 
     /**
@@ -72,7 +72,7 @@ public final class PointFinder {
     /** The oldest first. */
     public List<Range> list() {
         return chains().stream().flatMap(chain -> lastIn(chain.id(), Selection.NEWEST).stream()
-                .map(last -> new Range(chain.completeMs() > 0 ? chain.completeMs() : last.timeMs(), last))).toList();
+                .map(last -> new Range(chain.completeMs() > 0 ? chain.completeMs() : last.timeMs(), last, chain.isDamaged()))).toList();
     }
 
     Tip tip() {

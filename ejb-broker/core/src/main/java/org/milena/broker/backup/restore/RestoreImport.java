@@ -52,6 +52,8 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
 
     private static final Logger LOG = System.getLogger(RestoreImport.class.getName());
 
+    private static final SecureRandom RANDOM = new SecureRandom();
+
     /** The import that has begun. It belongs to no image. */
     private static final String TYPE = "import";
     private static final String NAME = "import";
@@ -104,7 +106,7 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
             if (config.nodeId() != state.nodes().first()) {
                 return OptionalInt.of(state.nodes().first());
             }
-            importPoint(state, metadata, source, begun.isEmpty() ? new SecureRandom().nextLong() : token(metadata));
+            importPoint(state, metadata, source, begun.isEmpty() ? RANDOM.nextLong() : token(metadata));
         }
         forget();
         return OptionalInt.empty();

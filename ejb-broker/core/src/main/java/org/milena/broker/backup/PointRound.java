@@ -121,13 +121,17 @@ final class PointRound {
         return response.whenCompleteAsync((result, error) -> timeout.cancel(), environment.scheduler());
     }
 
-    /** Fails if the metadata database does not confirm the round. */
+    /** Fails if the metadata database does not confirm the round. Nothing is uploaded then, or each retry in an outage would leave its packs. */
     CompletableFuture<Result> upload(ChainWriter chain) {
+        return after.thenComposeAsync(confirmed -> collect(chain), environment.scheduler());
+    }
+
+    private CompletableFuture<Result> collect(ChainWriter chain) {
         long deadlineMs = environment.clock().monotonicMillis() + UPLOAD_TIMEOUT_MS;
         Map<Integer, CompletableFuture<Upload>> uploads = new TreeMap<>();
         brokers.forEach(broker -> uploads.put(broker,
                 poll(broker, chain.id(), deadlineMs).exceptionally(error -> Upload.failed(BackupEnvironment.describe(error)))));
-        return CompletableFuture.allOf(BackupEnvironment.all(uploads.values()), after, catalog)
+        return CompletableFuture.allOf(BackupEnvironment.all(uploads.values()), catalog)
                 .thenApplyAsync(done -> combine(chain, uploads), environment.scheduler());
     }
 

@@ -217,7 +217,7 @@ final class Registration {
     }
 
     private int nextId(Change change) {
-        return successor(change.skipLostIds(sent.context()), "schema ids");
+        return successor(change.lastId(sent.context()), "schema ids");
     }
 
     private static int successor(int highest, String what) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.milena.broker.api.registry.SchemaStorage.Entry;
 import org.milena.registry.model.Config;
 import org.milena.registry.model.Mode;
@@ -22,17 +23,15 @@ public final class Change {
     static final int MAX_BATCH_BYTES = 1_000_000;
     /** The framing of a record in a batch, and a soft deletion's longer value. */
     private static final int RECORD_OVERHEAD_BYTES = 32;
-    /** A cluster is assumed to assign fewer ids than this in one context after the recovery point that is restored. */
-    private static final int IDS_PER_GENERATION = 100_000;
 
     private final RegistryState state;
     private final List<Entry> entries = new ArrayList<>();
     private final boolean upgradeFinished;
     private final boolean canRefuseAmbiguous;
-    private final long restoreGeneration;
+    private final OptionalLong restoreGeneration;
     private boolean recordsHighestId;
 
-    Change(RegistryState state, boolean upgradeFinished, boolean canRefuseAmbiguous, long restoreGeneration) {
+    Change(RegistryState state, boolean upgradeFinished, boolean canRefuseAmbiguous, OptionalLong restoreGeneration) {
         this.state = state;
         this.upgradeFinished = upgradeFinished;
         this.canRefuseAmbiguous = canRefuseAmbiguous;
@@ -123,26 +122,10 @@ public final class Change {
         }
     }
 
-    /**
-     * Returns the id after which the next one is assigned. The first assignment after a restore skips the ids that the original cluster, and each
-     * restored one in between, may have assigned after the recovery point. The gap's record precedes the schema's, and is valid without it.
-     */
-    public int skipLostIds(String context) {
+    /** Returns the id after which the context's next one is assigned. */
+    public int lastId(String context) {
         int highest = state.highestId(context);
-        long recorded = state.gapGeneration(context);
-        if (restoreGeneration == 0 || restoreGeneration == recorded) {
-            return highest;
-        }
-        // A later generation was recorded by another cluster, whose topic was mirrored.
-        long generations = recorded < restoreGeneration ? restoreGeneration - recorded : restoreGeneration;
-        if (generations > (Integer.MAX_VALUE - 1L - highest) / IDS_PER_GENERATION) {
-            throw RegistryError.NOT_PERMITTED.exception("The schema ids are exhausted: the highest is " + highest + ", and " + generations + " times "
-                    + IDS_PER_GENERATION + " more may have been assigned after the recovery point from which this cluster was restored. "
-                    + "Register the schema with an unused id in IMPORT mode");
-        }
-        int lastId = (int) (highest + generations * IDS_PER_GENERATION);
-        add(RecordKey.idGap(context), SchemaJson.object().put("generation", restoreGeneration).put("id", lastId));
-        return lastId;
+        return restoreGeneration.isEmpty() ? highest : IdBlocks.next(highest, restoreGeneration.getAsLong()) - 1;
     }
 
     public boolean isEmpty() {

@@ -25,11 +25,6 @@ record RecordKey(String type, String subject, int version) {
         return new RecordKey(NOOP, context + "milena.highest.id", 0);
     }
 
-    /** Keeps the restore generation in which a context's ids last skipped a gap, and the gap's last id. */
-    static RecordKey idGap(String context) {
-        return new RecordKey(NOOP, context + "milena.id.gap", 0);
-    }
-
     static RecordKey parse(byte[] bytes) {
         JsonNode json = SchemaJson.parse(bytes);
         return new RecordKey(json.path("keytype").asText(), json.path("subject").textValue(), json.path("version").asInt());

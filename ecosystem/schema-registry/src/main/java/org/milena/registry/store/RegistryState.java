@@ -41,7 +41,6 @@ public final class RegistryState {
     private final Map<RecordKey, Set<String>> spellings = new ConcurrentHashMap<>();
     private final Map<String, Integer> highestIds = new ConcurrentHashMap<>();
     private final Map<String, Integer> recordedHighestIds = new ConcurrentHashMap<>();
-    private final Map<String, Long> gapGenerations = new ConcurrentHashMap<>();
     private volatile long nextOffset;
     private volatile int ignoredRecords;
     private volatile long deletions;
@@ -162,16 +161,6 @@ public final class RegistryState {
     void recordHighestId(String context, int id) {
         reserveId(context, id);
         recordedHighestIds.put(context, id);
-    }
-
-    /** The restore generation in which the context's ids last skipped a gap; 0 if they never did. */
-    long gapGeneration(String context) {
-        return gapGenerations.getOrDefault(context, 0L);
-    }
-
-    void recordIdGap(String context, long generation, int lastId) {
-        reserveId(context, lastId);
-        gapGenerations.put(context, generation);
     }
 
     void spelled(RecordKey key, String spelling, boolean present) {

@@ -62,9 +62,6 @@ final class Replay {
                 remove(key);
             } else if (record.value().length < record.valueBytes()) {
                 throw unusable("It is larger than " + record.value().length + " bytes");
-            } else if (key.equals(RecordKey.idGap(context))) {
-                JsonNode gap = SchemaJson.parse(record.value());
-                state.recordIdGap(context, gap.path("generation").asLong(), gap.path("id").asInt());
             } else if (!key.type().equals(RecordKey.NOOP) || key.equals(RecordKey.highestId(context))) {
                 put(key, SchemaJson.parse(record.value()), record);
             }

@@ -3,6 +3,7 @@ package org.milena.broker.registry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.authorizer.Decision;
 import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.InterBrokerSender;
+import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.SchemaRegistryKeys;
 import org.milena.broker.controller.TopicAdministration;
@@ -99,8 +101,9 @@ public final class TopicSchemaStorage implements SchemaStorage {
     }
 
     @Override
-    public long restoreGeneration() {
-        return Restore.generationOf(topics.image());
+    public OptionalLong restoreGeneration() {
+        long generation = Restore.generationOf(topics.image());
+        return generation > 0 || BackupKeys.isEnabled(config.get()) ? OptionalLong.of(generation) : OptionalLong.empty();
     }
 
     @Override

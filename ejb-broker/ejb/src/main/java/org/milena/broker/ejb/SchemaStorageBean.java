@@ -11,6 +11,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.Caller;
@@ -51,7 +52,7 @@ public class SchemaStorageBean implements SchemaStorage {
     }
 
     @Override
-    public long restoreGeneration() {
+    public OptionalLong restoreGeneration() {
         return storage.restoreGeneration();
     }
 

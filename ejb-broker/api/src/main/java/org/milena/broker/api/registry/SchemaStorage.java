@@ -2,6 +2,7 @@ package org.milena.broker.api.registry;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
@@ -31,9 +32,9 @@ public interface SchemaStorage {
         return false;
     }
 
-    /** Grows with each restore of the cluster from a recovery point, and is 0 before the first. */
-    default long restoreGeneration() {
-        return 0;
+    /** How often the cluster was restored from a recovery point. Empty if it never was, and takes no points. */
+    default OptionalLong restoreGeneration() {
+        return OptionalLong.empty();
     }
 
     /** Creates the topic, owned by this cluster. Succeeds if it exists. */

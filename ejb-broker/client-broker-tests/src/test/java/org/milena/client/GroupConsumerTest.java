@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -107,6 +108,31 @@ class GroupConsumerTest {
             assertThat(records.get(1).key()).isNull();
             assertThat(records.get(1).value()).isNull();
             assertThat(records.get(1).headers()).isEmpty();
+        }
+    }
+
+    @Test
+    void anOffsetBeyondTheEndOfItsLeaderEpochSkipsNoRecord(@TempDir Path own) throws Exception {
+        InMemoryMetadataStore store = new InMemoryMetadataStore();
+        OutboundRecord record = OutboundRecord.to("truncated").partition(0);
+        int epoch;
+        try (EmbeddedBroker before = EmbeddedBroker.start(own, store, Map.of());
+             Cluster cluster = new Cluster(Way.IN_VM.to(before), ClientConfig.DEFAULT); Admin admin = Admin.create(before.properties())) {
+            admin.createTopics(List.of(new NewTopic("truncated", 1, (short) 1))).all().get();
+            new Producer(cluster).send(List.of(record, record));
+            epoch = before.broker().metadata().image().topic("truncated").partitions().get(0).leaderEpoch();
+        }
+        try (EmbeddedBroker after = EmbeddedBroker.start(own, store, Map.of());
+             Cluster cluster = new Cluster(Way.IN_VM.to(after), ClientConfig.DEFAULT); Admin admin = Admin.create(after.properties())) {
+            new Producer(cluster).send(List.of(record, record, record));
+            for (long offset : new long[] {1, 4}) {
+                admin.alterConsumerGroupOffsets("at-" + offset,
+                        Map.of(new TopicPartition("truncated", 0), new OffsetAndMetadata(offset, Optional.of(epoch), ""))).all().get();
+                try (Member member = new Member(after, Way.IN_VM, ConsumerConfig.of("at-" + offset, List.of("truncated")))) {
+                    assertThat(member.take("truncated-0", 1).get(0).offset()).isEqualTo(Math.min(offset, 2));
+                    assertThat(member.feed("truncated-0").hadOffset()).isEqualTo(offset == 1);
+                }
+            }
         }
     }
 

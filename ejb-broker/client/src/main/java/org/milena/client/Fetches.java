@@ -131,6 +131,18 @@ final class Fetches implements FetchCall.Taker {
         return GroupOffsets.reset(cluster, config.reset(), topic, feed.partition(), leader(feed), deadline);
     }
 
+    /** Returns the offset itself, unless the records before it have been lost since it was committed, and others have their offsets. */
+    GroupOffset withinLog(PartitionFeed feed, String topic, GroupOffset committed, Deadline deadline) throws ClientException {
+        long end = committed.leaderEpoch() < 0 ? -1
+                : GroupOffsets.endOfEpoch(cluster.node(leader(feed), deadline), topic, feed.partition(), committed.leaderEpoch(), deadline);
+        if (end < 0 || end >= committed.offset()) {
+            return committed;
+        }
+        LOG.log(Level.WARNING, "Group " + config.groupId() + " is reset to offset " + end + " of " + topic + "-" + feed.partition()
+                + ": the log was truncated there, below the committed offset " + committed.offset());
+        return GroupOffset.at(end);
+    }
+
     long logStartOffset(PartitionFeed feed, String topic, Deadline deadline) throws ClientException {
         return GroupOffsets.reset(cluster, OffsetReset.EARLIEST, topic, feed.partition(), leader(feed), deadline);
     }

@@ -247,8 +247,10 @@ public final class GroupConsumer {
             if (begin == null) {
                 boolean added = feed.partition() >= initial.count();
                 begin = GroupOffset.at(added ? fetches.logStartOffset(feed, topic.name(), deadline) : fetches.reset(feed, topic.name(), deadline));
+            } else {
+                begin = fetches.withinLog(feed, topic.name(), begin, deadline);
             }
-            feed.located(topic.name(), begin, committed != null, initial);
+            feed.located(topic.name(), begin, committed != null && committed.offset() == begin.offset(), initial);
             listener.assigned(feed);
         } catch (ClientException e) {
             if (e.error() == Errors.UNSTABLE_OFFSET_COMMIT) {

@@ -23,6 +23,10 @@ import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequest
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -115,6 +119,21 @@ final class GroupOffsets {
         coordinator.check(Errors.forCode(answer.topics().get(0).partitions().get(0).errorCode()),
                 "Committing offset " + offset.offset() + " of group " + member.groupId() + " for " + partition.topicPartition(), null,
                 Needs.toRead(partition.topic()));
+    }
+
+    /** Asks a partition's leader once where a leader epoch ends (KIP-320). Returns -1 if the leader does not know the epoch. */
+    static long endOfEpoch(BrokerConnection leader, String topic, int partition, int epoch, Deadline deadline) throws ClientException {
+        OffsetForLeaderEpochRequestData request = new OffsetForLeaderEpochRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID);
+        request.topics().add(new OffsetForLeaderTopic().setTopic(topic)
+                .setPartitions(List.of(new OffsetForLeaderPartition().setPartition(partition).setLeaderEpoch(epoch))));
+        short version = leader.version(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 3, 4);
+        var answer = ((OffsetForLeaderEpochResponseData) leader.send(ApiKeys.OFFSET_FOR_LEADER_EPOCH, version, request).await(deadline))
+                .topics().find(topic).partitions().get(0);
+        Errors error = Errors.forCode(answer.errorCode());
+        if (error != Errors.NONE) {
+            throw ClientException.of("The leader epochs of " + topic + "-" + partition + ": " + error.message(), error, Needs.toRead(topic));
+        }
+        return answer.endOffset();
     }
 
     /** Where to begin without a committed offset. */

@@ -8,18 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +54,7 @@ import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.Restore;
+import org.milena.broker.testing.TopicContents;
 import org.milena.testing.Wait;
 
 /** Recovery points of a standalone broker with Kafka's clients and real files, and what an operator can get wrong. */
@@ -116,6 +122,30 @@ class RecoveryPointsTest {
         assertThat(second.users.tokens()).isEqualTo(original.users.tokens());
         assertThat(second.users.secrets("")).isEqualTo(original.users.secrets(""));
         assertThat(second.awaitPoint().chain().generation()).isEqualTo(1);
+    }
+
+    @Test
+    void aCommitBeyondThePointByAConsumerThatHasSurvivedSkipsNoRecord() throws Exception {
+        PointId point = backUpOrders();
+        original.send("orders", "lost 1", "lost 2");
+        ConsumerRecord<String, String> last = TopicContents.committed(original.broker, "orders").records().get(3);
+        original.stop();
+        second.restore(Selection.of(point), false);
+        second.start().send("orders", "c", "d", "e");
+
+        List<String> received = new ArrayList<>();
+        Properties configs = second.broker.properties("group.id", "billing", "enable.auto.commit", "false");
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
+            consumer.commitSync(Map.of(ORDERS, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), "")));
+        }
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(ORDERS));
+            Wait.until("the last record", () -> {
+                consumer.poll(Duration.ofMillis(20)).forEach(record -> received.add(record.value()));
+                return received.contains("e");
+            });
+        }
+        assertThat(received).containsExactly("c", "d", "e");
     }
 
     @Test

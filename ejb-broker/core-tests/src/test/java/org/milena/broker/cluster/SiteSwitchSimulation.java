@@ -82,7 +82,9 @@ final class SiteSwitchSimulation {
         use(first, new CommitTimeline(world, losesRecords));
         create(TOPIC, Map.of("remote.storage.enable", "true", "retention.ms", "-1", "segment.ms", "500", "local.retention.ms", "500"));
         create(TABLE, losesRecords ? Map.of() : SimChangelog.CONFIGS);
-        Stream.concat(SimLedger.TOPICS.stream(), Stream.of(OffsetsTopic.NAME, TransactionTopic.NAME)).forEach(name -> create(name, Map.of()));
+        Stream.concat(SimLedger.TOPICS.stream(), Stream.of(OffsetsTopic.NAME)).forEach(name -> create(name, Map.of()));
+        // The brokers' config does not apply to this topic.
+        create(TransactionTopic.NAME, Map.of("unclean.leader.election.enable", String.valueOf(losesRecords)));
         world.advance(1_500);
     }
 

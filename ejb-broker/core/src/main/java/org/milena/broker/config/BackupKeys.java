@@ -14,6 +14,7 @@ public final class BackupKeys {
 
     /** Lets a time be added without an overflow. */
     private static final long MAX_MS = Long.MAX_VALUE / 8;
+    private static final long MARGIN_MS = 600_000;
 
     private BackupKeys() {
     }
@@ -33,6 +34,15 @@ public final class BackupKeys {
 
     public static long intervalMs(BrokerConfig config) {
         return Math.min(config.longValue(INTERVAL_MS), MAX_MS);
+    }
+
+    /**
+     * How long tiered storage keeps an object for the points that may name it. Those go on until a new leader has read the latest manifest, or a
+     * cluster has noticed its fence. So the margin does not shrink with the delay for readers.
+     */
+    public static long keepMs(BrokerConfig config) {
+        long delayMs = Math.min(config.longValue(RemoteStorageKeys.DELETE_DELAY_MS), MAX_MS);
+        return retentionMs(config) + intervalMs(config) + Math.max(delayMs, Math.min(retentionMs(config), MARGIN_MS));
     }
 
     public static long retentionMs(BrokerConfig config) {

@@ -130,7 +130,7 @@ final class RemoteEnvironment {
 
     /** How long an object stays after it has left its log. Recovery points name it for as long as they are kept. */
     long garbageDelayMs() {
-        return deleteDelayMs() + (BackupKeys.isEnabled(config()) ? BackupKeys.retentionMs(config()) + BackupKeys.intervalMs(config()) : 0);
+        return BackupKeys.isEnabled(config()) ? BackupKeys.keepMs(config()) : deleteDelayMs();
     }
 
     boolean isClosed() {

@@ -17,7 +17,6 @@ import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ObjectStoreKeys;
-import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.controller.recovery.StartupReconciliation;
 import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.Reconciliation;
@@ -110,10 +109,7 @@ final class Takeover {
 
     /** Empty if the cluster has never used tiered storage. */
     Optional<BucketOwner> takeRemoteLogs(BrokerConfig config) {
-        // As long as other garbage, because a cluster that still runs writes points until it has noticed its fence.
-        long deleteDelayMs = Math.min(config.longValue(RemoteStorageKeys.DELETE_DELAY_MS), Long.MAX_VALUE / 8);
-        long keepMs = BackupKeys.retentionMs(config) + BackupKeys.intervalMs(config) + deleteDelayMs;
-        RemoteTakeover remote = new RemoteTakeover(bucket.store(), bucket.clusterId(), clock.millis(), keepMs);
+        RemoteTakeover remote = new RemoteTakeover(bucket.store(), bucket.clusterId(), clock.millis(), BackupKeys.keepMs(config));
         Optional<BucketOwner> claimed = await(remote.claim());
         claimed.ifPresent(owner -> {
             Slots slots = new Slots(16, Runnable::run);

@@ -1,10 +1,10 @@
 package org.milena.broker.transaction;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
@@ -16,38 +16,54 @@ import org.milena.broker.transaction.HangingTransactions.Unconfirmed;
 
 /**
  * Replays a recovery point's {@code __transaction_state}, to end the transactions that were open at the point as a restore of the whole cluster
- * would. Only an XA branch without a known outcome differs: it cannot stay in doubt, and is aborted. Not thread-safe.
+ * would. An XA branch without a recorded outcome gets the one of a later point. Not thread-safe.
  */
 public final class PointTransactions {
-
-    private static final Logger LOG = System.getLogger(PointTransactions.class.getName());
 
     private final Map<String, TransactionMetadata> byId = new HashMap<>();
     private final Map<Restore.Branch, Boolean> outcomes;
 
     /** @param outcomes of the XA branches that were decided shortly after the point */
     public PointTransactions(Map<Restore.Branch, Boolean> outcomes) {
-        this.outcomes = outcomes;
+        this.outcomes = new HashMap<>(outcomes);
     }
 
     /** @param batches the next ones of any partition */
     public void add(ByteBuffer batches) {
+        forEach(batches, (id, transaction) -> byId.compute(id, (same, before) -> transaction));
+    }
+
+    /** Takes only the decisions of the branches that were in doubt at the point. */
+    public void addLater(ByteBuffer batches) {
+        forEach(batches, (id, later) -> {
+            TransactionMetadata then = byId.get(id);
+            Branch branch = later == null ? null : later.branch();
+            if (then != null && then.isInDoubt() && branch != null && !branch.isInDoubt() && branch.xid().equals(then.branch().xid())) {
+                outcomes.putIfAbsent(branch.restoreKey(), branch.outcome().isCommit());
+            }
+        });
+    }
+
+    /** @param receiver gets null for a transactional id that has expired */
+    private static void forEach(ByteBuffer batches, BiConsumer<String, TransactionMetadata> receiver) {
         for (RecordBatch batch : MemoryRecords.readableRecords(batches).batches()) {
-            if (!batch.isControlBatch()) {
-                batch.forEach(this::add);
+            if (batch.isControlBatch()) {
+                continue;
+            }
+            for (Record record : batch) {
+                String id = record.hasKey() ? TransactionLogCodec.decodeKey(record.key()) : null;
+                if (id != null) {
+                    receiver.accept(id, record.hasValue() ? TransactionLogCodec.decodeValue(id, record.value()) : null);
+                }
             }
         }
     }
 
-    private void add(Record record) {
-        String transactionalId = record.hasKey() ? TransactionLogCodec.decodeKey(record.key()) : null;
-        if (transactionalId != null) {
-            byId.compute(transactionalId, (id, before) -> record.hasValue() ? TransactionLogCodec.decodeValue(id, record.value()) : null);
-        }
-    }
-
-    /** @param producerEpoch of the transaction's records in that partition */
-    public boolean isCommitted(TopicPartition partition, long producerId, short producerEpoch) {
+    /**
+     * @param producerEpoch of the transaction's records in that partition
+     * @param inDoubt       is called until the branch with this xid has an outcome. It adds later batches, or throws
+     */
+    public boolean isCommitted(TopicPartition partition, long producerId, short producerEpoch, Consumer<BranchId> inDoubt) {
         Owner owner = byId.entrySet().stream()
                 .filter(each -> each.getValue().producerId() == producerId || each.getValue().previousProducerId() == producerId)
                 .map(each -> new Owner(each.getKey(), each.getValue())).findAny().orElse(null);
@@ -59,11 +75,10 @@ public final class PointTransactions {
         if (!transaction.isInDoubt()) {
             return transaction.isCommit();
         }
-        Boolean isCommit = outcomes.get(transaction.branch().restoreKey());
-        if (isCommit == null) {
-            LOG.log(Level.WARNING, "XA branch {0} was prepared in {1} at the recovery point, which lacks its outcome. The restored topic takes it "
-                    + "for rolled back. If it was committed, restore a later point", transaction.branch().xid(), partition);
+        Branch branch = transaction.branch();
+        while (!outcomes.containsKey(branch.restoreKey())) {
+            inDoubt.accept(branch.xid());
         }
-        return Boolean.TRUE.equals(isCommit);
+        return outcomes.get(branch.restoreKey());
     }
 }

@@ -65,8 +65,12 @@ import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.platform.Resources;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.FaultyBucket;
+import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.testing.UnsyncedDisk;
 import org.milena.broker.time.BrokerClock;
+import org.milena.broker.transaction.BranchId;
+import org.milena.broker.transaction.BranchRequest;
+import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.jms.DestinationKind;
 import org.milena.testing.Wait;
 
@@ -286,6 +290,21 @@ class TopicRestoreTest {
         TopicPartition copy = new TopicPartition("payments-copy", 0);
         assertThat(offsets("decided")).containsEntry(copy, new OffsetAndMetadata(2));
         assertThat(offsets("open")).containsOnlyKeys(partition);
+    }
+
+    @Test
+    void waitsForTheOutcomeOfABranchThatWasInDoubtAtThePoint() throws Exception {
+        BranchId xid = BranchId.parse("1:0a:0b");
+        BranchRequest branch = PreparedBranches.prepare(broker, "transfers", 1, "transfers", xid, "crm");
+        String point = scene.point();
+        scene.point();
+
+        scene.start(point, "transfers", "transfers-copy");
+        assertThat(scene.awaitJob("transfers-copy", job -> job.problem().contains(xid.toString())).failed()).isFalse();
+        assertThat(PreparedBranches.commit(broker, branch)).isEqualTo(XaAnswer.OK);
+        scene.awaitEnd("transfers-copy");
+
+        assertThat(scene.committed("transfers-copy")).containsExactly("v0");
     }
 
     private Map<TopicPartition, OffsetAndMetadata> offsets(String group) throws Exception {

@@ -30,6 +30,11 @@ record PointRecords(BackupBucket bucket, Snapshot point, Runnable checkWanted) i
      * @param receiver    gets each partition's batches in order, and may change them. The first ones may lie before the offset
      */
     void read(Map<PartitionId, Long> fromOffsets, BiConsumer<PartitionId, ByteBuffer> receiver) {
+        read(fromOffsets, 1, receiver);
+    }
+
+    /** @param fromNumber the chain's earlier points have no wanted records */
+    void read(Map<PartitionId, Long> fromOffsets, long fromNumber, BiConsumer<PartitionId, ByteBuffer> receiver) {
         Map<PartitionId, Long> next = new HashMap<>();
         fromOffsets.forEach((partition, from) -> {
             Copy copy = point.copy(partition);
@@ -42,7 +47,7 @@ record PointRecords(BackupBucket bucket, Snapshot point, Runnable checkWanted) i
             return;
         }
         long firstNumber = next.keySet().stream().mapToLong(partition -> point.copy(partition).since()).min().orElseThrow();
-        new ChainReader(bucket, this).read(point, Map.copyOf(next), firstNumber, new RecordSource.Sink() {
+        new ChainReader(bucket, this).read(point, Map.copyOf(next), Math.max(firstNumber, fromNumber), new RecordSource.Sink() {
             @Override
             public void start(PartitionId partition, ByteBuffer replicaStart) {
                 throw new IllegalStateException("No records were requested below the first run of " + partition);

@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.milena.broker.backup.BackupEnvironment;
 import org.milena.broker.backup.format.BackupBucket;
+import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.Catalog;
 import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.PartitionId;
@@ -63,6 +64,7 @@ final class RestoreWork {
     private volatile PointRecords records;
     /** Null until a transaction is found open. */
     private PointTransactions transactions;
+    private LaterPoints laterTransactions;
 
     RestoreWork(BackupEnvironment environment, ReplicaManager replicas, GroupCoordinator groups, TopicImage topic, TopicRestore restore) {
         this.bucket = environment.bucket();
@@ -180,8 +182,14 @@ final class RestoreWork {
                 PointTransactions replayed = new PointTransactions(records.point().outcomes());
                 records.read(fromStart(TransactionTopic.NAME, index -> true), (id, batches) -> replayed.add(batches));
                 transactions = replayed;
+                laterTransactions = new LaterPoints(records, TransactionTopic.NAME);
             }
-            return transactions.isCommitted(partition, producerId, epoch);
+            return transactions.isCommitted(partition, producerId, epoch, xid -> {
+                if (!laterTransactions.readMore(transactions::addLater)) {
+                    throw new BackupException("XA branch " + xid + " was in doubt in " + partition + " at the recovery point, and no later point "
+                            + "has its outcome yet. Complete the branch, or delete this topic and restore an earlier point");
+                }
+            });
         };
     }
 

@@ -80,7 +80,7 @@ final class ChainLoader {
 
     /**
      * A controller may have failed between a point and its record. But a clone that has started at the same moment writes the same number, and two
-     * clusters must not take turns in one chain. The point's time tells them apart.
+     * clusters must not take turns in one chain. The point's time distinguishes them.
      */
     private CompletableFuture<Boolean> isOwn(PointId last, Map<String, Long> written) {
         Long known = written.get(last.chain().toString());

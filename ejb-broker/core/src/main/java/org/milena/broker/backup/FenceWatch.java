@@ -6,8 +6,8 @@ import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.metadata.Restore;
 
 /**
- * The controller's look for a later generation. If there is one, the metadata makes all brokers refuse writes, and the bucket tells the promotion
- * so. Used on the backup's scheduler.
+ * The controller's look for a later generation. If there is one, the metadata makes all brokers refuse writes, and a mark in the bucket confirms
+ * that to the promotion. Used on the backup's scheduler.
  */
 final class FenceWatch {
 

@@ -74,7 +74,7 @@ final class BucketCommand {
         } catch (BackupException.Damaged damage) {
             try {
                 if (concernsChain && Verification.requestNewBase(finder.bucket(), chain)) {
-                    session.print("The cluster is told to upload a new base. Verify again when backup list shows it.");
+                    session.print("The cluster will upload a new base. Verify again when backup list shows it.");
                 }
             } catch (ObjectStoreException e) {
                 session.print("Repeat this command with credentials that may write, so that the cluster uploads a new base: " + e.getMessage() + ".");

@@ -6,7 +6,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Restore;
 
 /**
- * Tells a loading shard which batches of its log were written before the cluster was restored from a recovery point.
+ * Which batches of a loading shard's log were written before the cluster was restored from a recovery point.
  *
  * @param restore null if the cluster was never restored
  */

@@ -75,7 +75,7 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
         return !metadata.loadConfigs(TYPE).isEmpty();
     }
 
-    /** The random number that tells this import from any other of the same point. 0 if the database was rebuilt since. */
+    /** The random number that distinguishes this import from any other of the same point. 0 if the database was rebuilt since. */
     public static long token(MetadataStore metadata) {
         return Long.parseLong(metadata.loadConfigs(TYPE).getOrDefault(NAME, Map.of()).getOrDefault(TOKEN, "0"));
     }

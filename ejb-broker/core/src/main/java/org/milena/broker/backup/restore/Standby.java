@@ -258,7 +258,7 @@ public final class Standby {
         onDisk(() -> context.disk().delete(first.file()));
     }
 
-    /** Tells the cluster, which reports the lag. A site that may only read the bucket goes on without that. */
+    /** For the cluster, which reports the lag. A site that may only read the bucket goes on without that. */
     private void reached(BackupBucket bucket, Snapshot point) {
         searchDueMs = context.clock().monotonicMillis() + Math.max(SEARCH_MS, 3 * point.header().intervalMs());
         context.listener().message("This node has recovery point " + point.header().describe());

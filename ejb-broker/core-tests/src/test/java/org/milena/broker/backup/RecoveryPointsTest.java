@@ -303,6 +303,23 @@ class RecoveryPointsTest {
     }
 
     @Test
+    void refusesAnotherPointThanThePromotedOneBeforeItRestoresAnything() throws Exception {
+        Selection earlier = Selection.of(backUpOrders());
+        original.send("orders", "c");
+        second.onSleep = () -> LockSupport.parkNanos(1_000_000);
+        Promotion promotion = new Promotion(second.context(), second.finder());
+        promotion.promote(Selection.NEWEST, true);
+
+        assertThatThrownBy(() -> second.restore(earlier, false)).hasMessageContaining("promote --cancel");
+        assertThat(second.logDir().resolve("orders-0")).doesNotExist();
+        promotion.cancel();
+        promotion.promote(earlier, false);
+        second.restore(earlier, false);
+
+        assertThat(second.start().committed("orders")).containsExactly("a", "b");
+    }
+
+    @Test
     void aPlannedSwitchFencesTheOldClusterAndLosesNothingUnderLoad() throws Exception {
         backUpOrders();
         second.onSleep = () -> LockSupport.parkNanos(1_000_000);

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupSizes;
+import org.milena.broker.backup.format.Generations;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.format.Snapshot;
@@ -266,6 +267,10 @@ final class SimBackup {
         boolean startsCluster = mayStartCluster && Stream.of(TransactionTopic.NAME, SimLedger.TOPICS.get(1)) // The first points precede them.
                 .allMatch(name -> point.catalog().topic(name).isPresent());
         Verification.verify(finder.bucket(), point, SimTool.SILENT);
+        Generations.Generation latest = finder.bucket().generations().latest().join();
+        if (!isRehearsal && latest.isPending() && latest.has(Generations.Mark.PROMOTION)) { // As the restore's refusal advises.
+            finder.bucket().generations().cancel(latest.number()).join();
+        }
         for (SimNode machine : startsCluster ? site.nodes : List.of(site.randomNode())) {
             RestoredLogs.check(site, machine, new SimTool(site, machine, this::count).restore(selection, isRehearsal), timeline, true);
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.ChainId;
+import org.milena.broker.backup.format.Generations;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.format.Snapshot;
@@ -39,8 +40,12 @@ public final class Restorer {
         PointFinder.Tip tip = finder.tip();
         Snapshot point = finder.find(selection);
         node.check(bucket.clusterId(), point);
-        boolean joins = finder.originOf(tip.generation()).filter(origin -> origin.point().equals(point.id())).isPresent();
-        if (!isRehearsal && !joins) {
+        Optional<PointId> origin = finder.originOf(tip.generation()).map(Generations.Origin::point);
+        if (!isRehearsal && !origin.equals(Optional.of(point.id()))) {
+            if (origin.isPresent() && tip.generation().isPending()) { // The server would refuse to start.
+                throw new BackupException("Recovery point " + origin.get() + " has been promoted. Restore that one. For point " + point.id()
+                        + ", first run milena promote --cancel, and then promote it with --point");
+            }
             ensureStopped(tip);
         }
         context.listener().message("Restoring recovery point " + point.header().describe());
@@ -69,7 +74,7 @@ public final class Restorer {
         }
         if (!finder.tip().text().equals(tip.text())) {
             throw new BackupException("The cluster still runs and writes recovery points. To test the backup, add --rehearsal. To replace the "
-                    + "cluster, stop it or run milena promote first. A broker that joins a running cluster needs no restore");
+                    + "cluster, stop it or promote this point first. A broker that joins a running cluster needs no restore");
         }
     }
 

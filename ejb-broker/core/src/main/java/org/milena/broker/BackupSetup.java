@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.TopicRestores;
 import org.milena.broker.backup.BackupController;
@@ -60,7 +61,8 @@ final class BackupSetup {
         Executor blocking = context.pool("backup-disk", BLOCKING_THREADS);
         Platform platform = context.environment().platform();
         BackupBucket bucket = new BackupBucket(platform.openObjectStore(config, context.resources()), context.metadata().image().clusterId());
-        BackupEnvironment environment = new BackupEnvironment(config, bucket, platform.backupSizes(), scheduler, blocking, context.clock());
+        BackupEnvironment environment = new BackupEnvironment(config, bucket, platform.backupSizes(), scheduler, blocking, context.clock(),
+                TimeUnit.MILLISECONDS::sleep);
 
         BackupLeader leader = new BackupLeader(environment, partitions.replicas(), remoteLogs, () -> logs.descriptors().logFiles() / 2,
                 logs.network().timer());

@@ -8,6 +8,7 @@ import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Scheduler;
 
@@ -18,7 +19,7 @@ import org.milena.broker.time.Scheduler;
  * @param blocking  may block on a log directory or the metadata database
  */
 public record BackupEnvironment(BrokerConfig config, BackupBucket bucket, BackupSizes sizes, Scheduler scheduler, Executor blocking,
-                                BrokerClock clock) {
+                                BrokerClock clock, LogCleaner.Sleeper sleeper) {
 
     long intervalMs() {
         return BackupKeys.intervalMs(config);

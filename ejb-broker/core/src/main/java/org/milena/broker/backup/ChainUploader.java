@@ -58,7 +58,8 @@ final class ChainUploader {
 
     /** Never fails: an upload that has is one without copies. */
     CompletableFuture<Upload> start(Plan plan, Map<PartitionId, Cut> cuts, boolean isSettled) {
-        Packs packs = new Packs(environment.sizes(), maxOpenFiles.getAsInt());
+        Packs packs = new Packs(environment.sizes(), maxOpenFiles.getAsInt(),
+                new Pace(environment.clock(), environment.sleeper(), environment.intervalMs()));
         CompletableFuture<Outcomes> outcomes = outcomes(plan, cuts);
         running = CompletableFuture.supplyAsync(() -> open(plan, cuts, packs), environment.blocking())
                 .thenCompose(results -> packs.upload(environment, plan.point().chain())

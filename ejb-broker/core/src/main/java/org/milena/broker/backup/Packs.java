@@ -60,7 +60,7 @@ final class Packs {
     }
 
     /** The pieces of one object. */
-    private static final class Pack implements ObjectContent {
+    private final class Pack implements ObjectContent {
         private final long id = RANDOM.nextLong();
         private final List<Piece> pieces = new ArrayList<>();
         private int length;
@@ -89,7 +89,9 @@ final class Packs {
 
                 @Override
                 public int read(byte[] into, int offset, int count) throws IOException {
-                    return filled().read(into, offset, count);
+                    int bytes = filled().read(into, offset, count);
+                    pace.account(Math.max(0, bytes));
+                    return bytes;
                 }
 
                 private InputStream filled() throws IOException {
@@ -110,6 +112,7 @@ final class Packs {
 
     private final BackupSizes sizes;
     private final int maxOpenFiles;
+    private final Pace pace;
     private final List<Pack> packs = new ArrayList<>();
     private final List<Piece> pieces = new ArrayList<>();
     private final Set<PartitionLog> openLogs = new HashSet<>();
@@ -117,13 +120,15 @@ final class Packs {
     private final AtomicLong totalBytes = new AtomicLong();
     private long bytesInMemory;
 
-    Packs(BackupSizes sizes, int maxOpenFiles) {
+    Packs(BackupSizes sizes, int maxOpenFiles, Pace pace) {
         this.sizes = sizes;
         this.maxOpenFiles = maxOpenFiles;
+        this.pace = pace;
     }
 
     /** The result is valid until the next call. */
     ByteBuffer contentOf(LogRead read) throws IOException {
+        pace.account(read.sizeInBytes());
         return buffer.contentOf(read);
     }
 

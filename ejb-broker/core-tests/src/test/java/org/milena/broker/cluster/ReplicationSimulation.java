@@ -329,8 +329,9 @@ final class ReplicationSimulation {
     }
 
     private void await(String description, BooleanSupplier condition) {
+        long timeoutMs = PROGRESS_TIMEOUT_MS + (backup == null ? 0 : 2 * SimBackup.RETENTION_MS); // Garbage is kept for the points.
         for (long waitedMs = 0; !condition.getAsBoolean(); waitedMs += 150) {
-            Invariant.PROGRESS.check(waitedMs < PROGRESS_TIMEOUT_MS, () -> "waited in vain for " + description + ": " + cluster.store.load().topics()
+            Invariant.PROGRESS.check(waitedMs < timeoutMs, () -> "waited in vain for " + description + ": " + cluster.store.load().topics()
                     + ", stalled: " + cluster.nodes.stream().map(node -> node.replicas.stalledReplicas()).toList()
                     + (tiering == null ? "" : ", tiered storage: " + tiering.problems()));
             advance(150);

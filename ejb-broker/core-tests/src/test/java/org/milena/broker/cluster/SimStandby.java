@@ -69,7 +69,8 @@ final class SimStandby {
     Snapshot stopWithoutBucket(CommitTimeline timeline) {
         PointId common = tools.get(0).standby().available().stream()
                 .filter(header -> tools.stream().allMatch(tool -> tool.standby().available().contains(header)))
-                .max(Comparator.comparingLong(PointHeader::timeMs)).orElseThrow().id();
+                .max(Comparator.comparingLong(PointHeader::timeMs))
+                .orElseThrow(() -> new AssertionError("No common point: " + tools.stream().map(tool -> tool.standby().available()).toList())).id();
         return stop(tool -> tool.standby().stopWithoutBucket(common), timeline, false);
     }
 

@@ -61,6 +61,8 @@ final class SiteSwitchSimulation {
     private static final int SWITCHES = 3;
     private static final int STEPS = 40;
     private static final long TIMEOUT_MS = 120_000;
+    /** After this time, every standby node has found a chain that does not continue the one before. */
+    private static final long STANDBY_SEARCH_MS = 30_000;
 
     private final Random random;
     private final SimWorld world;
@@ -327,6 +329,7 @@ final class SiteSwitchSimulation {
     private Snapshot stopWithoutBucket() {
         destroy();
         awaitLateCalls();
+        world.advance(STANDBY_SEARCH_MS);
         backup.standby.catchUp();
         return backup.standby.stopWithoutBucket(backup.timeline);
     }

@@ -26,12 +26,12 @@
     <module>linkage</module>
     <module>server</module>
     <module>order-service</module>
-    <module>benchmark</module>
     <module>connector</module>
     <module>acceptance</module>
     <module>kafka-libs</module>
     <module>clients</module>
     <module>kafka-compat</module>
+    <module>benchmarks</module>
     <module>report</module>
   </modules>
 

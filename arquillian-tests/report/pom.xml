@@ -10,6 +10,8 @@
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-acceptance-tests</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-benchmark-suite</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core-tests</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>

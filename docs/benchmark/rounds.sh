@@ -1,4 +1,4 @@
-# Sourced by cluster.sh and single.sh, which have started the clients "ours" and "kafka" and set RESULTS.
+# Sourced by cluster.sh, which has started the clients "ours" and "kafka" and set RESULTS.
 
 # run_rounds WORKLOADS ROUNDS: warms up for WARM_SECONDS (15), runs each workload on both for PEER_SECONDS (10) in each round, and prints the tables
 run_rounds() {

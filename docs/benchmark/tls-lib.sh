@@ -1,4 +1,4 @@
-# Sourced by security.sh, production.sh and single.sh: one WildFly with this build and one Apache Kafka, with the same certificate, configs, JDK,
+# Sourced by security.sh and production.sh: one WildFly with this build and one Apache Kafka, with the same certificate, configs, JDK,
 # collector and heap. Ends both at the exit.
 #
 # SERVER (a distribution or a stock WildFly; default: the provisioned one), EAR (the build's), HEAP (1g), PEER_JAVA, KAFKA_PORT (19292), NODE_OPTS (for

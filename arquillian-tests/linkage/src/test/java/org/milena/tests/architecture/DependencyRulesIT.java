@@ -21,8 +21,7 @@ import org.milena.testing.Modules;
 class DependencyRulesIT {
 
     private static final Path CHECKOUT = Path.of(System.getProperty("milena.test.checkout", "../.."));
-    private static final Set<String> EXCLUDED = Set.of("arquillian-tests", "deploy", "ejb-broker/test-fixtures", "ejb-broker/in-memory",
-            "ejb-broker/benchmarks");
+    private static final Set<String> EXCLUDED = Set.of("arquillian-tests", "deploy", "ejb-broker/test-fixtures", "ejb-broker/in-memory");
 
     private static JavaClasses product;
 

@@ -1,0 +1,78 @@
+package org.milena.benchmarks.method;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+
+/** Takes the values of one turn. Only {@link #latency} and {@link #isRunning} may be called by several threads. */
+public final class Meter {
+
+    /** The measured part of a turn. */
+    @FunctionalInterface
+    public interface Load {
+
+        /** Returns the number of records, messages or transactions. */
+        long run() throws Exception;
+    }
+
+    private static final int SIGNIFICANT_DIGITS = 3;
+
+    private final Duration length;
+    private final Processes processes;
+    private final Map<Metric, Double> values = new EnumMap<>(Metric.class);
+    private final Histogram nanos = new ConcurrentHistogram(SIGNIFICANT_DIGITS);
+    private volatile long startNanos;
+    private Duration measured = Duration.ZERO;
+
+    Meter(Duration length, Processes processes) {
+        this.length = length;
+        this.processes = processes;
+    }
+
+    /** A turn that measures for a shorter time is repeated. */
+    public Duration length() {
+        return length;
+    }
+
+    /** Whether the load is to go on. */
+    public boolean isRunning() {
+        return System.nanoTime() - startNanos < length.toNanos();
+    }
+
+    public void measure(Load load) throws Exception {
+        double cpuSeconds = processes.cpuSeconds();
+        startNanos = System.nanoTime();
+        long count = load.run();
+        report(count, Duration.ofNanos(System.nanoTime() - startNanos), processes.cpuSeconds() - cpuSeconds);
+    }
+
+    /** For a load that a server has measured itself. */
+    public void report(long count, Duration elapsed, double cpuSeconds) {
+        if (count <= 0 || cpuSeconds <= 0) {
+            throw new IllegalStateException("Nothing was done in " + elapsed + ": a count of " + count + ", with " + cpuSeconds + " s of CPU time");
+        }
+        measured = elapsed;
+        values.put(Metric.RATE, count * 1e9 / elapsed.toNanos());
+        values.put(Metric.CPU, cpuSeconds * 1e6 / count);
+        if (nanos.getTotalCount() > 0) {
+            values.put(Metric.P50, nanos.getValueAtPercentile(50) / 1e6);
+            values.put(Metric.P99, nanos.getValueAtPercentile(99) / 1e6);
+        }
+    }
+
+    /** Counts the time from then until now. */
+    public void latency(long sinceNanos) {
+        nanos.recordValue(System.nanoTime() - sinceNanos);
+    }
+
+    Duration measured() {
+        return measured;
+    }
+
+    double value(Metric metric) {
+        return Objects.requireNonNull(values.get(metric), () -> "The turn has not measured " + metric);
+    }
+}

@@ -1,0 +1,34 @@
+package org.milena.benchmarks.method;
+
+/** What a turn measures. */
+public enum Metric {
+    /** Records, messages or transactions per second. */
+    RATE("rate", "/s", true),
+    P50("p50", " ms", false),
+    P99("p99", " ms", false),
+    /** The servers' time for each unit of the rate. */
+    CPU("CPU", " µs", false);
+
+    private final String label;
+    private final String unit;
+    private final boolean isHigherBetter;
+
+    Metric(String label, String unit, boolean isHigherBetter) {
+        this.label = label;
+        this.unit = unit;
+        this.isHigherBetter = isHigherBetter;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** To follow a number. */
+    public String unit() {
+        return unit;
+    }
+
+    public boolean isWorse(double value, double other) {
+        return isHigherBetter ? value < other : value > other;
+    }
+}

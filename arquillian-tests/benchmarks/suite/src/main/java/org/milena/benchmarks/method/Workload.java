@@ -1,0 +1,12 @@
+package org.milena.benchmarks.method;
+
+import java.util.List;
+
+/**
+ * A comparison. Its ratios are the values of {@code ours} divided by those of {@code other}.
+ *
+ * @param description for the manual's table
+ * @param metrics     that are stored, published and checked
+ */
+public record Workload(String name, String description, List<Metric> metrics, Side ours, Side other) {
+}

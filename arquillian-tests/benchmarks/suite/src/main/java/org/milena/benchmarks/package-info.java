@@ -1,0 +1,2 @@
+/** The benchmark suite's command. docs/internals/benchmarks.md describes it. */
+package org.milena.benchmarks;

@@ -1,0 +1,2 @@
+/** The result file, and the parts of the manual that are generated from it. */
+package org.milena.benchmarks.report;

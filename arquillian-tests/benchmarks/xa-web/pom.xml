@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.milena</groupId><artifactId>milena-benchmarks</artifactId><version>0.5.0</version></parent>
+  <artifactId>milena-xa-benchmark-web</artifactId>
+  <packaging>war</packaging>
+  <name>Milena :: benchmarks :: XA and message-driven beans, beans and servlet</name>
+  <dependencies>
+    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
+    <!-- provided: milena-connector.rar brings it -->
+    <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-cdi</artifactId></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin><artifactId>maven-war-plugin</artifactId><configuration><failOnMissingWebXml>false</failOnMissingWebXml></configuration></plugin>
+    </plugins>
+  </build>
+</project>

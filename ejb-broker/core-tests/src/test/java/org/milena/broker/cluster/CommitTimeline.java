@@ -131,8 +131,14 @@ final class CommitTimeline {
     }
 
     private List<KeyedEntry> committed(PartitionId partition, State state) {
-        return records.getOrDefault(partition, new TreeMap<>()).headMap(state.highWatermark).values().stream().flatMap(List::stream)
-                .filter(entry -> !mayLoseRecords || entry.leaderEpoch() == epochAt(state.epochs, entry.offset())).toList();
+        return records.getOrDefault(partition, new TreeMap<>()).headMap(state.highWatermark).values().stream()
+                .flatMap(known -> known.stream().filter(entry -> !mayLoseRecords || isOf(state, entry, known.size() == 1))).toList();
+    }
+
+    /** A crash can take back a deletion of records whose epochs the leader has already forgotten. */
+    private static boolean isOf(State state, KeyedEntry entry, boolean isOnlyOne) {
+        int epoch = epochAt(state.epochs, entry.offset());
+        return epoch < 0 ? isOnlyOne : entry.leaderEpoch() == epoch;
     }
 
     private static int epochAt(Set<EpochHistory.Entry> epochs, long offset) {

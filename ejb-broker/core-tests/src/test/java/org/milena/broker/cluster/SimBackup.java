@@ -51,8 +51,8 @@ final class SimBackup {
             String.valueOf(INTERVAL_MS), BackupKeys.RETENTION_MS, String.valueOf(RETENTION_MS));
 
     private static final Pattern POINT_KEY = Pattern.compile("([^/]+)/backup/([\\d-]+)/point/(\\d+)");
-    /** A controller that does not know the bucket's last point watches it for half a minute. */
-    private static final long RESUME_TIMEOUT_MS = 60_000;
+    /** A controller that does not know the bucket's last point watches it for half a minute, and a base in the smallest rounds takes two. */
+    private static final long RESUME_TIMEOUT_MS = 180_000;
     /** At most so many partial points are restored, too. */
     private static final int PARTIAL_POINTS = 5;
 

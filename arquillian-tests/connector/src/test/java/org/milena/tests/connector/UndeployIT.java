@@ -3,9 +3,11 @@ package org.milena.tests.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -17,6 +19,7 @@ import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.LongRun;
+import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Recovery;
 import org.milena.tests.server.Servers;
@@ -27,6 +30,10 @@ import org.milena.tests.server.Servers;
  */
 @LongRun
 class UndeployIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    /** A service thread that was started for the application has its context until it ends, after 20 idle seconds. */
+    private static final Duration SERVICE_THREAD_EXPIRY = Duration.ofSeconds(30);
 
     /** Of the application and of the adapter in it: those which a class loader still has when all is collected that can be. */
     private static List<String> classes(AppServer server) throws Exception {
@@ -79,12 +86,14 @@ class UndeployIT {
         // At least: threads of Payara's keep the class loader that it deployed with for up to a minute.
         assertThat(classes(server)).hasSizeGreaterThanOrEqualTo(2);
         accounts.undeploy();
-        server.await("the end of its class loaders in the " + life + " life", () -> {
-            if (AppServer.isWildFly()) {
+        AtomicLong nextDeployment = new AtomicLong(System.nanoTime());
+        Wait.until("the end of its class loaders in the " + life + " life", PATIENCE, () -> {
+            if (AppServer.isWildFly() && System.nanoTime() - nextDeployment.get() >= 0) {
                 occupyServiceThread(server);
+                nextDeployment.set(System.nanoTime() + SERVICE_THREAD_EXPIRY.toNanos());
             }
             return classes(server).isEmpty();
-        });
+        }, () -> server.jcmd("GC.heap_dump", server.directory().resolve(life + "-leak.hprof").toString()));
         assertThat(server.jcmd("Thread.print").lines()).noneMatch(line -> line.startsWith("\"milena-connector-"));
     }
 }

@@ -132,7 +132,7 @@ public final class Failover {
     /** Adapts leaders and ISRs to the live brokers, unless a report has done so since they changed. */
     public void reviewIfDue() {
         if (isReviewDue || mayLeadWithoutTieredStorage()) {
-            reviewAllPartitions(-1);
+            review(-1, -1);
         }
     }
 
@@ -145,7 +145,7 @@ public final class Failover {
     }
 
     /**
-     * Records the replicas that a broker reports, and reviews all partitions. A broker reports after its start, to each new controller, and when
+     * Records the replicas that a broker reports, and reviews its partitions. A broker reports after its start, to each new controller, and when
      * the state of a log directory changes.
      *
      * @param isCurrent whether the broker had read all metadata changes when it made the report. An outdated report may omit a log that was created
@@ -196,7 +196,7 @@ public final class Failover {
         }
         reports.put(broker, replicas);
         restarted.remove(broker);
-        reviewAllPartitions(mayLackRecords ? broker : -1);
+        review(isReviewDue ? -1 : broker, mayLackRecords ? broker : -1);
         return true;
     }
 
@@ -267,16 +267,21 @@ public final class Failover {
     /**
      * Adapts the leader and ISR of every partition in one transaction, and logs the partitions that are offline.
      *
+     * @param reporter      the broker whose report is the only news since the last review, or -1. Each broker reports to a new controller, so the
+     *                      settled partitions of the others are not examined again
      * @param uncleanBroker a broker that may have lost its last records in an unclean shutdown, or -1. It is removed from the ISR and the eligible
      *                      replicas of every partition that has another replica with all committed records
      */
-    private void reviewAllPartitions(int uncleanBroker) {
+    private void review(int reporter, int uncleanBroker) {
         isReviewDue = false;
         PartitionBatch changes = new PartitionBatch(context, this, ChangeReason.failover(this));
         Set<TopicPartition> leaderless = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
         Set<TopicPartition> lost = new TreeSet<>(Comparator.comparing(TopicPartition::toString));
         for (TopicImage topic : context.image().topicsById().values()) {
             for (PartitionImage partition : topic.partitions()) {
+                if (reporter >= 0 && !partition.replicas().contains(reporter) && isSettled(partition)) {
+                    continue;
+                }
                 PartitionKey key = new PartitionKey(topic.id(), partition.index());
                 if (isHealthy(partition, key, uncleanBroker) && !lacksTieredStorage(partition.leader(), topic)) {
                     continue;
@@ -293,9 +298,13 @@ public final class Failover {
         changeLog.offline(leaderless, lost);
     }
 
-    /** Whether a review would certainly leave the partition as it is. Every report reviews all partitions, and most of them are healthy. */
+    private static boolean isSettled(PartitionImage partition) {
+        return partition.isr().contains(partition.leader()) && partition.eligible().isEmpty() && !partition.reassignment().isUnderway();
+    }
+
+    /** Whether a review would certainly leave the partition as it is, as it does most. */
     private boolean isHealthy(PartitionImage partition, PartitionKey key, int uncleanBroker) {
-        if (!partition.isr().contains(partition.leader()) || !partition.eligible().isEmpty() || partition.reassignment().isUnderway()) {
+        if (!isSettled(partition)) {
             return false;
         }
         for (int member : partition.isr()) {

@@ -2,6 +2,8 @@ package org.milena.broker.cache.store;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,13 +11,18 @@ import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.ChunkStore;
 
 /**
- * Stores the segment cache's chunks of record batches in direct buffers of this JVM, and frees each buffer when its chunk is removed. Used by a
+ * Stores the segment cache's chunks of record batches in direct buffers of this JVM, and frees or reuses a removed chunk's buffer. Used by a
  * standalone broker, and for partitions whose cache is not shared with other brokers.
  */
 public final class DirectStore implements ChunkStore {
 
+    /** The pieces of one remote chunk. */
+    private static final int MAX_SPARES = 32;
+
     private final Map<ChunkKey, ByteBuf> buffers = new ConcurrentHashMap<>();
     private final long capacity;
+    /** Buffers of removed chunks, all of one size. A new buffer would be zeroed first. They and the chunks never exceed the capacity. */
+    private final Deque<ByteBuf> spares = new ArrayDeque<>();
     private long bytes;
 
     /** @param capacity the maximum size in bytes; the JVM's direct memory is limited, and the network layer needs it too */
@@ -38,7 +45,11 @@ public final class DirectStore implements ChunkStore {
         if (bytes + length > capacity) {
             return false;
         }
-        buffers.put(key, Unpooled.directBuffer(length, length).writeBytes(source, from, length));
+        if (!spares.isEmpty() && spares.peek().capacity() != length) {
+            freeSpares();
+        }
+        ByteBuf buffer = spares.isEmpty() ? Unpooled.directBuffer(length, length) : spares.pop().clear();
+        buffers.put(key, buffer.writeBytes(source, from, length));
         bytes += length;
         return true;
     }
@@ -67,9 +78,23 @@ public final class DirectStore implements ChunkStore {
     @Override
     public void remove(ChunkKey key) {
         ByteBuf buffer = buffers.remove(key);
-        if (buffer != null) {
-            bytes -= buffer.capacity();
+        if (buffer == null) {
+            return;
+        }
+        bytes -= buffer.capacity();
+        if (spares.size() < MAX_SPARES && (spares.isEmpty() || spares.peek().capacity() == buffer.capacity())) {
+            spares.push(buffer);
+        } else {
             buffer.release();
+        }
+        if (buffers.isEmpty()) {
+            freeSpares();
+        }
+    }
+
+    private void freeSpares() {
+        while (!spares.isEmpty()) {
+            spares.pop().release();
         }
     }
 

@@ -31,7 +31,8 @@ recording_server() {
 optimize() {
     find_java
     [ -w "$home/lib" ] || fail "$home/lib is not writable. Run this command as the owner of the installation."
-    "$java" -Xshare:on -version > /dev/null 2>&1 || fail "$java has no archive of its own classes. Run java -Xshare:dump as its owner first."
+    "$java" ${compact_headers:+"$compact_headers"} -Xshare:on -version > /dev/null 2>&1 ||
+        fail "$java has no archive of its own classes. Run java ${compact_headers:+$compact_headers }-Xshare:dump as its owner first."
     locate_class_archive
     scratch=$(mktemp -d)
     trap 'recording_server stop; rm -rf "$scratch" "$archive.$$"' EXIT

@@ -6,6 +6,8 @@ find_java() {
     command -v "$java" > /dev/null || fail "$java was not found. Install Java 17 or newer, and put it on the PATH or set JAVA_HOME."
     version=$("$java" -fullversion 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p')
     [ "${version:-17}" -ge 17 ] || fail "$java is older than Java 17. Set JAVA_HOME to a newer one."
+    compact_headers=
+    [ "${version:-17}" -lt 25 ] || compact_headers=-XX:+UseCompactObjectHeaders
     # Without a locale, Java cannot open a path that is not ASCII.
     export LANG="${LANG:-C.UTF-8}"
     export JBOSS_HOME="$home/wildfly" JBOSS_MODULEPATH="$base/modules:$home/wildfly/modules"
@@ -43,7 +45,7 @@ exec_wildfly() {
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-1}"
     cd "$base" || exit
     # shellcheck disable=SC2086 # lists of options
-    exec $detach "$java" $modular $collector "@$home/lib/jvm.options" ${sharing:+"$sharing"} -XX:+ExitOnOutOfMemoryError \
+    exec $detach "$java" $modular $collector $compact_headers "@$home/lib/jvm.options" ${sharing:+"$sharing"} -XX:+ExitOnOutOfMemoryError \
         -Djava.awt.headless=true -Djava.net.preferIPv4Stack=$only_ipv4 -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 \
         '-Djdk.serialFilter=maxbytes=10485760;maxdepth=128;maxarray=100000;maxrefs=300000' \
         -Dorg.jboss.boot.log.file="$server/log/server.log" \

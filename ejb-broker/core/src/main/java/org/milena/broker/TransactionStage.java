@@ -8,7 +8,6 @@ import org.milena.broker.handler.transaction.ResourceManagerNames;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metrics.BranchesInDoubt;
 import org.milena.broker.replication.CoordinatorPartitions;
-import org.milena.broker.replication.OffsetMarkerFlushes;
 import org.milena.broker.replication.PartitionDurability;
 import org.milena.broker.replication.PartitionMarkers;
 import org.milena.broker.replication.ReplicaManager;
@@ -31,8 +30,7 @@ record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission
         ReplicaManager replicas = partitions.replicas();
         PartitionMarkers markers = new PartitionMarkers(replicas, OffsetsTopic.NAME, groups.coordinator()::endTransaction);
         PartitionDurability durability = new PartitionDurability(replicas, OffsetsTopic.NAME, groups.coordinator()::sealTransaction);
-        PartitionMarkers ownMarkers = new PartitionMarkers(replicas, OffsetsTopic.NAME,
-                new OffsetMarkerFlushes(replicas, OffsetsTopic.NAME, groups.coordinator()::endTransaction, logs.network().timer()));
+        PartitionMarkers ownMarkers = markers.postponingFlushes(logs.network().timer());
         Topology.TransactionRouting routing = partitions.topology().routeTransactions(ownMarkers, durability);
         TransactionCoordinator coordinator = new TransactionCoordinator(CoordinatorConfig.ofTransactions(context.config()), context.metadata()::image,
                 new CoordinatorPartitions(replicas, TransactionTopic.NAME, AppendOrigin.TRANSACTION_STATE),

@@ -3,6 +3,7 @@ package org.milena.protocol;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
@@ -36,6 +37,10 @@ public record StructMessage(PrivateApiKey api, Struct struct) implements ApiMess
 
     @Override
     public void write(Writable writable, ObjectSerializationCache cache, short version) {
+        if (writable instanceof ByteBufferAccessor target) {
+            struct.writeTo(target.buffer());
+            return;
+        }
         ByteBuffer bytes = ByteBuffer.allocate(struct.sizeOf());
         struct.writeTo(bytes);
         writable.writeByteBuffer(bytes.flip());

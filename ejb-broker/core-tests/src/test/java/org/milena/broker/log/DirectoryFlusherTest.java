@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +61,18 @@ class DirectoryFlusherTest {
         assertThat(told.await(10, TimeUnit.SECONDS)).isTrue();
         assertThat(disk.forces()).isEqualTo(before + 1);
         assertThat(fixture.log().recoveryPoint()).isEqualTo(51);
+    }
+
+    @Test
+    void aWaiterThatAnEarlierFsyncHasCoveredCausesNoOther() throws Exception {
+        CompletableFuture<Throwable> told = new CompletableFuture<>();
+        fixture.append("for which nobody waits");
+        int before = disk.forces();
+        fixture.log().directory().groupCommit().await(fixture.log(), 0, told::complete);
+        start();
+
+        assertThat(told.get(10, TimeUnit.SECONDS)).isNull();
+        assertThat(disk.forces()).isEqualTo(before);
     }
 
     @Test

@@ -44,7 +44,6 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.AppendGate;
 import org.milena.broker.replication.CoordinatorPartitions;
 import org.milena.broker.replication.Leaders;
-import org.milena.broker.replication.OffsetMarkerFlushes;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.PartitionDurability;
 import org.milena.broker.replication.PartitionMarkers;
@@ -167,8 +166,7 @@ final class PowerCutBroker {
                 () -> coordinator.branches().promisedProducers(), world, world, world, ConsumerGroups.factory(new RegexResolver(world)));
         groups.onElection(0, leaderEpoch);
         TransactionConfig config = new TransactionConfig(1, 900_000, 604_800_000, 10_000, 3_600_000, 100);
-        PartitionMarkers markers = new PartitionMarkers(replicas, OffsetsTopic.NAME,
-                new OffsetMarkerFlushes(replicas, OffsetsTopic.NAME, groups::endTransaction, world));
+        PartitionMarkers markers = new PartitionMarkers(replicas, OffsetsTopic.NAME, groups::endTransaction).postponingFlushes(world);
         coordinator = new TransactionCoordinator(() -> config, () -> image, new CoordinatorPartitions(replicas, TransactionTopic.NAME), markers,
                 new PartitionDurability(replicas, OffsetsTopic.NAME, groups::sealTransaction),
                 callback -> callback.accept(++lastProducerId, null), world, world, world);

@@ -149,6 +149,75 @@ class PartitionMarkersTest {
         assertThat(partition.lastStableOffset()).isEqualTo(2);
     }
 
+    /** Returns the actions that the timer gets. */
+    private List<Runnable> postponeFlushes() {
+        List<Runnable> timers = new ArrayList<>();
+        markers = markers.postponingFlushes((delayMs, action) -> {
+            timers.add(action);
+            return () -> { };
+        });
+        return timers;
+    }
+
+    private void openAnotherTransaction() {
+        TransactionGuard guard = partition.log().expectTransaction(8, (short) 0, 0, true);
+        partition.append(MemoryRecords.withTransactionalRecords(Compression.NONE, 8, (short) 0, 0,
+                new SimpleRecord(System.currentTimeMillis(), "v".getBytes())).buffer(), AppendOrigin.CLIENT, -1, guard, error -> { });
+    }
+
+    @Test
+    void theOnlyTransactionsMarkerIsNotPostponed() throws Exception {
+        List<Runnable> timers = postponeFlushes();
+        flushUntil(write("t", 1, 0, true));
+
+        assertThat(timers).isEmpty();
+        assertThat(partition.lastStableOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void besideAnOpenTransactionAMarkerSharesItsFlush() {
+        List<Runnable> timers = postponeFlushes();
+        openAnotherTransaction();
+        CompletableFuture<Void> written = write("t", 1, 0, true);
+        continueAndFlushIt();
+        assertThat(written).isNotDone();
+
+        timers.forEach(Runnable::run);
+        assertThat(written).isCompleted();
+        assertThat(partition.lastStableOffset()).isEqualTo(1);
+    }
+
+    private void continueAndFlushIt() {
+        partition.append(MemoryRecords.withTransactionalRecords(Compression.NONE, 8, (short) 0, 1,
+                new SimpleRecord(System.currentTimeMillis(), "v".getBytes())).buffer(), AppendOrigin.CLIENT, -1, error -> { });
+        partition.log().flush();
+    }
+
+    @Test
+    void aPostponedMarkerIsFlushedIfNobodyElseHas() throws Exception {
+        List<Runnable> timers = postponeFlushes();
+        openAnotherTransaction();
+        CompletableFuture<Void> written = write("t", 1, 0, true);
+        timers.forEach(Runnable::run);
+        assertThat(written).isNotDone();
+        assertThat(partition.lastStableOffset()).isZero();
+
+        flushUntil(written);
+        assertThat(partition.log().recoveryPoint()).isEqualTo(3);
+        assertThat(partition.lastStableOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aPostponedMarkerFailsWithItsLeaderEpoch() {
+        List<Runnable> timers = postponeFlushes();
+        openAnotherTransaction();
+        CompletableFuture<Void> written = write("t", 1, 0, true);
+        partition.end(new NotLeaderOrFollowerException("moved"));
+        timers.forEach(Runnable::run);
+
+        assertThat(failure(written)).isInstanceOf(NotLeaderOrFollowerException.class);
+    }
+
     private void flushUntil(CompletableFuture<?> done) throws Exception {
         Thread flusher = new Thread(logs.flushers().get(0));
         flusher.start();

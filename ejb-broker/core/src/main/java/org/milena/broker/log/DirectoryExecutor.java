@@ -17,7 +17,7 @@ public interface DirectoryExecutor {
 
     /**
      * For writes whose order the caller ensures: the calling thread's own queue if that thread may write to this directory, so that no other thread
-     * has to be woken. Otherwise as {@link #forPartition}.
+     * has to be woken. Otherwise one that is likely to be awake.
      */
     default Executor nearest(TopicPartition partition) {
         return forPartition(partition);

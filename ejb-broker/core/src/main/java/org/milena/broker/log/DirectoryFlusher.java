@@ -20,7 +20,8 @@ final class DirectoryFlusher implements GroupCommit, Runnable {
 
     private static final System.Logger LOG = System.getLogger(DirectoryFlusher.class.getName());
 
-    private record Waiter(PartitionLog log, Runnable first, Listener listener) {
+    /** @param offset the last one that it needs on disk */
+    private record Waiter(PartitionLog log, long offset, Runnable first, Listener listener) {
     }
 
     private static final Runnable NOTHING = () -> { };
@@ -37,12 +38,16 @@ final class DirectoryFlusher implements GroupCommit, Runnable {
 
     @Override
     public void await(PartitionLog log, long offset, Listener listener) {
-        await(log, NOTHING, listener);
+        await(new Waiter(log, offset, NOTHING, listener));
     }
 
     @Override
     public void await(PartitionLog log, Runnable first, Listener listener) {
-        Waiter waiter = new Waiter(log, first, listener);
+        await(new Waiter(log, Long.MAX_VALUE, first, listener));
+    }
+
+    private void await(Waiter waiter) {
+        PartitionLog log = waiter.log;
         boolean late;
         synchronized (this) {
             late = closed;
@@ -113,7 +118,15 @@ final class DirectoryFlusher implements GroupCommit, Runnable {
     private void serve(List<Waiter> all) {
         PartitionLog log = all.get(0).log;
         try {
-            List<Waiter> ready = all.stream().filter(DirectoryFlusher::isReady).toList();
+            List<Waiter> ready = new ArrayList<>(all.size());
+            for (Waiter waiter : all) {
+                // One that arrived during the last fsync may be covered by it.
+                if (ready.isEmpty() && waiter.offset < log.recoveryPoint() && directory.online()) {
+                    tell(waiter, null);
+                } else if (isReady(waiter)) {
+                    ready.add(waiter);
+                }
+            }
             Throwable error = ready.isEmpty() ? null : flush(log);
             for (Waiter waiter : ready) {
                 tell(waiter, error);

@@ -171,6 +171,11 @@ public interface PartitionLog {
         return List.of();
     }
 
+    /** How many transactions have records here, but no marker yet. No I/O. */
+    default int openTransactions() {
+        return 0;
+    }
+
     /** When the producer of the oldest open transaction was last heard of here, milliseconds; -1 when none is open. */
     default long oldestTransactionMs() {
         return -1;

@@ -43,6 +43,7 @@ final class ProducerStates {
     private final Map<Long, TransactionGuard> guards = new HashMap<>(0);
     private volatile long firstUndecidedOffset = Long.MAX_VALUE;
     private volatile long firstEndedOffset = Long.MAX_VALUE;
+    private volatile int openCount;
 
     ProducerStates(TopicPartition partition, DeletedLogSequences deleted) {
         this.partition = partition;
@@ -301,6 +302,7 @@ final class ProducerStates {
         // In this order, and read in the other: a transaction on its way from open to ended is always seen in one of the two.
         firstEndedOffset = ended.isEmpty() ? Long.MAX_VALUE : ended.firstKey();
         firstUndecidedOffset = open.isEmpty() ? Long.MAX_VALUE : open.firstKey();
+        openCount = open.size();
     }
 
     /** Null when compaction has emptied the control batch. */
@@ -368,6 +370,10 @@ final class ProducerStates {
     /** All that the log holds has been applied, by a start or a copy: whether what is open may grow only its coordinator can say. */
     synchronized void loaded() {
         open.values().forEach(producerId -> entries.get(producerId).unconfirmed = true);
+    }
+
+    int openTransactions() {
+        return openCount;
     }
 
     List<UnconfirmedTransaction> unconfirmedTransactions() {

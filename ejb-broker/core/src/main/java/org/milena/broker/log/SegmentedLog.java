@@ -209,7 +209,7 @@ final class SegmentedLog implements PartitionLog {
         tail.reset(baseOffset);
         segments.put(baseOffset, next);
         active = next;
-        directory().groupCommit().await(this, logEndOffset - 1, error -> { });
+        directory().groupCommit().await(this, () -> { }, error -> { }); // for its indexes, even if its records are on disk
     }
 
     @Override
@@ -286,6 +286,11 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public List<UnconfirmedTransaction> unconfirmedTransactions() {
         return producers.unconfirmedTransactions();
+    }
+
+    @Override
+    public int openTransactions() {
+        return producers.openTransactions();
     }
 
     @Override

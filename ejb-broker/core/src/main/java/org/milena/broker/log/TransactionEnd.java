@@ -39,7 +39,7 @@ public record TransactionEnd(long producerId, short producerEpoch, int coordinat
         return epoch == producerEpoch - 1 || epoch == Short.MAX_VALUE && producerEpoch == Short.MAX_VALUE;
     }
 
-    boolean epochRises() {
+    public boolean epochRises() {
         return transactionVersion >= EPOCH_RISES;
     }
 }

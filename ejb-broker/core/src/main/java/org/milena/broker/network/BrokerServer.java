@@ -75,7 +75,7 @@ public final class BrokerServer implements Server {
         List<EventLoops.DataLoops> data = directories.stream().map(EventLoops.DataLoops.class::cast).toList();
         // With several directories nobody knows which of them a connection will touch next, and one that lived with a directory
         // would stall with it. So it stays where nothing stalls, and every directory's threads are asked.
-        this.dispatcher = new RequestDispatcher(registry, connection -> data.size() == 1 ? data.get(0).nextFor(connection) : null);
+        this.dispatcher = new RequestDispatcher(registry, (connection, reads) -> data.size() == 1 ? data.get(0).nextFor(connection, reads) : null);
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.common.TopicPartition;
@@ -147,6 +148,12 @@ public final class EventLoops implements AutoCloseable {
         private final EventLoopGroup work;
         private final EventLoop[] workers;
         private final int writers;
+        /**
+         * So many of the first writers run the short steps of transactions. They are few, so that a step often finds its loop awake, and the next
+         * step is on the same loop.
+         */
+        private final int busy;
+        private final AtomicInteger connections = new AtomicInteger();
         private final EventLoopGroup sockets;
         private final EventLoop[] all;
 
@@ -155,6 +162,7 @@ public final class EventLoops implements AutoCloseable {
             this.sockets = sockets;
             this.workers = loops(work).toArray(EventLoop[]::new);
             this.writers = workers.length - readers;
+            this.busy = Math.max(1, Math.min(writers, Runtime.getRuntime().availableProcessors() / 2));
             this.all = groups().flatMap(DataLoops::loops).toArray(EventLoop[]::new);
         }
 
@@ -166,9 +174,17 @@ public final class EventLoops implements AutoCloseable {
             return Stream.of(work, sockets).filter(Objects::nonNull);
         }
 
-        /** Where a connection is to live, if connections do here. */
-        EventLoop nextFor(Channel channel) {
-            return (channel instanceof FrameChannel ? work : sockets).next();
+        /**
+         * Where a connection is to live, if connections do here.
+         *
+         * @param reads its first request may wait for the disk, which the busy loops are spared if there are others
+         */
+        EventLoop nextFor(Channel channel, boolean reads) {
+            if (!(channel instanceof FrameChannel)) {
+                return sockets.next();
+            }
+            int number = connections.getAndIncrement();
+            return workers[reads && busy < workers.length ? busy + Math.floorMod(number, workers.length - busy) : Math.floorMod(number, busy)];
         }
 
         @Override
@@ -194,7 +210,7 @@ public final class EventLoops implements AutoCloseable {
                     return all[i];
                 }
             }
-            return forPartition(partition);
+            return workers[(partition.hashCode() & 0x7fffffff) % busy];
         }
 
         @Override

@@ -37,7 +37,7 @@ final class RequestDispatcher {
 
     /** Chooses the data loop for a connection with its first request that touches a log; null when it is to stay. */
     interface EventLoopChooser {
-        EventLoop choose(Channel connection);
+        EventLoop choose(Channel connection, boolean reads);
     }
 
     RequestDispatcher(ApiRegistry registry, EventLoopChooser dataLoops) {
@@ -55,7 +55,8 @@ final class RequestDispatcher {
         Api<?, ?> api = registry.get(key);
         // Each step of a branch appends to a log. Within the JVM, the connector sends its heartbeats on other connections.
         boolean isLocalBranch = key == PrivateApiKey.XA_BRANCHES.id() && connection instanceof FrameChannel;
-        return api != null && (api.routing().usesDataLoop() || isLocalBranch) ? dataLoops.choose(connection) : null;
+        boolean reads = key == ApiKeys.FETCH.id || key == ApiKeys.SHARE_FETCH.id || key == ApiKeys.LIST_OFFSETS.id;
+        return api != null && (api.routing().usesDataLoop() || isLocalBranch) ? dataLoops.choose(connection, reads) : null;
     }
 
     Authorizer authorizer() {

@@ -209,6 +209,24 @@ public final class Partition implements ReadableReplica {
         return info;
     }
 
+    /**
+     * Appends a marker that counts only when it is on disk. If the log has another open transaction and no followers, the flush is postponed,
+     * because that transaction is likely to cause one.
+     */
+    void endTransaction(TransactionEnd end, PostponedFlushes postponed, CommitListener listener) {
+        ensureWritable(AppendOrigin.TRANSACTION_MARKER);
+        LogAppendInfo info = log.endTransaction(end, leaderEpoch);
+        if (isAlone() && log.openTransactions() > 0) {
+            postponed.due().thenRun(this::ensureNotEnded).thenRun(() -> protocol.commitDurably(info, hold.unlessFenced(listener)))
+                    .exceptionally(error -> {
+                        listener.committed(error.getCause());
+                        return null;
+                    });
+        } else {
+            protocol.commitDurably(info, hold.unlessFenced(listener));
+        }
+    }
+
     private void ensureWritable(AppendOrigin origin) {
         gate.check(log.directory(), origin);
         hold.ensureNotFenced();

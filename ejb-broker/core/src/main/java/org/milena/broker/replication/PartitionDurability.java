@@ -86,10 +86,13 @@ public final class PartitionDurability implements TransactionDurability {
         }
     }
 
-    /** A failure is left to the vote, which flushes again. */
+    /**
+     * Begins a vote's flush early, unless other transactions are open there: their votes share an fsync, and this would only add one. A failure is
+     * left to the vote, which flushes again.
+     */
     public void startOffsetsFlush(int index) {
         Partition partition = replicas.led(offsetsTopic, index);
-        if (partition != null) {
+        if (partition != null && partition.log().openTransactions() <= 1) {
             partition.flush();
         }
     }

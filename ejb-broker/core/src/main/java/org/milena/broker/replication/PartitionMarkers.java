@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.milena.broker.log.TransactionEnd;
+import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.HangingTransactions;
 import org.milena.broker.transaction.HangingTransactions.Unconfirmed;
 import org.milena.broker.transaction.TransactionMarkers;
@@ -35,14 +37,29 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
     private final ReplicaManager replicas;
     private final String offsetsTopic;
     private final OffsetMarkers offsets;
+    /** Null if every marker is flushed at once. */
+    private final PostponedFlushes postponed;
     /** The election count at the last search that found nothing. Only an election adds a partition with unconfirmed transactions. */
     private volatile long confirmedElections = -1;
 
     /** @param offsets takes the partitions of {@code offsetsTopic} */
     public PartitionMarkers(ReplicaManager replicas, String offsetsTopic, OffsetMarkers offsets) {
+        this(replicas, offsetsTopic, offsets, null);
+    }
+
+    private PartitionMarkers(ReplicaManager replicas, String offsetsTopic, OffsetMarkers offsets, PostponedFlushes postponed) {
         this.replicas = replicas;
         this.offsetsTopic = offsetsTopic;
         this.offsets = offsets;
+        this.postponed = postponed;
+    }
+
+    /**
+     * For this broker's own transaction coordinator, whose markers may {@linkplain PostponedFlushes wait for their flush}. Another broker sends a
+     * partition's next marker only after the response to the previous one.
+     */
+    public PartitionMarkers postponingFlushes(Timer timer) {
+        return new PartitionMarkers(replicas, offsetsTopic, offsets, new PostponedFlushes(timer));
     }
 
     @Override
@@ -111,9 +128,11 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
                 return CompletableFuture.completedFuture(null);
             }
             if (tp.topic().equals(offsetsTopic)) {
-                return offsets.write(tp.partition(), end, flushed);
+                return flushed && postponed != null ? writeToOffsets(tp.partition(), end) : offsets.write(tp.partition(), end, flushed);
             }
-            partition.execute(() -> write(partition, end, flushed, written));
+            // A branch's marker needs no order, because the epoch fences a late one. So it goes to a thread that is awake.
+            Executor executor = flushed && end.epochRises() ? partition.log().directory().executor().nearest(tp) : partition::execute;
+            executor.execute(() -> write(partition, end, flushed, written));
         } catch (ApiException e) {
             written.completeExceptionally(e);
         } catch (RejectedExecutionException e) {
@@ -122,15 +141,26 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
         return written;
     }
 
-    private static void write(Partition partition, TransactionEnd end, boolean flushed, CompletableFuture<Void> written) {
+    /**
+     * The marker applies without a flush. Fails if the leader epoch has ended since before it was written, because it may then be in another log, or
+     * in none.
+     */
+    private CompletableFuture<Void> writeToOffsets(int index, TransactionEnd end) {
+        Partition partition = replicas.partition(offsetsTopic, index);
+        return offsets.write(index, end, false).thenCompose(written -> {
+            long endOffset = partition.log().logEndOffset();
+            return postponed.due().thenCompose(due -> partition.flush(endOffset)).thenRun(partition::ensureNotEnded);
+        });
+    }
+
+    private void write(Partition partition, TransactionEnd end, boolean flushed, CompletableFuture<Void> written) {
+        Partition.CommitListener listener = error -> PartitionDurability.complete(written, null, error);
         try {
-            partition.endTransaction(end, flushed, error -> {
-                if (error == null) {
-                    written.complete(null);
-                } else {
-                    written.completeExceptionally(error);
-                }
-            });
+            if (flushed && postponed != null) {
+                partition.endTransaction(end, postponed, listener);
+            } else {
+                partition.endTransaction(end, flushed, listener);
+            }
         } catch (ApiException e) {
             written.completeExceptionally(e);
         } catch (RuntimeException | Error e) {

@@ -4,9 +4,11 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
 
 /** What JTA does not report about a transaction that has completed, read from the application server by reflection. */
@@ -33,23 +35,16 @@ interface ServerTransaction {
             return () -> new OfPayara(registry.getTransactionKey());
         }
         if (type.getName().startsWith("org.jboss.") || type.getName().startsWith("org.wildfly.")) {
-            return () -> new OfNarayana(type.getClassLoader().loadClass("com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple")
-                    .getMethod("getTransaction").invoke(null));
+            AtomicReference<Method> getter = new AtomicReference<>();
+            return () -> {
+                if (getter.get() == null) {
+                    getter.set(type.getClassLoader().loadClass("com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple")
+                            .getMethod("getTransaction"));
+                }
+                return new OfNarayana(getter.get().invoke(null));
+            };
         }
         return null;
-    }
-
-    /** Reads a field that the object's class declares or inherits. */
-    private static Object read(Object owner, String name) throws ReflectiveOperationException {
-        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
-                if (field.getName().equals(name)) {
-                    field.setAccessible(true);
-                    return field.get(owner);
-                }
-            }
-        }
-        throw new NoSuchFieldException(owner.getClass().getName() + "." + name);
     }
 
     /** WildFly's. A commit that Narayana will retry is no failure. */
@@ -62,14 +57,14 @@ interface ServerTransaction {
 
         @Override
         public Collection<?> resources() throws ReflectiveOperationException {
-            return read(transaction, "_resources") instanceof Map<?, ?> resources ? resources.keySet() : List.of();
+            return ServerFields.read(transaction, "_resources") instanceof Map<?, ?> resources ? resources.keySet() : List.of();
         }
 
         @Override
         public String productWithoutXa() throws ReflectiveOperationException {
             for (Object resource : resources()) {
                 if (resource.getClass().getSimpleName().startsWith("LocalXAResource")) {
-                    return (String) read(resource, "productName");
+                    return (String) ServerFields.read(resource, "productName");
                 }
             }
             return null;
@@ -77,12 +72,12 @@ interface ServerTransaction {
 
         @Override
         public String failure() throws ReflectiveOperationException {
-            Object action = read(transaction, "_theTransaction");
-            Object outcome = read(action, "heuristicDecision");
+            Object action = ServerFields.read(transaction, "_theTransaction");
+            Object outcome = ServerFields.read(action, "heuristicDecision");
             if (!SPLIT_OUTCOMES.contains(outcome) && !outcome.equals(HEURISTIC_ROLLBACK)) {
                 return null;
             }
-            List<?> causes = (List<?>) read(action, "deferredThrowables");
+            List<?> causes = (List<?>) ServerFields.read(action, "deferredThrowables");
             XAException last = causes.stream().filter(XAException.class::isInstance).map(XAException.class::cast)
                     .reduce((earlier, later) -> later).orElse(null);
             // After XAER_RMERR from the first commit, Narayana rolls the other branches back, although that one may still be prepared.
@@ -99,19 +94,20 @@ interface ServerTransaction {
 
         @Override
         public Collection<?> resources() throws ReflectiveOperationException {
-            return ((Map<?, ?>) read(read(read(transaction, "jtsTx"), "tranState"), "resourceStates")).keySet();
+            Object state = ServerFields.read(ServerFields.read(transaction, "jtsTx"), "tranState");
+            return ((Map<?, ?>) ServerFields.read(state, "resourceStates")).keySet();
         }
 
         @Override
         public String productWithoutXa() throws ReflectiveOperationException, ResourceException {
-            Object handle = read(transaction, "nonXAResource");
+            Object handle = ServerFields.read(transaction, "nonXAResource");
             Object pooled = handle == null ? null : handle.getClass().getMethod("getResource").invoke(handle);
             return pooled instanceof ManagedConnection connection ? connection.getMetaData().getEISProductName() : null;
         }
 
         @Override
         public String failure() throws ReflectiveOperationException {
-            Object distributed = read(transaction, "jtsTx");
+            Object distributed = ServerFields.read(transaction, "jtsTx");
             Field field = distributed.getClass().getClassLoader().loadClass("com.sun.jts.CosTransactions.RecoveryManager")
                     .getDeclaredField("inCompleteTxMap");
             field.setAccessible(true);
@@ -119,8 +115,8 @@ interface ServerTransaction {
             if (incomplete.isEmpty()) {
                 return null;
             }
-            Object control = read(distributed, "control");
-            boolean listed = incomplete.containsKey(read(control, "coord"));
+            Object control = ServerFields.read(distributed, "control");
+            boolean listed = incomplete.containsKey(ServerFields.read(control, "coord"));
             return listed ? "A resource did not carry out the decision. Payara has logged its exception" : null;
         }
     }

@@ -47,7 +47,7 @@ public class RequestDecodingBenchmark {
 
     private final RequestDispatcher dispatcher = new RequestDispatcher(new ApiRegistry()
             .register(ProduceApi.of((context, request) -> { }))
-            .register(FetchApi.of((context, request) -> { })), connection -> null);
+            .register(FetchApi.of((context, request) -> { })), (connection, reads) -> null);
     private final RequestMemory.Account account = new RequestMemory(1 << 20).open();
     private ByteBuf produce;
     private ByteBuf fetch;

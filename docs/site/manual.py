@@ -23,7 +23,7 @@ INDEX_LINE = re.compile(r"(?m)^(##|###) (.+)$|^- \[([^\]]+)]\(([^)#]+)\)")
 OTHER_HOST = re.compile(r"<(?:script|link|img|iframe)\b[^>]*\b(?:src|href)=\"(?:\w+:)?//[^\"]*")
 
 # A search should find the manual before the reasons behind it.
-SEARCH_BOOSTS = {"docs/decisions/": 0.2, "docs/internals/": 0.4, "docs/benchmark/": 0.4, "docs/README.md": 0.2, "arquillian-tests/": 0.2}
+SEARCH_BOOSTS = {"docs/decisions/": 0.2, "docs/internals/": 0.4, "docs/README.md": 0.2, "arquillian-tests/": 0.2}
 
 Navigation = list[dict[str, "str | Navigation"]]
 

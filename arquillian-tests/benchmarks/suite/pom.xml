@@ -5,6 +5,9 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-benchmarks</artifactId><version>0.5.0</version></parent>
   <artifactId>milena-benchmark-suite</artifactId>
   <name>Milena :: benchmarks :: suite</name>
+  <properties>
+    <version.artemis>2.43.0</version.artemis>
+  </properties>
   <dependencies>
     <!-- Only for the build order. -->
     <dependency>
@@ -19,6 +22,24 @@
     <!-- starts PostgreSQL -->
     <dependency>
       <groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>compile</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- the real broker of the scene controller -->
+    <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>compile</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><type>ejb</type></dependency>
+    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>compile</scope></dependency>
+    <!-- the scene jms. Artemis runs without a cluster or a database, and with the broker's versions of Netty and Caffeine -->
+    <dependency><groupId>org.milena</groupId><artifactId>milena-jms-provider</artifactId></dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-server</artifactId><version>${version.artemis}</version>
+      <exclusions>
+        <exclusion><groupId>org.jgroups</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.github.ben-manes.caffeine</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-client</artifactId><version>${version.artemis}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -67,7 +67,7 @@ public final class Main {
 
     private static void list(Scene scene, PrintStream out) {
         out.println(scene.name());
-        scene.workloads().forEach(workload -> out.printf("  %-16s %s%n", workload.name(), workload.description()));
+        scene.workloads().forEach(workload -> out.printf("  %-20s %s%n", workload.name(), workload.description()));
     }
 
     /** The names of the workloads that an argument stands for. */

@@ -8,8 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.milena.benchmarks.artemis.Jms;
 import org.milena.benchmarks.artemis.Xa;
+import org.milena.benchmarks.controller.LargeCluster;
+import org.milena.benchmarks.kafka.Backup;
+import org.milena.benchmarks.kafka.IdlePartitions;
 import org.milena.benchmarks.kafka.OneBroker;
+import org.milena.benchmarks.kafka.Secured;
+import org.milena.benchmarks.kafka.ThreeBrokers;
+import org.milena.benchmarks.kafka.Tiered;
 import org.milena.benchmarks.method.Measurement;
 import org.milena.benchmarks.method.Method;
 import org.milena.benchmarks.method.Scene;
@@ -24,7 +31,8 @@ import org.milena.testing.server.FileTrees;
 record Suite(Method method, Path work, ResultFile output, Map<String, Result> stored, PrintStream out) {
 
     static List<Scene> scenes() {
-        return List.of(new OneBroker(), new Xa());
+        return List.of(new OneBroker(), new Secured(), new ThreeBrokers(), new IdlePartitions(), new LargeCluster(), new Tiered(), new Backup(),
+                new Xa(), new Jms());
     }
 
     /** Returns the workloads that have failed, and the ratios that have become worse. */

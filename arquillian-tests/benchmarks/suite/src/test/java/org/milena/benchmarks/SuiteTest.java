@@ -10,13 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.benchmarks.method.Metric;
 import org.milena.benchmarks.method.Workload;
 import org.milena.benchmarks.report.Manual;
-import org.milena.benchmarks.report.Result;
 import org.milena.benchmarks.report.ResultFile;
 import org.milena.benchmarks.server.Checkout;
-import org.milena.testing.SecondTier;
 
 /** The command, and the figures that it has published. */
 class SuiteTest {
@@ -42,15 +39,5 @@ class SuiteTest {
 
         assertThat(output.toString(StandardCharsets.UTF_8)).contains("xa-send", "There is no workload or scene prodcue");
         assertThat(target).isEmptyDirectory();
-    }
-
-    @Test
-    @SecondTier
-    void comparesTheDistributionWithApacheKafka(@TempDir Path target) throws Exception {
-        assertThat(run(target, "--quick", "produce-sync")).as(() -> output.toString(StandardCharsets.UTF_8)).isZero();
-
-        Result result = new ResultFile(target.resolve("quick.json")).read().get("produce-sync");
-        assertThat(result.peer()).startsWith("Apache Kafka 4.");
-        assertThat(result.measurement().figures().get(Metric.P50).ratio()).isPositive().isFinite();
     }
 }

@@ -1,2 +1,2 @@
-/** Workloads of enterprise beans, on Milena and on ActiveMQ Artemis. The module xa-web has the beans, which also check each turn's rows. */
+/** Workloads on Milena and on ActiveMQ Artemis: of Jakarta Messaging clients, and of the beans in the module xa-web, which check each turn's rows. */
 package org.milena.benchmarks.artemis;

@@ -2,54 +2,58 @@ package org.milena.benchmarks.kafka;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.milena.benchmarks.method.Meter;
-import org.milena.benchmarks.server.Broker;
+import org.milena.benchmarks.server.Cluster;
 
-/** One consumer that reads a new topic again and again, from the page cache. No offset may be missing. */
-record Consuming(Values values, int partitions) {
+/** One consumer that reads a topic again and again. No offset may be missing. */
+final class Consuming {
 
-    private static final long TOPIC_BYTES = 384 << 20;
+    private static final int PARTITIONS = 12;
+    private static final long RECENT_BYTES = 384 << 20;
     /** Those of Kafka's ConsumerPerformance. */
-    private static final Map<String, Object> CONFIGS = Map.of("receive.buffer.bytes", 2 << 20, "check.crcs", false);
-    /** The consumer returns to the start before the log's end, where a fetch would wait. */
+    private static final Map<String, Object> CONFIGS = Map.of("receive.buffer.bytes", 2 << 20, "check.crcs", false, "auto.offset.reset", "none");
+    /** The consumer returns to the start before the end, where a fetch would wait or get other records. */
     private static final double READ_PART = 0.95;
 
-    void run(Broker broker, Meter meter) throws Exception {
-        try (Topic topic = new Topic(broker, partitions)) {
-            fill(topic);
-            try (KafkaConsumer<byte[], byte[]> consumer =
-                         new KafkaConsumer<>(topic.clientConfigs(CONFIGS), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-                Map<TopicPartition, Long> ends = consumer.endOffsets(topic.partitions());
-                consumer.assign(topic.partitions());
-                topic.partitions().forEach(partition -> consumer.seek(partition, 0));
-                meter.measure(() -> read(consumer, ends, meter));
-            }
+    private Consuming() {
+    }
+
+    /** Reads a new topic, from the page cache. */
+    static void recent(Cluster cluster, Meter meter) throws Exception {
+        try (Topic topic = new Topic(cluster, PARTITIONS)) {
+            Writer.fill(topic, Values.LARGE, Map.of(), RECENT_BYTES / Values.LARGE.size());
+            read(topic, topic.offsets(OffsetSpec.latest()), new long[PARTITIONS], meter);
         }
     }
 
-    private void fill(Topic topic) throws ExecutionException {
-        try (Writer writer = new Writer(topic, values, Map.of())) {
-            for (long count = TOPIC_BYTES / values.size(); count > 0; count--) {
-                writer.send();
-            }
-            writer.flush();
+    /**
+     * Reads records of 1 KB below the given offsets.
+     *
+     * @param next each partition's first offset; afterwards, where the turn has stopped
+     */
+    static void read(Topic topic, Map<TopicPartition, Long> ends, long[] next, Meter meter) throws Exception {
+        try (KafkaConsumer<byte[], byte[]> consumer =
+                     new KafkaConsumer<>(topic.clientConfigs(CONFIGS), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.endOffsets(topic.partitions()); // connects
+            consumer.assign(topic.partitions());
+            topic.partitions().forEach(partition -> consumer.seek(partition, next[partition.partition()]));
+            meter.measure(() -> read(consumer, ends, next, meter));
         }
     }
 
-    private long read(KafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends, Meter meter) {
-        long[] next = new long[partitions];
+    private static long read(KafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends, long[] next, Meter meter) {
         long count = 0;
         while (meter.isRunning()) {
             ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(100));
             count += polled.count();
             for (ConsumerRecord<byte[], byte[]> record : polled) {
-                if (record.offset() != next[record.partition()]++ || record.value().length != values.size()) {
+                if (record.offset() != next[record.partition()]++ || record.value().length != Values.LARGE.size()) {
                     throw new IllegalStateException("An unexpected record: " + record);
                 }
             }

@@ -24,14 +24,40 @@ final class Writer implements AutoCloseable {
         this.values = values;
         producer = new KafkaProducer<>(topic.clientConfigs(configs), new ByteArraySerializer(), new ByteArraySerializer());
         producer.partitionsFor(topic.name());
+        if (configs.containsKey("transactional.id")) {
+            producer.initTransactions();
+        }
+    }
+
+    /** Writes so many records, and waits for them. */
+    static long fill(Topic topic, Values values, Map<String, Object> configs, long records) throws ExecutionException {
+        try (Writer writer = new Writer(topic, values, configs)) {
+            for (long count = 0; count < records; count++) {
+                writer.send();
+            }
+            return writer.flush();
+        }
     }
 
     Future<?> send() {
-        return producer.send(new ProducerRecord<>(topic.name(), values.get(sent.getAndIncrement())), (record, error) -> {
+        return send(null, null);
+    }
+
+    /** The partition and the key may be null. */
+    Future<?> send(Integer partition, byte[] key) {
+        return producer.send(new ProducerRecord<>(topic.name(), partition, key, values.get(sent.getAndIncrement())), (record, error) -> {
             if (error != null) {
                 failure.compareAndSet(null, error);
             }
         });
+    }
+
+    void sendInTransaction(int records) {
+        producer.beginTransaction();
+        for (int count = 0; count < records; count++) {
+            send();
+        }
+        producer.commitTransaction();
     }
 
     /** Returns the number of all records, once they are acknowledged. */

@@ -1,9 +1,12 @@
 package org.milena.benchmarks.method;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -47,6 +50,35 @@ public final class Meter {
         startNanos = System.nanoTime();
         long count = load.run();
         report(count, Duration.ofNanos(System.nanoTime() - startNanos), processes.cpuSeconds() - cpuSeconds);
+    }
+
+    /** Measures how long the event takes. */
+    public void time(Callable<?> event) throws Exception {
+        long beginNanos = System.nanoTime();
+        event.call();
+        values.put(Metric.TIME, (System.nanoTime() - beginNanos) / 1e6);
+    }
+
+    /** Lets the servers idle for a turn, and then reads their memory. */
+    public void memory() throws IOException, InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(length.toNanos());
+        values.put(Metric.MEMORY, processes.residentMebibytes());
+    }
+
+    /** For a load whose preparations alternate with it, and do not count. */
+    public void measureParts(Callable<?> preparation, Load part) throws Exception {
+        long count = 0;
+        double cpuSeconds = 0;
+        Duration elapsed = Duration.ZERO;
+        while (elapsed.compareTo(length) < 0) {
+            preparation.call();
+            cpuSeconds -= processes.cpuSeconds();
+            long beginNanos = System.nanoTime();
+            count += part.run();
+            elapsed = elapsed.plusNanos(System.nanoTime() - beginNanos);
+            cpuSeconds += processes.cpuSeconds();
+        }
+        report(count, elapsed, cpuSeconds);
     }
 
     /** For a load that a server has measured itself. */

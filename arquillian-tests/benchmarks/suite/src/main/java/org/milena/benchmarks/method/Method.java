@@ -26,12 +26,18 @@ public record Method(Duration turn, int rounds, Duration firstMinute, Duration l
 
     private static final double QUIET_CORES = 0.05;
     private static final int MAX_ATTEMPTS = 5;
+    /** The JIT compilers never become quiet if an event restarts a server. */
+    private static final int EVENT_WARM_UP_ROUNDS = 2;
 
     /** @param isFirstLoad the servers have only just started */
     public Measurement run(Workload workload, boolean isFirstLoad, Consumer<String> progress) throws Exception {
-        Map<Metric, Figure> first = isFirstLoad && !firstMinute.isZero() ? firstMinute(workload) : Map.of();
+        Map<Metric, Figure> first = isFirstLoad && workload.isLoad() && !firstMinute.isZero() ? firstMinute(workload) : Map.of();
         long startNanos = System.nanoTime();
-        boolean isWarm = false;
+        boolean isWarm = !workload.isLoad();
+        for (int round = 0; isWarm && !longestWarmUp.isZero() && round < EVENT_WARM_UP_ROUNDS; round++) {
+            turn(workload.ours(), turn);
+            turn(workload.other(), turn);
+        }
         while (!isWarm && System.nanoTime() - startNanos < longestWarmUp.toNanos()) {
             double ours = compilerCores(workload.ours());
             double other = compilerCores(workload.other());
@@ -44,11 +50,11 @@ public record Method(Duration turn, int rounds, Duration firstMinute, Duration l
         List<Meter> other = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
             if (round % 2 == 0) {
-                ours.add(fullTurn(workload.ours()));
-                other.add(fullTurn(workload.other()));
+                ours.add(fullTurn(workload, workload.ours()));
+                other.add(fullTurn(workload, workload.other()));
             } else {
-                other.add(fullTurn(workload.other()));
-                ours.add(fullTurn(workload.ours()));
+                other.add(fullTurn(workload, workload.other()));
+                ours.add(fullTurn(workload, workload.ours()));
             }
             Metric shown = workload.metrics().get(0);
             progress.accept(String.format(Locale.ROOT, "round %d: %s %.2f and %.2f", round + 1, shown.label(), ours.get(round).value(shown),
@@ -98,10 +104,10 @@ public record Method(Duration turn, int rounds, Duration firstMinute, Duration l
     }
 
     /** A load with a fixed number of messages has to estimate that number. */
-    private Meter fullTurn(Side side) throws Exception {
+    private Meter fullTurn(Workload workload, Side side) throws Exception {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Meter meter = turn(side, turn);
-            if (meter.measured().compareTo(turn) >= 0) {
+            if (!workload.isLoad() || meter.measured().compareTo(turn) >= 0) {
                 return meter;
             }
         }

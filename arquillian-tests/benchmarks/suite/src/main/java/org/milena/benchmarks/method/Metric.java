@@ -7,7 +7,11 @@ public enum Metric {
     P50("p50", " ms", false),
     P99("p99", " ms", false),
     /** The servers' time for each unit of the rate. */
-    CPU("CPU", " µs", false);
+    CPU("CPU", " µs", false),
+    /** How long an event takes, such as a failover. */
+    TIME("time", " ms", false),
+    /** Resident, of all the servers' JVMs. */
+    MEMORY("memory", " MiB", false);
 
     private final String label;
     private final String unit;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record Processes(List<Long> pids) {
 
     /** The suite's own JVM, in which the clients run. */
-    static final Processes CLIENT = new Processes(List.of(ProcessHandle.current().pid()));
+    public static final Processes CLIENT = new Processes(List.of(ProcessHandle.current().pid()));
 
     private static final Path PROC = Path.of("/proc");
     private static final double TICKS_PER_SECOND = 100;
@@ -31,6 +31,16 @@ public record Processes(List<Long> pids) {
             seconds += seconds(Files.readString(PROC.resolve(pid + "/stat")));
         }
         return seconds;
+    }
+
+    double residentMebibytes() throws IOException {
+        long kibibytes = 0;
+        for (long pid : pids) {
+            List<String> status = Files.readAllLines(PROC.resolve(pid + "/status"));
+            String line = status.stream().filter(each -> each.startsWith("VmRSS:")).findAny().orElseThrow();
+            kibibytes += Long.parseLong(line.replaceAll("\\D", ""));
+        }
+        return kibibytes / 1024.0;
     }
 
     /** By thread, because a JVM ends compiler threads that it no longer needs. */

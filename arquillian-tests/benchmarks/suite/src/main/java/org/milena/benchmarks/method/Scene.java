@@ -9,12 +9,12 @@ public interface Scene extends AutoCloseable {
     /** Also that of its table in the manual. */
     String name();
 
-    /** The first one is also measured in the servers' first minute. */
+    /** If the first one is a load, it is also measured in the servers' first minute. */
     List<Workload> workloads();
 
     /**
      * @param directory is empty, and belongs to the scene
-     * @return the names and versions of the other products
+     * @return the name and version of the other product; empty if Milena is compared with itself
      */
     String start(Path directory) throws Exception;
 }

@@ -9,4 +9,9 @@ import java.util.List;
  * @param metrics     that are stored, published and checked
  */
 public record Workload(String name, String description, List<Metric> metrics, Side ours, Side other) {
+
+    /** Whether a turn is a load of a given length. Otherwise it is one event or sample. */
+    boolean isLoad() {
+        return !metrics.contains(Metric.TIME) && !metrics.contains(Metric.MEMORY);
+    }
 }

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.milena.benchmarks.method.Scene;
+import org.milena.benchmarks.method.Workload;
 import org.milena.testing.GeneratedSection;
 
 /** The tables of the performance page, its chart, and the README's figures. */
 public final class Manual {
 
-    private static final Set<String> HEADLINES = Set.of("produce", "produce-small", "consume", "xa-send", "xa-receive", "xa-queue", "xa-batch");
+    private static final Set<String> HEADLINES = Set.of("produce", "produce-small", "consume", "share", "history", "xa-send", "xa-receive",
+            "xa-queue", "xa-batch", "jms-queue");
 
     private Manual() {
     }
@@ -27,11 +29,13 @@ public final class Manual {
         List<Row> all = new ArrayList<>();
         for (Scene scene : scenes) {
             List<Row> rows = Row.of(scene, results);
-            text = rows.isEmpty() ? text : GeneratedSection.replace(text, "benchmarks " + scene.name(), Tables.scene(rows));
+            String table = rows.isEmpty() ? "" : Tables.scene(rows);
+            String missing = Tables.missing(scene.workloads().stream().map(Workload::name).filter(name -> !results.containsKey(name)).toList());
+            text = GeneratedSection.replace(text, "benchmarks " + scene.name(), (table + "\n" + missing).strip() + "\n");
             all.addAll(rows);
         }
         String headlines = Tables.headlines(all.stream().filter(row -> HEADLINES.contains(row.workload().name())).toList());
         return Map.of(page, text, readme, GeneratedSection.replace(Files.readString(readme), "benchmarks", headlines),
-                page.resolveSibling("benchmarks.svg"), Chart.draw(all.stream().filter(Row::isAgainstPeer).toList()));
+                page.resolveSibling("benchmarks.svg"), Chart.draw(all.stream().filter(Row::hasRateAgainstPeer).toList()));
     }
 }

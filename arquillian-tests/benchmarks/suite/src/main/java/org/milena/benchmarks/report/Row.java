@@ -19,8 +19,8 @@ record Row(Workload workload, Result result) {
         return result.measurement().figures().get(metric);
     }
 
-    /** Whether it compares Milena with another product. */
-    boolean isAgainstPeer() {
-        return workload.ours().name().equals("Milena") && !workload.other().name().equals("Milena");
+    /** Whether it compares Milena's rate with that of another product. */
+    boolean hasRateAgainstPeer() {
+        return figure(Metric.RATE) != null && workload.ours().name().equals("Milena") && !workload.other().name().equals("Milena");
     }
 }

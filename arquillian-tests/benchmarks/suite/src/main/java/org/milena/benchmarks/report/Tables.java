@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.milena.benchmarks.method.Figure;
 import org.milena.benchmarks.method.Measurement;
 import org.milena.benchmarks.method.Metric;
-import org.milena.benchmarks.method.Side;
+import org.milena.benchmarks.method.Workload;
 
 /** Writes results in Markdown. */
 final class Tables {
@@ -18,8 +18,8 @@ final class Tables {
 
     /** All figures of a scene, and where they come from. */
     static String scene(List<Row> rows) {
-        Side other = rows.get(0).workload().other();
-        StringBuilder text = new StringBuilder("| workload | | Milena | " + other.name() + " | ratio |\n|---|---|---|---|---|\n");
+        Workload first = rows.get(0).workload();
+        StringBuilder text = new StringBuilder(line("workload", "", first.ours().name(), first.other().name(), "ratio") + "|---|---|---|---|---|\n");
         for (Row row : rows) {
             Measurement measurement = row.result().measurement();
             String title = "`" + row.workload().name() + "`: " + row.workload().description();
@@ -30,6 +30,11 @@ final class Tables {
                 Collectors.mapping(row -> "`" + row.workload().name() + "`", Collectors.toList())));
         byOrigin.forEach((origin, names) -> text.append('\n').append(byOrigin.size() == 1 ? "" : String.join(", ", names) + ": ").append(origin));
         return text.toString();
+    }
+
+    /** Empty if every workload has a result. */
+    static String missing(List<String> workloads) {
+        return workloads.isEmpty() ? "" : "Without a published result: `" + String.join("`, `", workloads) + "`.";
     }
 
     private static void append(StringBuilder text, String title, Map<Metric, Figure> figures) {
@@ -47,8 +52,8 @@ final class Tables {
     }
 
     private static String origin(Result result) {
-        return "Milena " + result.version() + " (" + result.commit() + ") and " + result.peer() + " on " + result.date() + ",\nwith "
-                + result.machine() + ".\n";
+        return "Milena " + result.version() + " (" + result.commit() + ")" + (result.peer().isEmpty() ? "" : " and " + result.peer()) + " on "
+                + result.date() + ",\nwith " + result.machine() + ".\n";
     }
 
     /** Only the ratios of the rate and the CPU time. */

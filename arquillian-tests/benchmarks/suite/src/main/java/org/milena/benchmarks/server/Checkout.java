@@ -48,7 +48,7 @@ public final class Checkout {
     }
 
     /** Runs a command, which must succeed, and returns its output. */
-    static List<String> run(Object... command) {
+    public static List<String> run(Object... command) {
         try (ExternalProcess process = ExternalProcess.start(Stream.of(command).map(Object::toString).toList(), Map.of())) {
             return process.awaitSuccess(ExternalProcess.PATIENCE);
         }

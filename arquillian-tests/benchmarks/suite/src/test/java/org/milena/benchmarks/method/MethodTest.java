@@ -51,6 +51,16 @@ class MethodTest {
     }
 
     @Test
+    void anEventHasNeitherAFirstMinuteNorALeastLength() throws Exception {
+        Side side = new Side("a", () -> new Processes(List.of()), meter -> meter.time(() -> turns.add("a")));
+        Measurement found = Method.FULL.run(new Workload("test", "", List.of(Metric.TIME), side, side), true, line -> { });
+
+        assertThat(turns).as("two rounds of warm-up, and five").hasSize(14);
+        assertThat(found.firstMinute()).isEmpty();
+        assertThat(found.figures().get(Metric.TIME).ours()).hasSize(5);
+    }
+
+    @Test
     void aTurnThatDoesNothingFails() {
         assertThatThrownBy(() -> run(Method.QUICK, side("a", 0), side("b", 1))).hasMessageContaining("Nothing was done");
     }

@@ -130,7 +130,7 @@ public class BenchmarkServlet extends HttpServlet {
             if (System.nanoTime() > deadline) {
                 throw new ServletException(broker.name() + " has delivered " + deliveries.messages() + " of " + messages);
             }
-            TimeUnit.MILLISECONDS.sleep(2); // between two looks
+            TimeUnit.MILLISECONDS.sleep(20); // each look is a call of a bean
         }
         return run.result(deliveries.messages());
     }

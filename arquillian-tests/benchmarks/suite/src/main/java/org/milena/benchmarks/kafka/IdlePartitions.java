@@ -1,0 +1,38 @@
+package org.milena.benchmarks.kafka;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.milena.benchmarks.method.Workload;
+import org.milena.benchmarks.server.MilenaCluster;
+
+/** Two clusters of three Milena brokers. One has thousands of idle partitions, each with three replicas and one record. */
+public final class IdlePartitions extends TwoClusters {
+
+    private static final int TOPICS = 9;
+    private static final int PARTITIONS = 1_000;
+
+    public IdlePartitions() {
+        super("partitions", new MilenaCluster("beside 9,000", 3), new MilenaCluster("beside none", 3));
+    }
+
+    @Override
+    public List<Workload> workloads() {
+        return List.of(workload("beside-idle", "one 100-byte record at a time", LATENCY, Producing.UNBATCHED.oneAtATime(1)));
+    }
+
+    @Override
+    public String start(Path directory) throws Exception {
+        String peer = super.start(directory);
+        for (int count = 0; count < TOPICS; count++) {
+            Topic topic = new Topic(ours, PARTITIONS);
+            try (Admin admin = topic.admin(); Writer writer = new Writer(topic, Values.SMALL, Map.of())) {
+                IntStream.range(0, PARTITIONS).forEach(partition -> writer.send(partition, null));
+                writer.flush();
+            }
+        }
+        return peer;
+    }
+}

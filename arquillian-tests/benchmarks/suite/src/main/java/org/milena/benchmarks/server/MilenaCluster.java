@@ -1,0 +1,52 @@
+package org.milena.benchmarks.server;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.Ports;
+
+/** The distribution as it ships, with its own JVM options. One broker is standalone, and several share a PostgreSQL. */
+public final class MilenaCluster extends Cluster {
+
+    private Path launcher;
+    private PostgreSql database;
+
+    public MilenaCluster(int size) {
+        this("Milena", size);
+    }
+
+    /** @param name says how it differs from another Milena */
+    public MilenaCluster(String name, int size) {
+        super(name, size);
+    }
+
+    @Override
+    void prepare(Path directory) throws IOException, InterruptedException {
+        String release = "milena-" + Checkout.version();
+        Checkout.run("tar", "-xf", Checkout.built("deploy/distribution/target/" + release + ".tar.gz"), "-C", directory);
+        launcher = directory.resolve(release + "/bin/milena");
+        if (size() > 1) {
+            database = PostgreSql.startOrSkip();
+            configure(Map.of("milena.datasource.url", database.url() + "?user=" + database.user()));
+        }
+    }
+
+    @Override
+    ProcessBuilder command(int id, Path directory, Map<String, String> own) throws IOException {
+        write(own, directory.resolve("milena.properties"));
+        ProcessBuilder builder = new ProcessBuilder(launcher.toString(), "run", "-Djboss.http.port=" + Ports.reserve(),
+                "-Djboss.management.http.port=" + Ports.reserve());
+        builder.environment().keySet().removeIf(name -> name.startsWith("MILENA_") || name.equals("JAVA_OPTS"));
+        builder.environment().putAll(Map.of("JAVA_HOME", System.getProperty("java.home"), "MILENA_BASE", directory.toString()));
+        return builder;
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        super.close();
+        if (database != null) {
+            database.close();
+        }
+    }
+}

@@ -26,7 +26,8 @@
     </dependency>
     <!-- the real broker of the scene controller -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>compile</scope></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><type>ejb</type></dependency>
+    <!-- Not of the type ejb, which Maven resolves only after packaging. -->
+    <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>compile</scope></dependency>
     <!-- the scene jms. Artemis runs without a cluster or a database, and with the broker's versions of Netty and Caffeine -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-jms-provider</artifactId></dependency>

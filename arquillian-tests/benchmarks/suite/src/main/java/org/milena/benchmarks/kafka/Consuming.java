@@ -40,8 +40,7 @@ final class Consuming {
     static void read(Topic topic, Map<TopicPartition, Long> ends, long[] next, Meter meter) throws Exception {
         try (KafkaConsumer<byte[], byte[]> consumer =
                      new KafkaConsumer<>(topic.clientConfigs(CONFIGS), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            consumer.endOffsets(topic.partitions()); // connects
-            consumer.assign(topic.partitions());
+            consumer.assign(consumer.endOffsets(topic.partitions()).keySet()); // connects before the time begins
             topic.partitions().forEach(partition -> consumer.seek(partition, next[partition.partition()]));
             meter.measure(() -> read(consumer, ends, next, meter));
         }

@@ -17,8 +17,8 @@ import org.milena.testing.Wait;
 /** One or more brokers with the ids from 1 on, each with a heap of at most 1 GB. */
 public abstract sealed class Cluster implements AutoCloseable permits MilenaCluster, KafkaCluster {
 
-    /** A finished turn's segments leave the page cache before they reach the disk. */
-    private static final Map<String, String> COMMON = Map.of("log.segment.delete.delay.ms", "0", "group.initial.rebalance.delay.ms", "0");
+    /** A finished turn's segments leave the page cache before they reach the disk. Kafka polls at that interval, so 0 would keep it busy. */
+    private static final Map<String, String> COMMON = Map.of("log.segment.delete.delay.ms", "200", "group.initial.rebalance.delay.ms", "0");
 
     private final String name;
     private final int size;

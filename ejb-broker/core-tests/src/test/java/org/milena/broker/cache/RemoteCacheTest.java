@@ -80,6 +80,34 @@ class RemoteCacheTest {
                 .allSatisfy(piece -> assertThat(piece.length).isBetween(ChunkStore.MIN_CHUNK_BYTES, PIECE));
     }
 
+    @Test
+    void anyRangeIsLent() {
+        RemoteChunksFixture large = new RemoteChunksFixture(8 * MIB, false, store);
+        Key key = large.load(key(1, 5 * PIECE + 1));
+        for (int from : new int[] {0, 1, PIECE - 1, PIECE}) {
+            for (int length : new int[] {1, 2 * PIECE - 1, 2 * PIECE, 3 * PIECE + 1, key.length() - from}) {
+                assertThat(large.chunks.lend(key, from, length).copy()).isEqualTo(ByteBuffer.wrap(bytes(key.objectId(), from, length)));
+            }
+        }
+        store.remove(store.keys().get(0));
+        assertThat(large.chunks.lend(key, 0, key.length())).isNull();
+    }
+
+    @Test
+    void theArrayOfADownloadIsReusedOnlyAfterItsChunkIsStored() {
+        RemoteChunksFixture large = new RemoteChunksFixture(32 * MIB, false, store);
+        Key key = key(1, 3 * MIB);
+        byte[] array = large.chunks.arrayForDownload(key.length());
+        System.arraycopy(bytes(key), 0, array, 0, key.length());
+        large.chunks.load(key, () -> CompletableFuture.completedFuture(array));
+        assertThat(large.chunks.arrayForDownload(key.length()) == array).isFalse();
+
+        large.runWorker();
+        assertThat(large.chunks.arrayForDownload(key.length()) == array).isTrue();
+        Arrays.fill(array, (byte) 0);
+        large.assertReadable(key);
+    }
+
     private List<Key> fill(RemoteChunksFixture fixture, int firstId, int count) {
         return IntStream.range(firstId, firstId + count).mapToObj(id -> fixture.load(key(id, 256 * KIB))).toList();
     }

@@ -156,7 +156,7 @@ record SimTieredTopic(SimCluster cluster, String name) {
             for (long offset = records.firstOffset(); offset < records.endOffset();) {
                 CompletableFuture<RemoteRead> read = leaderNode().broker().remoteLogs().readDisplaced(partition(), records.id(), offset, 1);
                 await("displaced records", read::isDone);
-                LogEntry.of(MemoryRecords.readableRecords(read.join().bytes())).forEach(entry -> values.add(entry.value()));
+                LogEntry.of(MemoryRecords.readableRecords(read.join().bytes().copy())).forEach(entry -> values.add(entry.value()));
                 offset = read.join().nextOffset();
             }
         }

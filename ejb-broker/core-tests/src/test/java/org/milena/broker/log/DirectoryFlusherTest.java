@@ -66,7 +66,7 @@ class DirectoryFlusherTest {
     @Test
     void aWaiterThatAnEarlierFsyncHasCoveredCausesNoOther() throws Exception {
         CompletableFuture<Throwable> told = new CompletableFuture<>();
-        fixture.append("for which nobody waits");
+        fixture.append("without a waiter");
         int before = disk.forces();
         fixture.log().directory().groupCommit().await(fixture.log(), 0, told::complete);
         start();

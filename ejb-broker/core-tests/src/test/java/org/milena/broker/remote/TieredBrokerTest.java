@@ -3,8 +3,11 @@ package org.milena.broker.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,19 @@ class TieredBrokerTest {
 
         assertThat(topic.offset(OffsetSpec.earliest())).isZero();
         topic.assertRecords(123, 550);
+    }
+
+    /** The cache holds five chunks, so it reuses its memory while responses are under way. */
+    @Test
+    void consumersAtDifferentOffsetsShareASmallCache() throws Exception {
+        Map<String, String> configs = new HashMap<>(Tiering.brokerConfigs(bucket()));
+        configs.put("milena.segment.cache.bytes", String.valueOf(20 << 20));
+        start("data", configs);
+        topic.create(List.of(broker.broker().config().get().nodeId()), "segment.bytes", String.valueOf(8 << 20)).produce(0, 6_000);
+        Tiering.awaitOffloaded(broker, topic.partition);
+
+        LongStream.of(0, 1_500, 3_000, 0).mapToObj(from -> CompletableFuture.runAsync(() -> topic.assertRecords(from, 6_000),
+                task -> new Thread(task).start())).toList().forEach(CompletableFuture::join);
     }
 
     @Test

@@ -1,7 +1,9 @@
 package org.milena.broker.cache;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import org.milena.broker.log.LentBytes;
 
 /**
  * An in-memory store of {@linkplain Chunk chunks}, which are runs of cached record batches, and of the pieces of {@link RemoteChunks}. A store
@@ -32,6 +34,12 @@ public interface ChunkStore {
             System.arraycopy(bytes, from, target, targetFrom, length);
         }
         return bytes != null;
+    }
+
+    /** Returns the chunk's bytes, without a copy if the store can, or null if the chunk is missing. They outlive its removal. */
+    default LentBytes lend(ChunkKey key) {
+        byte[] bytes = get(key);
+        return bytes == null ? null : LentBytes.of(ByteBuffer.wrap(bytes, 0, key.length()));
     }
 
     /** The most bytes that the store takes, whatever the cache's size limit. */

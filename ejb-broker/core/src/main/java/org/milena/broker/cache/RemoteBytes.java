@@ -1,6 +1,10 @@
 package org.milena.broker.cache;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import org.milena.broker.log.LentBytes;
 
 /** The bytes of a remote chunk, on the heap or in a store. Any thread may read them. */
 sealed interface RemoteBytes permits RemoteBytes.OnHeap, RemoteBytes.InStore {
@@ -8,14 +12,21 @@ sealed interface RemoteBytes permits RemoteBytes.OnHeap, RemoteBytes.InStore {
     /** Infinispan copies a whole value for each read, so a chunk is kept in pieces of this size. No piece is a humongous object for G1. */
     int PIECE_BYTES = 128 << 10;
 
-    /** Fills {@code target} with the chunk's bytes from position {@code from}. Returns false if some of them are lost. */
-    boolean copy(int from, byte[] target);
+    /** Returns null if some of these bytes are lost. */
+    byte[] copy(int from, int length);
+
+    /** Returns null if some of these bytes are lost. */
+    default LentBytes lend(int from, int length) {
+        byte[] copy = copy(from, length);
+        return copy == null ? null : LentBytes.of(ByteBuffer.wrap(copy));
+    }
 
     /** Arrays on the heap. All but the last have {@code pieceBytes} bytes. */
     final class OnHeap implements RemoteBytes {
 
         private final byte[][] pieces;
         private final int pieceBytes;
+        private boolean isWithdrawn;
 
         private OnHeap(byte[][] pieces, int pieceBytes) {
             this.pieces = pieces;
@@ -27,24 +38,31 @@ sealed interface RemoteBytes permits RemoteBytes.OnHeap, RemoteBytes.InStore {
             return new OnHeap(new byte[][] {bytes}, Integer.MAX_VALUE);
         }
 
-        static OnHeap inPieces(byte[] bytes) {
-            if (bytes.length <= PIECE_BYTES) {
-                return whole(bytes);
-            }
-            byte[][] pieces = new byte[(bytes.length - 1) / PIECE_BYTES + 1][];
-            Arrays.setAll(pieces, index -> Arrays.copyOfRange(bytes, index * PIECE_BYTES, (int) Math.min(bytes.length, (index + 1L) * PIECE_BYTES)));
+        /** Copies the first {@code length} bytes. */
+        static OnHeap inPieces(byte[] bytes, int length) {
+            byte[][] pieces = new byte[(length - 1) / PIECE_BYTES + 1][];
+            Arrays.setAll(pieces, index -> Arrays.copyOfRange(bytes, index * PIECE_BYTES, (int) Math.min(length, (index + 1L) * PIECE_BYTES)));
             return new OnHeap(pieces, PIECE_BYTES);
         }
 
+        /** Afterwards no reader uses the arrays. */
+        synchronized void withdraw() {
+            isWithdrawn = true;
+        }
+
         @Override
-        public boolean copy(int from, byte[] target) {
-            for (int done = 0; done < target.length;) {
+        public synchronized byte[] copy(int from, int total) {
+            if (isWithdrawn) {
+                return null;
+            }
+            byte[] target = new byte[total];
+            for (int done = 0; done < total;) {
                 int offset = (from + done) % pieceBytes;
-                int length = Math.min(target.length - done, pieceBytes - offset);
+                int length = Math.min(total - done, pieceBytes - offset);
                 System.arraycopy(pieces[(from + done) / pieceBytes], offset, target, done, length);
                 done += length;
             }
-            return true;
+            return target;
         }
     }
 
@@ -80,16 +98,35 @@ sealed interface RemoteBytes permits RemoteBytes.OnHeap, RemoteBytes.InStore {
         }
 
         @Override
-        public boolean copy(int from, byte[] target) {
-            for (int done = 0; done < target.length;) {
+        public byte[] copy(int from, int total) {
+            byte[] target = new byte[total];
+            for (int done = 0; done < total;) {
                 int offset = (from + done) % PIECE_BYTES;
-                int length = Math.min(target.length - done, PIECE_BYTES - offset);
+                int length = Math.min(total - done, PIECE_BYTES - offset);
                 if (!store.copy(pieceKey((from + done) / PIECE_BYTES), offset, target, done, length)) {
-                    return false;
+                    return null;
                 }
                 done += length;
             }
-            return true;
+            return target;
+        }
+
+        /** A short range is copied, because its two outer pieces could be much larger. */
+        @Override
+        public LentBytes lend(int from, int total) {
+            if (total < 2 * PIECE_BYTES) {
+                return RemoteBytes.super.lend(from, total);
+            }
+            List<LentBytes> pieces = new ArrayList<>();
+            for (int index = from / PIECE_BYTES; index <= (from + total - 1) / PIECE_BYTES; index++) {
+                LentBytes piece = store.lend(pieceKey(index));
+                if (piece == null) {
+                    pieces.forEach(LentBytes::release);
+                    return null;
+                }
+                pieces.add(piece);
+            }
+            return LentBytes.join(pieces).slice(from % PIECE_BYTES, total);
         }
     }
 }

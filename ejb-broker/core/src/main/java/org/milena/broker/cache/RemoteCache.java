@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.milena.broker.cache.RemoteBytes.InStore;
 import org.milena.broker.cache.RemoteBytes.OnHeap;
+import org.milena.broker.log.LentBytes;
 
 /**
  * The {@link SegmentCache}'s remote chunks. A chunk is loaded within the {@link LoadWindow}, and is readable as soon as it has arrived on the heap.
@@ -36,12 +38,14 @@ final class RemoteCache implements RemoteChunks {
 
         private final Key key;
         private final byte[] bytes;
+        private final OnHeap readable;
         private final long tick;
         private boolean isFinished;
 
         Arrival(Key key, byte[] bytes, long tick) {
             this.key = key;
             this.bytes = bytes;
+            this.readable = OnHeap.whole(bytes);
             this.tick = tick;
         }
     }
@@ -50,6 +54,7 @@ final class RemoteCache implements RemoteChunks {
     private final StoredChunks tails;
     private final long localCapacity;
     private final LoadWindow window = new LoadWindow();
+    private final SpareArrays spares = new SpareArrays();
     // A chunk is in at most one of these four.
     private final Map<Key, CompletableFuture<Void>> loads = new HashMap<>();
     private final Map<Key, Arrival> arrivals = new LinkedHashMap<>();
@@ -76,8 +81,17 @@ final class RemoteCache implements RemoteChunks {
 
     @Override
     public byte[] read(Key key, int from, int length) {
+        return serve(key, from, length, bytes -> bytes.copy(from, length));
+    }
+
+    @Override
+    public LentBytes lend(Key key, int from, int length) {
+        return serve(key, from, length, bytes -> bytes.lend(from, length));
+    }
+
+    private <T> T serve(Key key, int from, int length, Function<RemoteBytes, T> reader) {
         Objects.checkFromIndexSize(from, length, key.length());
-        byte[] part = copy(key, from, length, () -> use(key, from + length == key.length()));
+        T part = readPart(key, () -> use(key, from + length == key.length()), reader);
         if (part != null) {
             cache.counters().recordRemoteServed(length);
         }
@@ -86,17 +100,17 @@ final class RemoteCache implements RemoteChunks {
 
     byte[] readForPeer(Key key, int from, int length) {
         Objects.checkFromIndexSize(from, length, key.length());
-        byte[] part = copy(key, from, length, () -> find(key));
+        byte[] part = readPart(key, () -> find(key), bytes -> bytes.copy(from, length));
         if (part != null) {
             cache.counters().recordRemoteSent(length);
         }
         return part;
     }
 
-    private byte[] copy(Key key, int from, int length, Supplier<RemoteBytes> lookup) {
+    private <T> T readPart(Key key, Supplier<RemoteBytes> lookup, Function<RemoteBytes, T> reader) {
         for (RemoteBytes bytes = lookup.get(); bytes != null; bytes = lookup.get()) { // repeats if the chunk has moved to another store meanwhile
-            byte[] part = new byte[length];
-            if (bytes.copy(from, part)) {
+            T part = reader.apply(bytes);
+            if (part != null) {
                 return part;
             }
             forget(key, bytes);
@@ -108,7 +122,7 @@ final class RemoteCache implements RemoteChunks {
         Arrival arrival = arrivals.get(key);
         if (arrival != null) {
             arrival.isFinished = isFinished;
-            return OnHeap.whole(arrival.bytes);
+            return arrival.readable;
         }
         RemoteBytes bytes = stored.use(key, isFinished, ticks);
         return bytes != null ? bytes : reserve.use(key, isFinished, ticks);
@@ -116,7 +130,7 @@ final class RemoteCache implements RemoteChunks {
 
     private synchronized RemoteBytes find(Key key) {
         Arrival arrival = arrivals.get(key);
-        RemoteBytes bytes = arrival != null ? OnHeap.whole(arrival.bytes) : stored.get(key);
+        RemoteBytes bytes = arrival != null ? arrival.readable : stored.get(key);
         return bytes != null ? bytes : reserve.get(key);
     }
 
@@ -162,6 +176,11 @@ final class RemoteCache implements RemoteChunks {
     // ---- loading
 
     @Override
+    public byte[] arrayForDownload(int length) {
+        return spares.take(length);
+    }
+
+    @Override
     public CompletableFuture<Void> load(Key key, Supplier<CompletableFuture<byte[]>> download) {
         CompletableFuture<Void> load = new CompletableFuture<>();
         synchronized (this) {
@@ -174,7 +193,7 @@ final class RemoteCache implements RemoteChunks {
             }
         }
         window.enter(key.length(), () -> CompletableFuture.completedFuture(key).thenCompose(peers::fetch)
-                .thenCompose(bytes -> bytes != null ? fromPeer(bytes) : fromBucket(download))
+                .thenCompose(bytes -> bytes != null ? fromPeer(bytes) : fromBucket(key, download))
                 .thenApply(bytes -> arrive(key, bytes))
                 .whenComplete((needsWorker, error) -> {
                     if (error == null) {
@@ -191,19 +210,19 @@ final class RemoteCache implements RemoteChunks {
         return CompletableFuture.completedFuture(bytes);
     }
 
-    private CompletableFuture<byte[]> fromBucket(Supplier<CompletableFuture<byte[]>> download) {
+    private CompletableFuture<byte[]> fromBucket(Key key, Supplier<CompletableFuture<byte[]>> download) {
         return download.get().thenApply(bytes -> {
-            cache.counters().recordRemoteDownloaded(bytes.length);
+            cache.counters().recordRemoteDownloaded(key.length());
             return bytes;
         });
     }
 
     /** Makes the chunk readable. Returns whether it waits for the worker. */
     private boolean arrive(Key key, byte[] bytes) {
-        if (bytes.length != key.length()) {
+        if (bytes.length < key.length()) {
             throw new IllegalStateException("The download of " + key + " returned " + bytes.length + " bytes");
         }
-        OnHeap pieces = fitsInStores(key) ? null : OnHeap.inPieces(bytes);
+        OnHeap pieces = fitsInStores(key) ? null : OnHeap.inPieces(bytes, key.length());
         synchronized (this) {
             loads.remove(key);
             if (pieces == null) {
@@ -247,6 +266,7 @@ final class RemoteCache implements RemoteChunks {
      * for it go to the reserve, so that further loads can start.
      */
     void tick() {
+        spares.dropIfUnused();
         List<Arrival> stalled;
         synchronized (this) {
             ticks++;
@@ -257,7 +277,7 @@ final class RemoteCache implements RemoteChunks {
             reserve.usedBefore(ticks - IDLE_TICKS).forEach(entry -> reserve.remove(entry.key()));
             stalled = arrivals.values().stream().filter(arrival -> arrival.tick + STALLED_TICKS <= ticks).toList();
         }
-        stalled.forEach(arrival -> settle(arrival, OnHeap.whole(arrival.bytes)));
+        stalled.forEach(arrival -> settle(arrival, arrival.readable));
     }
 
     /** Ends an arrival's wait. Returns false if another thread has done so. */
@@ -293,9 +313,10 @@ final class RemoteCache implements RemoteChunks {
             tails.evictDownTo(cache.limit() - stored.weight() - weight);
             pieces = put(arrival.key, arrival.bytes, cache.storeFor(arrival.key.topicId(), arrival.key.partition()));
         }
-        if (pieces == null) {
-            settle(arrival, OnHeap.inPieces(arrival.bytes));
-        } else if (!settle(arrival, pieces)) {
+        if (settle(arrival, pieces != null ? pieces : OnHeap.inPieces(arrival.bytes, arrival.key.length()))) {
+            arrival.readable.withdraw();
+            spares.giveBack(arrival.bytes);
+        } else if (pieces != null) {
             remove(pieces);
         }
     }
@@ -387,8 +408,8 @@ final class RemoteCache implements RemoteChunks {
             Key key = source.key();
             ChunkStore target = cache.storeFor(key.topicId(), key.partition());
             if (target != source.store()) {
-                byte[] bytes = new byte[key.length()];
-                move(source, source.copy(0, bytes) ? put(key, bytes, target) : null);
+                byte[] bytes = source.copy(0, key.length());
+                move(source, bytes == null ? null : put(key, bytes, target));
             }
         }
         removeEvicted();

@@ -2,6 +2,7 @@ package org.milena.broker.objects;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The operations of an {@link ObjectStore} as blocking calls, which {@link PooledObjectStore} runs on its threads. Keys and ranges have been checked.
@@ -21,7 +22,7 @@ public interface BlockingStore extends AutoCloseable {
 
     byte[] read(String key, StoreCall call) throws IOException;
 
-    byte[] read(String key, long position, int length, StoreCall call) throws IOException;
+    byte[] read(String key, long position, int length, IntFunction<byte[]> arrays, StoreCall call) throws IOException;
 
     List<String> list(String prefix, int limit, StoreCall call) throws IOException;
 

@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntFunction;
 
 /**
  * The store of a {@code file:} URL: each object is a file below a root directory, which several processes may share. An object is written and
@@ -155,23 +156,22 @@ public final class DirectoryStore implements BlockingStore {
             if (size > MAX_WHOLE_OBJECT_BYTES) {
                 throw new ObjectStoreException("The object has " + size + " bytes, too many to read as a whole");
             }
-            return read(file, 0, (int) size, call);
+            return read(file, 0, (int) size, new byte[(int) size], call);
         }
     }
 
     @Override
-    public byte[] read(String key, long position, int length, StoreCall call) throws IOException {
+    public byte[] read(String key, long position, int length, IntFunction<byte[]> arrays, StoreCall call) throws IOException {
         try (FileChannel file = open(key)) {
             if (position > file.size() - length) {
                 throw new ObjectTooShortException("The object has " + file.size() + " bytes, too few for " + length + " bytes at position "
                         + position);
             }
-            return read(file, position, length, call);
+            return read(file, position, length, arrays.apply(length), call);
         }
     }
 
-    private static byte[] read(FileChannel file, long position, int length, StoreCall call) throws IOException {
-        byte[] bytes = new byte[length];
+    private static byte[] read(FileChannel file, long position, int length, byte[] bytes, StoreCall call) throws IOException {
         for (int done = 0; done < length; ) {
             int count = file.read(ByteBuffer.wrap(bytes, done, Math.min(SLICE_BYTES, length - done)), position + done);
             if (count < 0) {

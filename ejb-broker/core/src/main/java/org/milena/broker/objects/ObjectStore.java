@@ -3,6 +3,7 @@ package org.milena.broker.objects;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 
 /**
  * A bucket of immutable objects. The only atomic operation that the broker relies on is to create an object if its key is free. A key is relative
@@ -34,6 +35,15 @@ public interface ObjectStore extends AutoCloseable {
      * with {@link ObjectTooShortException} if the object ends before the range does.
      */
     CompletableFuture<byte[]> read(String key, long position, int length);
+
+    /**
+     * As {@link #read(String, long, int)}, but the result may be a longer array, of which the first {@code length} bytes count.
+     *
+     * @param arrays gives an array of at least some length. The store may go on writing to those that it does not return
+     */
+    default CompletableFuture<byte[]> read(String key, long position, int length, IntFunction<byte[]> arrays) {
+        return read(key, position, length);
+    }
 
     /**
      * Returns the keys that begin with a prefix, in any order. It includes all objects that exist throughout the call, unless there are more than

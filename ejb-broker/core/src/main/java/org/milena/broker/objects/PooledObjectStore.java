@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.milena.broker.time.Timer;
 
 /**
@@ -65,11 +66,16 @@ public final class PooledObjectStore implements ObjectStore {
 
     @Override
     public CompletableFuture<byte[]> read(String key, long position, int length) {
+        return read(key, position, length, byte[]::new);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> read(String key, long position, int length, IntFunction<byte[]> arrays) {
         return submit(downloads, "read " + key, call -> {
             if (position < 0 || length < 0) {
                 throw new ObjectStoreException("A range cannot have " + length + " bytes at position " + position);
             }
-            return store.read(ObjectKeys.check(key), position, length, call);
+            return store.read(ObjectKeys.check(key), position, length, arrays, call);
         });
     }
 

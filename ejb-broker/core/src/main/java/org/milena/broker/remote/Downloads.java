@@ -6,10 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.milena.broker.cache.RemoteChunks;
+import org.milena.broker.log.LentBytes;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemotePendingException;
 import org.milena.broker.log.RemoteReadException;
@@ -107,16 +110,25 @@ final class Downloads {
         return index;
     }
 
-    /** The batches of the blocks from {@code firstBlock} on and below {@code endBlock}, which must be in one chunk. */
-    MemoryRecords blocks(RemoteSegment segment, SegmentIndex index, int firstBlock, int endBlock) {
+    /** The blocks from {@code firstBlock} on and below {@code endBlock}, which must be in one chunk. */
+    LentBytes lend(RemoteSegment segment, SegmentIndex index, int firstBlock, int endBlock) {
         int chunk = index.chunkOf(firstBlock);
         RemoteChunks.Key key = chunkKey(segment, index, chunk);
         int position = index.position(firstBlock);
-        byte[] bytes = cache.read(key, position - index.chunkPosition(chunk), index.position(endBlock) - position);
+        LentBytes bytes = cache.lend(key, position - index.chunkPosition(chunk), index.position(endBlock) - position);
         if (bytes == null) {
             throw unavailable(key, () -> load(segment, key));
         }
-        return MemoryRecords.readableRecords(ByteBuffer.wrap(bytes));
+        return bytes;
+    }
+
+    Iterable<MutableRecordBatch> batches(RemoteSegment segment, SegmentIndex index, int block) {
+        LentBytes bytes = lend(segment, index, block, block + 1);
+        try {
+            return MemoryRecords.readableRecords(bytes.copy()).batches();
+        } finally {
+            bytes.release();
+        }
     }
 
     /** Starts a load unless it is running or has just failed, and returns what to throw to the reader. */
@@ -237,17 +249,21 @@ final class Downloads {
 
     private CompletableFuture<Void> load(RemoteSegment segment, RemoteChunks.Key key) {
         return cache.load(key, () -> environment.downloadPace().turn(key.length())
-                        .thenCompose(turn -> download(segment, key.position(), key.length(), key.checksum())))
+                        .thenCompose(turn -> download(segment, key.position(), key.length(), key.checksum(), cache::arrayForDownload)))
                 .exceptionallyCompose(error -> Errors.maybeUnwrapException(error) instanceof ObjectMissingException ? unlessExpired(segment)
                         : CompletableFuture.failedFuture(error));
     }
 
     /** Reads a part of a segment's object from the bucket, and verifies it. */
     CompletableFuture<byte[]> download(RemoteSegment segment, long position, int length, int checksum) {
+        return download(segment, position, length, checksum, byte[]::new);
+    }
+
+    private CompletableFuture<byte[]> download(RemoteSegment segment, long position, int length, int checksum, IntFunction<byte[]> arrays) {
         String key = manifests.key(segment.name());
-        return environment.store().read(key, position, length).thenApply(bytes -> {
+        return environment.store().read(key, position, length, arrays).thenApply(bytes -> {
             counters.add(RemoteCounters.Event.DOWNLOAD_BYTES, length);
-            if (Checksums.of(bytes) != checksum) {
+            if (Checksums.of(bytes, length) != checksum) {
                 throw damage(segment, "is damaged: the checksum of " + length + " bytes at position " + position + " is wrong");
             }
             return bytes;

@@ -153,8 +153,9 @@ final class HistoryComparison {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         ByteBuffer local = batchAt(offset);
-        return ObjectMissingException.unlessMissing(remote.objects().read(segmentAt(offset), offset, 1)).thenApply(uploaded -> uploaded.map(read ->
-                isUncompacted(local, offset) && isUncompacted(read.bytes(), offset) && !local.equals(read.bytes())));
+        return ObjectMissingException.unlessMissing(remote.objects().read(segmentAt(offset), offset, 1)).thenApply(uploaded -> uploaded
+                .map(read -> read.bytes().copy())
+                .map(batch -> isUncompacted(local, offset) && isUncompacted(batch, offset) && !local.equals(batch)));
     }
 
     private RemoteSegment segmentAt(long offset) {

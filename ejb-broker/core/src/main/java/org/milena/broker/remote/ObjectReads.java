@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.ClosedSegment;
+import org.milena.broker.log.LentBytes;
 import org.milena.broker.log.RemoteRead;
 
 /** Reads a given object of a partition from the bucket itself, whatever the cache and the latest manifest have. Thread-safe; nothing blocks. */
@@ -63,7 +63,7 @@ final class ObjectReads {
             }
             int chunk = index.chunkOf(block);
             return downloads.download(segment, index.chunkPosition(chunk), index.chunkLength(chunk), index.chunkChecksum(chunk)).thenApply(bytes ->
-                    RemoteReader.select(MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)), index, offset, segment.endOffset(), maxBytes, true));
+                    RemoteReader.select(LentBytes.of(ByteBuffer.wrap(bytes)), index, offset, segment.endOffset(), maxBytes, true));
         });
     }
 

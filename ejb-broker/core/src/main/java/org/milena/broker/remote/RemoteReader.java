@@ -11,10 +11,10 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.broker.log.ClosedSegment;
+import org.milena.broker.log.LentBytes;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.log.RecordTimestamps;
 import org.milena.broker.log.RemoteHistory;
@@ -76,7 +76,7 @@ final class RemoteReader {
                 while (last < chunkEnd && index.position(last + 1) - index.position(first) <= maxBytes) {
                     last++;
                 }
-                RemoteRead read = select(downloads.blocks(segment, index, first, last), index, from, Math.min(end, segment.endOffset()), maxBytes,
+                RemoteRead read = select(downloads.lend(segment, index, first, last), index, from, Math.min(end, segment.endOffset()), maxBytes,
                         minOneBatch);
                 if (read != null) {
                     served(read, offset, manifest.overlapping(from, end), index.position(last));
@@ -88,32 +88,9 @@ final class RemoteReader {
         return null;
     }
 
-    /** Returns null if no batch lies in the range. */
-    static RemoteRead select(MemoryRecords blocks, SegmentIndex index, long from, long end, int maxBytes, boolean minOneBatch) {
-        int start = 0;
-        int length = 0;
-        long startOffset = -1;
-        long nextOffset = -1;
-        for (RecordBatch batch : blocks.batches()) {
-            if (batch.lastOffset() < from) {
-                start += batch.sizeInBytes();
-                continue;
-            }
-            if (batch.lastOffset() >= end) {
-                break;
-            }
-            if (batch.sizeInBytes() > maxBytes - length && (length > 0 || !minOneBatch)) {
-                if (length == 0) {
-                    return RemoteRead.tooLarge(from);
-                }
-                break;
-            }
-            startOffset = length == 0 ? batch.baseOffset() : startOffset;
-            nextOffset = batch.lastOffset() + 1;
-            length += batch.sizeInBytes();
-        }
-        return length == 0 ? null
-                : new RemoteRead(blocks.buffer().slice(start, length), startOffset, nextOffset, asFetched(index.aborted(from, nextOffset).stream()));
+    /** See {@link RemoteRead#select}. */
+    static RemoteRead select(LentBytes blocks, SegmentIndex index, long from, long end, int maxBytes, boolean minOneBatch) {
+        return RemoteRead.select(blocks, from, end, maxBytes, minOneBatch, nextOffset -> asFetched(index.aborted(from, nextOffset).stream()));
     }
 
     /**
@@ -159,7 +136,7 @@ final class RemoteReader {
             }
             SegmentIndex index = downloads.index(segment);
             for (int block : blocks(index, from, end).filter(each -> index.maxTimestamp(each) >= timestamp).toArray()) {
-                for (MutableRecordBatch batch : downloads.blocks(segment, index, block, block + 1).batches()) {
+                for (MutableRecordBatch batch : downloads.batches(segment, index, block)) {
                     TimestampedOffset found = batch.maxTimestamp() < timestamp ? null
                             : RecordTimestamps.first(batch, timestamp, from, Math.min(end, segment.endOffset()));
                     if (found != null) {
@@ -195,7 +172,7 @@ final class RemoteReader {
             if (best != null && !mayBeat(best, index.maxTimestamp(block), block < index.blockOf(best.offset()))) {
                 break;
             }
-            for (MutableRecordBatch batch : downloads.blocks(segment, index, block, block + 1).batches()) {
+            for (MutableRecordBatch batch : downloads.batches(segment, index, block)) {
                 if (best == null || mayBeat(best, batch.maxTimestamp(), batch.lastOffset() < best.offset())) {
                     best = better(best, RecordTimestamps.later(batch, null, from, end));
                 }
@@ -234,7 +211,7 @@ final class RemoteReader {
         for (RemoteSegment segment : segments(from, end)) {
             SegmentIndex index = downloads.index(segment);
             for (int block : blocks(index, from, end).toArray()) {
-                for (MutableRecordBatch batch : downloads.blocks(segment, index, block, block + 1).batches()) {
+                for (MutableRecordBatch batch : downloads.batches(segment, index, block)) {
                     if (batch.lastOffset() < from) {
                         continue;
                     }

@@ -36,7 +36,7 @@ public final class AcquiredBatches implements LogRead {
         return length - usedBytes > Math.max(TOLERATED_BYTES, usedBytes);
     }
 
-    /** Whether they are part of a copy from remote storage, which stays on the heap as long as this object. */
+    /** Whether they are part of a read from remote storage, which stays in memory until the release. */
     public boolean isRemote() {
         return read instanceof RemoteRead;
     }

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.milena.broker.config.ObjectStoreKeys;
 import org.milena.broker.objects.BlockingStore;
 import org.milena.broker.objects.ObjectContent;
@@ -109,7 +110,7 @@ final class S3Store implements BlockingStore {
     }
 
     @Override
-    public byte[] read(String key, long position, int length, StoreCall call) throws IOException {
+    public byte[] read(String key, long position, int length, IntFunction<byte[]> arrays, StoreCall call) throws IOException {
         if (length == 0) { // HTTP has no empty range.
             requireLength(key, position, call);
             return new byte[0];
@@ -122,7 +123,7 @@ final class S3Store implements BlockingStore {
                     throw new ObjectTooShortException("The server did not return exactly the bytes " + range + ": the object is shorter");
                 }
                 boolean isRange = returned == null ? position == 0 && body.response().eTag() != null : returned.startsWith("bytes " + range + "/");
-                byte[] bytes = new byte[length];
+                byte[] bytes = arrays.apply(length);
                 if (!isRange || body.readNBytes(bytes, 0, length) != length || body.read() >= 0) {
                     throw new ObjectStoreException("The server did not return exactly the bytes " + range + ": the object is shorter, or the "
                             + "server does not support ranges");
@@ -142,7 +143,7 @@ final class S3Store implements BlockingStore {
 
     private void requireLength(String key, long length, StoreCall call) throws IOException {
         if (length > 0) {
-            read(key, length - 1, 1, call);
+            read(key, length - 1, 1, byte[]::new, call);
             return;
         }
         session.run(call, MAX_XML_BYTES, s3 -> {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.ChunkStore;
+import org.milena.broker.log.LentBytes;
 
 /**
  * Stores the segment cache's chunks of record batches in direct buffers of this JVM, and frees or reuses a removed chunk's buffer. Used by a
@@ -71,6 +72,12 @@ public final class DirectStore implements ChunkStore {
     }
 
     @Override
+    public LentBytes lend(ChunkKey key) {
+        ByteBuf buffer = buffers.computeIfPresent(key, (ignored, present) -> present.retain());
+        return buffer == null ? null : LentBytes.of(buffer.nioBuffer(), buffer::release);
+    }
+
+    @Override
     public long capacity() {
         return capacity;
     }
@@ -82,7 +89,8 @@ public final class DirectStore implements ChunkStore {
             return;
         }
         bytes -= buffer.capacity();
-        if (spares.size() < MAX_SPARES && (spares.isEmpty() || spares.peek().capacity() == buffer.capacity())) {
+        boolean isLent = buffer.refCnt() > 1;
+        if (!isLent && spares.size() < MAX_SPARES && (spares.isEmpty() || spares.peek().capacity() == buffer.capacity())) {
             spares.push(buffer);
         } else {
             buffer.release();

@@ -5,18 +5,19 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
+import org.milena.broker.log.LentBytes;
 import org.milena.broker.log.LogRead;
 
-/** Records that were copied off a directory other than the connection's own. */
+/** Records in memory, which count towards the {@link CopyBudget} until they are sent. */
 public final class CopiedRead implements LogRead {
 
     private final long startOffset;
-    private final ByteBuffer bytes;
+    private final LentBytes bytes;
     private final boolean more;
     private final CopyBudget.Share share;
 
     /** @param original what the bytes were copied from */
-    public CopiedRead(LogRead original, ByteBuffer bytes, CopyBudget.Share share) {
+    public CopiedRead(LogRead original, LentBytes bytes, CopyBudget.Share share) {
         this.share = share;
         this.startOffset = original.startOffset();
         this.bytes = bytes;
@@ -25,7 +26,7 @@ public final class CopiedRead implements LogRead {
 
     @Override
     public int sizeInBytes() {
-        return bytes.limit();
+        return bytes.size();
     }
 
     @Override
@@ -40,15 +41,12 @@ public final class CopiedRead implements LogRead {
 
     @Override
     public int read(ByteBuffer into, long position) {
-        int length = Math.min(into.remaining(), bytes.limit() - (int) position);
-        into.put(into.position(), bytes, (int) position, length);
-        into.position(into.position() + length);
-        return length;
+        return bytes.read(into, (int) position);
     }
 
     @Override
     public long transferTo(long position, long length, WritableByteChannel target) throws IOException {
-        int written = target.write(bytes.duplicate().position((int) position).limit((int) (position + length)));
+        long written = bytes.writeTo(target, (int) position, (int) length);
         if (written > 0) {
             share.progress();
         }
@@ -57,6 +55,7 @@ public final class CopiedRead implements LogRead {
 
     @Override
     public void release() {
+        bytes.release();
         share.release();
     }
 

@@ -17,7 +17,7 @@ import org.milena.broker.time.Timer;
  * <li>The partition is in another directory. A thread of that directory reads and copies the records. If it does not finish in time, the response is
  * sent without them, so that a slow disk does not delay the others.
  * <li>The partition is in the connection's own directory, but file descriptors are scarce, so the response must not keep a file open.
- * <li>The records are in remote storage. They are copied from the segment cache.
+ * <li>The records are in remote storage. The segment cache lends or copies them.
  * </ul>
  *
  * <p>Threading: runs on the connection's event loop, except for the reads in other directories.
@@ -118,6 +118,9 @@ final class CopyingReads {
                     return;
                 }
                 reservation.release();
+                if (result != null) {
+                    result.release();
+                }
                 if (requested.late()) { // the read had timed out, and later fetches have skipped the partition until now
                     requested.setLate(false);
                     partition.wakeWaiters();

@@ -11,6 +11,7 @@ import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.log.DeletionHistory;
+import org.milena.broker.log.LentBytes;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.EpochEnd;
@@ -192,14 +193,16 @@ final class PartitionReader {
         CopiedRead copy = null;
         try {
             if (share.settle(read.sizeInBytes())) {
-                copy = new CopiedRead(read, read instanceof RemoteRead remote ? remote.bytes() : bytes(read), share);
+                copy = new CopiedRead(read, read instanceof RemoteRead remote ? remote.bytes() : LentBytes.of(bytes(read)), share);
             }
             return new PartitionResult(result.error(), copy, result.highWatermark(), result.lastStableOffset(), result.logStartOffset(),
                     result.aborted(), result.diverging());
         } catch (IOException e) {
             return PartitionResult.failed(new KafkaStorageException("Reading for a fetch failed: " + e.getMessage(), e));
         } finally {
-            read.release();
+            if (copy == null || !(read instanceof RemoteRead)) { // The copy has taken over remote bytes.
+                read.release();
+            }
             if (copy == null) {
                 share.release();
             }

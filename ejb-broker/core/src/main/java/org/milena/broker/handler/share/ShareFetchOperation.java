@@ -3,7 +3,6 @@ package org.milena.broker.handler.share;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,6 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.fetch.CopiedRead;
 import org.milena.broker.handler.fetch.CopyBudget;
+import org.milena.broker.log.LentBytes;
 import org.milena.broker.log.RemoteReadException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.share.AcquiredBatches;
@@ -246,7 +246,7 @@ final class ShareFetchOperation {
         Delivery copied = null;
         try {
             if (budget.settle(batches.sizeInBytes())) {
-                ByteBuffer copy = batches.copyAcquired();
+                LentBytes copy = LentBytes.of(batches.copyAcquired());
                 copied = new Delivery(delivery.id(), delivery.share(), delivery.acquisition(), new CopiedRead(batches, copy, budget));
                 batches.release();
             }

@@ -115,7 +115,8 @@ public final class DisplacedRecordApis {
                 .orElseThrow(() -> new ResourceNotFoundException("Partition " + partition + " has no such displaced records"));
         long from = Math.max(offset(request), displaced.firstOffset());
         return manager.readDisplaced(partition, displaced.id(), from, MAX_RESPONSE_BYTES).thenApply(read ->
-                DisplacedMessages.exportResponse(read == null ? Chunk.NONE : new Chunk(from, read.nextOffset(), read.aborted(), read.bytes())));
+                DisplacedMessages.exportResponse(read == null ? Chunk.NONE
+                        : new Chunk(from, read.nextOffset(), read.aborted(), read.bytes().copy())));
     }
 
     private CompletableFuture<StructMessage> discard(StructMessage request) {

@@ -56,11 +56,11 @@ final class Tables {
                 + result.date() + ",\nwith " + result.machine() + ".\n";
     }
 
-    /** Only the ratios of the rate and the CPU time. */
+    /** Only the ratios of the rate and the CPU time, with their spreads. */
     static String headlines(List<Row> rows) {
         StringBuilder text = new StringBuilder("| workload | against | rate | CPU for each |\n|---|---|---|---|\n");
-        rows.forEach(row -> text.append(line(row.workload().description(), row.result().peer(), Numbers.ratio(row.figure(Metric.RATE).ratio()),
-                Numbers.ratio(row.figure(Metric.CPU).ratio()))));
+        rows.forEach(row -> text.append(line(row.workload().description(), row.result().peer(), Numbers.ratio(row.figure(Metric.RATE)),
+                Numbers.ratio(row.figure(Metric.CPU)))));
         return text.toString();
     }
 

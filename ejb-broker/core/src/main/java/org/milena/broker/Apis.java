@@ -87,7 +87,7 @@ final class Apis {
                 config.text("replica.selector.class") != null && !config.text("replica.selector.class").isEmpty(),
                 () -> context.config().get().intValue(RemoteStorageKeys.FETCH_MAX_WAIT_MS));
         registry.register(FetchApi.of(fetch));
-        context.metrics().gauge("milena_fetch_copied_bytes", "Heap held by fetch responses that are not yet sent", fetch::copiedBytes);
+        context.metrics().gauge("milena_fetch_copied_bytes", "Memory held by fetch responses that are not yet sent", fetch::copiedBytes);
         shares.register(registry, context, partitions.replicas(), fetch.copyBudget());
         registry.register(new ListOffsetsHandler(partitions.replicas(),
                 () -> context.config().get().longValue(RemoteStorageKeys.LIST_OFFSETS_TIMEOUT_MS)).api());

@@ -12,6 +12,7 @@ final class DamagedObjectException extends ObjectStoreException {
     }
 
     static DamagedObjectException of(String key, String what) {
-        return new DamagedObjectException("Object " + key + " " + what + ". Restore it from a backup or from an earlier version in the bucket");
+        return new DamagedObjectException("Object " + key + " " + what
+                + ". If that persists, restore it from a backup or from an earlier version in the bucket");
     }
 }

@@ -13,7 +13,7 @@ import org.milena.broker.handler.RequestContext;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Bounds the heap that copies for fetches hold, over all connections. A fetch that finds none left answers without those
+ * Bounds the memory that copies for fetches hold, over all connections. A fetch that finds none left answers without those
  * partitions, or waits until somebody has read his answer. Whoever does not read while others wait is disconnected. Thread-safe.
  */
 public final class CopyBudget {

@@ -37,6 +37,10 @@ public final class Main {
         List<Scene> scenes = Suite.scenes();
         ResultFile measured = new ResultFile(target.resolve("results.json"));
         ResultFile stored = ResultFile.storedIn(Checkout.ROOT);
+        if (arguments.equals(List.of("--help"))) {
+            out.print(USAGE);
+            return 0;
+        }
         if (arguments.equals(List.of("list"))) {
             scenes.forEach(scene -> list(scene, out));
             return 0;
@@ -62,6 +66,9 @@ public final class Main {
         List<String> problems = suite.run(scenes, workload -> wanted.contains(workload.name()));
         problems.forEach(out::println);
         out.println("The results are in " + suite.output().file());
+        if (suite.method().equals(Method.QUICK)) {
+            out.println("A quick run has no warm-up, so its ratios mean nothing.");
+        }
         return problems.isEmpty() ? 0 : 1;
     }
 

@@ -47,6 +47,7 @@ record Suite(Method method, Path work, ResultFile output, Map<String, Result> st
             Path directory = work.resolve(scene.name());
             FileTrees.delete(directory);
             try (scene) {
+                out.println("Starting scene " + scene.name() + " in " + directory);
                 String peer = scene.start(Files.createDirectories(directory));
                 for (Workload workload : wanted) {
                     problems.addAll(run(workload, workload == all.get(0), peer));
@@ -65,7 +66,7 @@ record Suite(Method method, Path work, ResultFile output, Map<String, Result> st
         out.println(workload.name() + ": " + workload.ours().name() + " and " + workload.other().name());
         Measurement measurement = method.run(workload, isFirstLoad, line -> out.println("  " + line));
         measurement.figures().forEach((metric, figure) -> out.println("  ratio of " + metric.label() + ": " + Numbers.ratio(figure)));
-        Result result = new Result(Checkout.version(), Checkout.commit(), LocalDate.now().toString(), Result.thisMachine(), peer, measurement);
+        Result result = new Result(Checkout.version(), Checkout.commit(), LocalDate.now().toString(), Result.thisMachine(work), peer, measurement);
         output.add(Map.of(workload.name(), result));
         Result before = stored.get(workload.name());
         return before == null ? List.of() : result.regressions(before).stream().map(text -> workload.name() + " is worse: " + text).toList();

@@ -57,8 +57,8 @@ public record Method(Duration turn, int rounds, Duration firstMinute, Duration l
                 ours.add(fullTurn(workload, workload.ours()));
             }
             Metric shown = workload.metrics().get(0);
-            progress.accept(String.format(Locale.ROOT, "round %d: %s %.2f and %.2f", round + 1, shown.label(), ours.get(round).value(shown),
-                    other.get(round).value(shown)));
+            progress.accept(String.format(Locale.ROOT, "round %d: %s %.2f and %.2f%s", round + 1, shown.label(), ours.get(round).value(shown),
+                    other.get(round).value(shown), shown.unit()));
         }
         return new Measurement(warmUpSeconds, isWarm, figures(workload, ours, other), first);
     }

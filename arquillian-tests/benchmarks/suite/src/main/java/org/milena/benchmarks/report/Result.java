@@ -17,12 +17,12 @@ import org.milena.benchmarks.method.Measurement;
  */
 public record Result(String version, String commit, String date, String machine, String peer, Measurement measurement) {
 
-    /** Describes this machine and its JDK. */
-    public static String thisMachine() throws IOException {
+    /** Describes this machine, the file system of the servers' directory, and the JDK. */
+    public static String thisMachine(Path directory) throws IOException {
         String processor = field(Path.of("/proc/cpuinfo"), "model name").orElse(System.getProperty("os.arch"));
         long kib = Long.parseLong(field(Path.of("/proc/meminfo"), "MemTotal").orElseThrow().split(" ")[0]);
-        return String.format(Locale.ROOT, "%d cores (%s), %.0f GiB, JDK %s", Runtime.getRuntime().availableProcessors(), processor,
-                kib / (double) (1 << 20), System.getProperty("java.version"));
+        return String.format(Locale.ROOT, "%d cores (%s), %.0f GiB, %s, JDK %s", Runtime.getRuntime().availableProcessors(), processor,
+                kib / (double) (1 << 20), Files.getFileStore(directory).type(), System.getProperty("java.version"));
     }
 
     private static Optional<String> field(Path file, String name) throws IOException {

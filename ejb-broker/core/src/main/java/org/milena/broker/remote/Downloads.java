@@ -1,6 +1,5 @@
 package org.milena.broker.remote;
 
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

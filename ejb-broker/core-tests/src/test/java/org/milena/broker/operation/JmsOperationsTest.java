@@ -3,6 +3,7 @@ package org.milena.broker.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.milena.broker.operation.OperationsFixture.ANNA;
 import static org.milena.broker.operation.OperationsFixture.assertFails;
+import static org.milena.broker.operation.OperationsFixture.awaitLeader;
 import static org.milena.broker.operation.OperationsFixture.get;
 
 import java.nio.charset.StandardCharsets;
@@ -115,12 +116,12 @@ class JmsOperationsTest {
     }
 
     private static void startGroup(Operations at, String group, String topic) throws Exception {
-        Wait.untilAsserted("the partition has a leader", () -> get(at.records().offsets(ANNA, topic, 0)));
+        awaitLeader(() -> at.records().offsets(ANNA, topic, 0));
         get(at.shareGroups().create(ANNA, group, List.of(new NewOffset(topic, 0, 0))));
     }
 
     private static void send(Operations at, String topic, int partition, Header... headers) throws Exception {
-        Wait.untilAsserted("the partition has a leader", () -> get(at.records().offsets(ANNA, topic, partition)));
+        awaitLeader(() -> at.records().offsets(ANNA, topic, partition));
         get(at.records().send(ANNA, topic, new NewRecord(partition, null, null, new byte[1], List.of(headers))));
     }
 

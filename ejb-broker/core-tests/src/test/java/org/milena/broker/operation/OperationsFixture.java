@@ -1,6 +1,7 @@
 package org.milena.broker.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,6 +19,7 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
+import org.milena.testing.Wait;
 
 /** Base class that starts a broker for each test. Tests call its operations in-process, and compare the results with Kafka's admin client. */
 abstract class OperationsFixture {
@@ -55,6 +58,11 @@ abstract class OperationsFixture {
 
     static <T> T get(CompletionStage<T> stage) throws Exception {
         return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
+    }
+
+    /** A new partition's operations fail until its leader knows it. */
+    static void awaitLeader(Supplier<CompletionStage<?>> operation) {
+        Wait.untilAsserted("the partition has a leader", () -> assertThatCode(() -> get(operation.get())).doesNotThrowAnyException());
     }
 
     /** Asserts that the operation fails with the given Kafka error name and message. */

@@ -3,6 +3,7 @@ package org.milena.broker.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.broker.operation.OperationsFixture.ANNA;
+import static org.milena.broker.operation.OperationsFixture.awaitLeader;
 import static org.milena.broker.operation.OperationsFixture.get;
 
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class ReplyTopicOperationsTest {
             Users users = broker.broker().access().users();
             users.save(ANNA, new User("shop", Role.NONE, List.of(), List.of(), false));
             get(operations.topics().create(SERVER, new NewTopic(TOPIC, 1, 1, Map.of())));
-            Wait.untilAsserted("the partition has a leader", () -> get(records.offsets(SERVER, TOPIC, 0)));
+            awaitLeader(() -> records.offsets(SERVER, TOPIC, 0));
             get(records.send(SERVER, TOPIC, new NewRecord(0, null, null, new byte[1], List.of())));
             get(operations.shareGroups().create(SERVER, "g", List.of(new NewOffset(TOPIC, 0, 0))));
 

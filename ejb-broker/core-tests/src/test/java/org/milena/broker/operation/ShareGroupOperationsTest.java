@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.milena.broker.api.operation.ShareGroupOperations.DEAD_LETTER_TOPIC;
 import static org.milena.broker.operation.OperationsFixture.ANNA;
+import static org.milena.broker.operation.OperationsFixture.awaitLeader;
 import static org.milena.broker.operation.OperationsFixture.get;
 
 import java.io.ByteArrayOutputStream;
@@ -85,7 +86,7 @@ class ShareGroupOperationsTest {
     private static void topic(EmbeddedBroker at, String topic, int records) throws Exception {
         get(at.broker().operations().topics().create(ANNA, new NewTopic(topic, 1, 1, Map.of())));
         for (int i = 0; i < records; i++) {
-            Wait.untilAsserted("the partition has a leader", () -> get(at.broker().operations().records().offsets(ANNA, topic, 0)));
+            awaitLeader(() -> at.broker().operations().records().offsets(ANNA, topic, 0));
             get(at.broker().operations().records().send(ANNA, topic, new NewRecord(0, null, null, new byte[1], List.of())));
         }
     }

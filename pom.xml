@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.milena</groupId>
   <artifactId>milena</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Milena</name>
   <description>A Kafka-compatible event log that lives inside a Jakarta EE server.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.milena</groupId>
     <artifactId>milena</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>milena-arquillian-tests</artifactId>
   <packaging>pom</packaging>

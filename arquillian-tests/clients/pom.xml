@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.milena</groupId>
     <artifactId>milena-arquillian-tests</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>milena-clients-tests</artifactId>
   <name>Milena :: tests :: clients that must not notice</name>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.milena</groupId>
     <artifactId>milena-arquillian-tests</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>milena-kafka-libs</artifactId>
   <packaging>pom</packaging>

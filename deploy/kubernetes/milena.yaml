@@ -92,7 +92,7 @@ spec:
                   app.kubernetes.io/name: milena
       containers:
         - name: milena
-          image: milena:0.5.0
+          image: milena:0.6.0
           ports:
             - name: kafka
               containerPort: 9092

@@ -1,6 +1,6 @@
 # docs/operate/kubernetes.md explains these values. No value is a secret: the chart only names secrets that you create.
 
-# Your copy of the image, such as registry.example.com/milena:0.5.0. Required, because no image is published.
+# Your copy of the image, such as registry.example.com/milena:0.6.0. Required, because no image is published.
 image: ""
 imagePullSecrets: []
 

@@ -1,6 +1,6 @@
 {{/* Refuses the values that the schema cannot, or not with a remedy. */}}
 {{- if not .Values.image }}
-  {{- fail "Set image to your copy of Milena's image, such as registry.example.com/milena:0.5.0." }}
+  {{- fail "Set image to your copy of Milena's image, such as registry.example.com/milena:0.6.0." }}
 {{- end }}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$" .Release.Name) }}
   {{- fail "The release's name is part of DNS names. Begin it with a letter, and use at most 40 letters, digits and dashes." }}

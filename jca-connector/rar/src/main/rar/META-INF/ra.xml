@@ -5,7 +5,7 @@
   <display-name>Milena connector</display-name>
   <vendor-name>Milena</vendor-name>
   <eis-type>Milena, Apache Kafka</eis-type>
-  <resourceadapter-version>0.5.0</resourceadapter-version>
+  <resourceadapter-version>0.6.0</resourceadapter-version>
   <resourceadapter>
     <resourceadapter-class>org.milena.connector.ra.MilenaResourceAdapter</resourceadapter-class>
     <config-property>

@@ -6,7 +6,7 @@
   <display-name>Milena Jakarta Messaging</display-name>
   <vendor-name>Milena</vendor-name>
   <eis-type>Jakarta Messaging 3.1 provider</eis-type>
-  <resourceadapter-version>0.5.0</resourceadapter-version>
+  <resourceadapter-version>0.6.0</resourceadapter-version>
   <resourceadapter>
     <resourceadapter-class>org.milena.jms.ra.JmsResourceAdapter</resourceadapter-class>
     <config-property>

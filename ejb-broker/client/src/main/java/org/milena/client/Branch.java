@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -27,6 +28,9 @@ public final class Branch implements BatchOwner {
         void ended(boolean committed);
     }
 
+    private static final System.Logger LOG = System.getLogger(Branch.class.getName());
+    private static final AtomicBoolean WARNED_OF_EARLY_APPEND = new AtomicBoolean();
+
     private final BranchXid xid;
     private final Cluster cluster;
     private final ResourceManager manager;
@@ -39,8 +43,9 @@ public final class Branch implements BatchOwner {
     private final long begunNanos = System.nanoTime();
     /** Written under {@link #sending}. */
     private volatile long throttledNanos;
-    /** Sent when the branch is prepared. Guarded by {@link #sending}. */
-    private final DeferredWork deferred = new DeferredWork();
+    /** Both are sent when the branch is prepared. Guarded by {@link #sending}. */
+    private final DeferredRecords deferred = new DeferredRecords();
+    private final DeferredAcknowledgements acknowledgements = new DeferredAcknowledgements();
     /** Null once they have been told. Guarded by this. */
     private List<Watcher> watchers = new ArrayList<>(0);
     private TransactionalId id;
@@ -65,13 +70,34 @@ public final class Branch implements BatchOwner {
     }
 
     /**
-     * Sends within the branch.
+     * Appends at once, within the branch. Records for the same topics that wait for the commit are appended first.
      *
      * @param sender whose limits and patience hold; of the same broker as the branch's client
      * @throws ClientException the branch can only be rolled back now
      */
     public List<RecordMetadata> send(Cluster sender, List<OutboundRecord> records) throws ClientException {
         begin();
+        try {
+            append(deferred.takeBefore(records));
+            return append(sender, records);
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    private void append(List<DeferredRecords.Portion> portions) throws ClientException {
+        for (DeferredRecords.Portion portion : portions) {
+            try {
+                append(portion.sender(), portion.records());
+            } catch (IllegalArgumentException e) {
+                ClientException refused = ClientException.of(e.getMessage(), Errors.INVALID_RECORD);
+                doom(refused);
+                throw refused;
+            }
+        }
+    }
+
+    private List<RecordMetadata> append(Cluster sender, List<OutboundRecord> records) throws ClientException {
         Deadline deadline = Deadline.after(sender.config().deliveryTimeoutMs());
         try {
             List<RecordMetadata> sent = new Delivery(sender, this, deadline).deliver(records);
@@ -83,7 +109,6 @@ public final class Branch implements BatchOwner {
             throw e;
         } finally {
             throttledNanos += deadline.throttledNanos();
-            sending.unlock();
         }
     }
 
@@ -116,15 +141,33 @@ public final class Branch implements BatchOwner {
     public void acknowledge(List<RecordLock> locks, int backoffMs) throws ClientException {
         begin();
         try {
-            deferred.acknowledge(locks, backoffMs);
+            acknowledgements.add(locks, backoffMs);
         } finally {
             sending.unlock();
         }
     }
 
     /**
-     * Sends the record when the branch is prepared or committed in one phase, so that the open transaction hides no later records from consumers. A
-     * branch that has collected very many sends them earlier.
+     * Keeps copies of the records, and appends them when the branch is prepared or committed in one phase. The transaction has all its row locks
+     * by then, so transactions that change one row append in the order of their commits (decision 96).
+     *
+     * @throws ClientException also beyond the limit of {@link DeferredRecords}. The branch can only be rolled back now
+     */
+    public void sendOnCommit(Cluster sender, List<OutboundRecord> records) throws ClientException {
+        begin();
+        try {
+            deferred.addCopies(sender, records);
+        } catch (ClientException e) {
+            doom(e);
+            throw e;
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    /**
+     * Like {@link #sendOnCommit}, for Jakarta Messaging, whose transactions may have any size: beyond the limit, the records are appended earlier.
+     * The caller must not change the record afterwards.
      *
      * @throws ClientException the branch can only be rolled back now
      */
@@ -132,10 +175,19 @@ public final class Branch implements BatchOwner {
         begin();
         try {
             if (deferred.add(sender, record)) {
-                deferred.sendRecords(this);
+                warnOfEarlyAppend();
+                append(deferred.takeAll());
             }
         } finally {
             sending.unlock();
+        }
+    }
+
+    private void warnOfEarlyAppend() {
+        if (!xid.isLocal() && WARNED_OF_EARLY_APPEND.compareAndSet(false, true)) {
+            LOG.log(System.Logger.Level.WARNING, "Transaction " + xid + " has sent more than " + DeferredRecords.MAX_MEBIBYTES + " MiB, so its"
+                    + " messages are appended before its commit. They may precede those of a transaction that commits earlier. If that order matters,"
+                    + " use smaller transactions. This is logged once");
         }
     }
 
@@ -224,8 +276,8 @@ public final class Branch implements BatchOwner {
         sending.lock();
         try {
             if (doom == null && !ended) {
-                deferred.sendAcknowledgements(cluster, this);
-                deferred.sendRecords(this);
+                acknowledgements.send(cluster, this);
+                append(deferred.takeAll());
             }
         } catch (ClientException e) {
             doom(e);
@@ -263,7 +315,7 @@ public final class Branch implements BatchOwner {
             Stream<BranchContents.Offset> committed = offsets.entrySet().stream().flatMap(group -> group.getValue().entrySet().stream()
                     .map(each -> new BranchContents.Offset(group.getKey(), each.getKey().topicPartition(), each.getValue().offset())));
             return identity == null ? BranchContents.NONE : new BranchContents(identity.sent(),
-                    Stream.concat(committed, deferred.contents().stream()).toList());
+                    Stream.concat(committed, acknowledgements.contents().stream()).toList());
         } finally {
             sending.unlock();
         }

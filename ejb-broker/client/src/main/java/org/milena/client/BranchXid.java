@@ -25,6 +25,10 @@ public final class BranchXid implements Xid {
         return new BranchXid(LOCAL_FORMAT, globalId, new byte[0]);
     }
 
+    boolean isLocal() {
+        return formatId == LOCAL_FORMAT;
+    }
+
     public static BranchXid of(Xid xid) {
         return xid instanceof BranchXid own ? own : new BranchXid(xid.getFormatId(), xid.getGlobalTransactionId(), xid.getBranchQualifier());
     }

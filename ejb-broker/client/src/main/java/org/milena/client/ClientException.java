@@ -149,6 +149,11 @@ public final class ClientException extends Exception {
         return error != null && error.exception() instanceof RetriableException;
     }
 
+    /** Whether records were refused for what they contain, so that they would be refused again. */
+    public boolean isAboutRecords() {
+        return Delivery.RECORD_ERRORS.contains(error);
+    }
+
     /** Whether TLS, the login or an ACL stood in the way. That says nothing about a record or a branch, and ends when an operator fixes it. */
     public boolean isAccessFailure() {
         return accessFailure != null;

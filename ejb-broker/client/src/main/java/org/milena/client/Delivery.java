@@ -28,8 +28,8 @@ import org.milena.connector.RecordMetadata;
 final class Delivery {
 
     /** The errors with which a broker refuses a whole batch because of some of its records. */
-    private static final Set<Errors> RECORD_ERRORS = EnumSet.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE, Errors.INVALID_RECORD,
-            Errors.INVALID_TIMESTAMP);
+    static final Set<Errors> RECORD_ERRORS = Collections.unmodifiableSet(EnumSet.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE,
+            Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP));
 
     /** What became of one record: exactly one of the two is null. */
     record Outcome(RecordMetadata metadata, ClientException failure) {
@@ -89,7 +89,7 @@ final class Delivery {
             OutboundRecord record = records.get(i);
             Topic topic = cluster.topic(record.topic(), deadline);
             try {
-                add(record, checkedSize(record, now), topic, i);
+                add(record, checkedSize(cluster, record, now), topic, i);
             } catch (ClientException e) {
                 failures[i] = e;
             } catch (IllegalArgumentException e) {
@@ -140,11 +140,20 @@ final class Delivery {
         long now = System.currentTimeMillis();
         for (int i = 0; i < records.size(); i++) {
             OutboundRecord record = records.get(i);
-            add(record, checkedSize(record, now), cluster.topic(record.topic(), deadline), i);
+            add(record, checkedSize(cluster, record, now), cluster.topic(record.topic(), deadline), i);
         }
     }
 
-    private int checkedSize(OutboundRecord record, long now) throws ClientException {
+    /** Throws what a delivery of the record would throw before its first Produce request. */
+    static void check(Cluster cluster, OutboundRecord record, Deadline deadline) throws ClientException {
+        checkedSize(cluster, record, System.currentTimeMillis());
+        Topic topic = cluster.topic(record.topic(), deadline);
+        if (record.partition().isPresent()) {
+            cluster.partitioner().partition(record, topic);
+        }
+    }
+
+    private static int checkedSize(Cluster cluster, OutboundRecord record, long now) throws ClientException {
         Batch.checkDeliveryTime(record, now);
         int most = cluster.config().maxRequestBytes();
         int size = Batch.size(record, now);

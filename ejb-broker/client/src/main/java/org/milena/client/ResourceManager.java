@@ -33,6 +33,7 @@ public final class ResourceManager {
     private final TransactionalIds ids;
     private final AccessFailureLog accessFailures;
     private final SplitReports splits;
+    private final DatabaseCommits.Starter databases;
     private final Map<BranchXid, Entry> branches = new ConcurrentHashMap<>();
     /** Not every transaction manager asks again. */
     private final Map<BranchXid, Unheard> unsettled = new ConcurrentHashMap<>();
@@ -45,6 +46,8 @@ public final class ResourceManager {
     private static final class Entry {
         private final Branch branch;
         private volatile boolean prepareAsked;
+        /** Null until the transaction manager has decided to commit. */
+        private volatile DatabaseCommits databases;
 
         private Entry(Branch branch) {
             this.branch = branch;
@@ -64,7 +67,12 @@ public final class ResourceManager {
     }
 
     ResourceManager(ServerProcess process, String incarnation, LongSupplier nanoTime) {
+        this(process, incarnation, nanoTime, DatabaseCommits.Starter.GUARDS);
+    }
+
+    ResourceManager(ServerProcess process, String incarnation, LongSupplier nanoTime, DatabaseCommits.Starter databases) {
         this.process = process;
+        this.databases = databases;
         this.accessFailures = new AccessFailureLog(process.server());
         this.splits = new SplitReports(process.server(), nanoTime);
         this.ids = new TransactionalIds(process.prefix() + incarnation + SEPARATOR, nanoTime);
@@ -129,7 +137,7 @@ public final class ResourceManager {
     public void commit(Cluster cluster, Xid xid, boolean onePhase) throws XAException {
         Entry entry = branches.get(BranchXid.of(xid));
         if (entry == null) {
-            check(requests(cluster).ask(Action.COMMIT, inDoubt(cluster, xid)), xid);
+            commitRecovered(cluster, inDoubt(cluster, xid));
         } else if (entry.prepareAsked) {
             commit(cluster, entry);
         } else if (onePhase) {
@@ -139,6 +147,50 @@ public final class ResourceManager {
         }
     }
 
+    private void commitRecovered(Cluster cluster, BranchName branch) throws XAException {
+        DatabaseCommits commits = databases.start(branch.xid(), true);
+        if (!commits.await()) {
+            commits.whenDone(() -> commitOnce(cluster, branch));
+            throw waitsForDatabase(branch.xid());
+        }
+        check(requests(cluster).ask(Action.COMMIT, branch), branch.xid());
+    }
+
+    /** Saves the wait for the next pass of recovery, which repeats the commit if this fails. */
+    private void commitOnce(Cluster cluster, BranchName branch) {
+        try {
+            requests(cluster).askOnce(Action.COMMIT, branch, Deadline.after(SETTLE_MS));
+        } catch (ClientException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The commit of branch " + branch.xid() + " of " + name() + " is left to recovery", e);
+        }
+    }
+
+    /** The branch becomes unsettled only when the databases are done, because {@link #settle} commits at once. */
+    private void commitDatabases(Cluster cluster, Entry entry) throws XAException {
+        Branch branch = entry.branch;
+        boolean isFirstAttempt = entry.databases == null;
+        if (isFirstAttempt) {
+            entry.databases = databases.start(branch.xid(), false);
+        }
+        if (entry.databases.await()) {
+            return;
+        }
+        branch.tellWatchers(true);
+        if (isFirstAttempt) {
+            entry.databases.whenDone(() -> {
+                Unheard unheard = new Unheard(branch, Action.COMMIT);
+                unsettled.put(branch.xid(), unheard);
+                settle(cluster, unheard, Deadline.after(SETTLE_MS));
+            });
+        }
+        throw waitsForDatabase(branch.xid());
+    }
+
+    private static XAException waitsForDatabase(Xid xid) {
+        return failure(XAException.XAER_RMFAIL, "Branch " + xid + " stays prepared until the pending commit of its transaction's database is done."
+                + " The connector then commits it", null);
+    }
+
     private void commit(Cluster cluster, Entry entry) throws XAException {
         BranchXid xid = entry.branch.xid();
         if (entry.branch.name() == null) {
@@ -146,6 +198,7 @@ public final class ResourceManager {
             entry.branch.tellWatchers(true);
             return;
         }
+        commitDatabases(cluster, entry);
         int code = requests(cluster).ask(Action.COMMIT, entry.branch.name());
         entry.branch.tellWatchers(code == XAResource.XA_OK || code == XAException.XAER_RMFAIL || code == XAException.XA_HEURCOM);
         if (code == XAException.XAER_RMFAIL) { // it stays known, with its transactional id: whoever asks again is to hear that it is committed

@@ -24,6 +24,7 @@ public final class Transaction implements BatchOwner {
     private final TransactionalId id;
     private final int timeoutMs;
     private final boolean patient;
+    private final DeferredRecords deferred = new DeferredRecords();
     private volatile ProducerIdentity identity;
     private volatile boolean ended;
     private volatile ClientException doom;
@@ -54,12 +55,38 @@ public final class Transaction implements BatchOwner {
     public List<RecordMetadata> send(List<OutboundRecord> records) throws ClientException {
         checkUsable();
         try {
+            append(deferred.takeBefore(records));
             List<RecordMetadata> sent = new Delivery(cluster, this, sending()).deliver(records);
             checkOpen(); // else it was acknowledged, and is lost with the transaction
             return sent;
         } catch (ClientException e) {
             doom = e;
             throw e;
+        }
+    }
+
+    /**
+     * Keeps copies of the records, and appends them at the commit.
+     *
+     * @throws ClientException the transaction can only be rolled back now
+     */
+    public void sendOnCommit(List<OutboundRecord> records) throws ClientException {
+        checkUsable();
+        try {
+            deferred.addCopies(cluster, records);
+        } catch (ClientException e) {
+            doom = e;
+            throw e;
+        }
+    }
+
+    private void append(List<DeferredRecords.Portion> portions) throws ClientException {
+        for (DeferredRecords.Portion portion : portions) {
+            try {
+                new Delivery(cluster, this, sending()).deliver(portion.records());
+            } catch (IllegalArgumentException e) {
+                throw ClientException.of(e.getMessage(), Errors.INVALID_RECORD);
+            }
         }
     }
 
@@ -132,6 +159,13 @@ public final class Transaction implements BatchOwner {
      * @throws ClientException it was rolled back; or nobody knows ({@link ClientException#outcomeUnknown()})
      */
     public void commit() throws ClientException {
+        try {
+            if (doom == null) {
+                append(deferred.takeAll());
+            }
+        } catch (ClientException e) {
+            doom = e;
+        }
         if (doom != null) {
             rollback();
             throw ClientException.of("Rolled back, since a send failed: " + doom.getMessage(), doom.error());

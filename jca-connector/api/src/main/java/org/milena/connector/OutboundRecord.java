@@ -120,7 +120,7 @@ public final class OutboundRecord {
         return this;
     }
 
-    /** Like {@link #deliveryTime(Instant)}, but counted from each send of this record, not from the commit of its transaction. */
+    /** Like {@link #deliveryTime(Instant)}, but counted from each append of this record: from {@code send}, or from the commit of a deferred one. */
     public OutboundRecord delay(Duration duration) {
         delay = Objects.requireNonNull(duration, "duration");
         deliveryTime = null;

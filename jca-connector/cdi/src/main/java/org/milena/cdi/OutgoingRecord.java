@@ -15,7 +15,7 @@ import java.util.Objects;
  * @param partition    null to select it by the key
  * @param timestamp    null for the time of the send
  * @param deliveryTime before this, a queue with {@link OnRecord#delayedDelivery} does not get the record; null for none
- * @param delay        instead of a delivery time, counted from the send; null for none
+ * @param delay        instead of a delivery time, counted from the append; null for none
  */
 public record OutgoingRecord<V>(Object key, V value, List<Header> headers, Integer partition, Instant timestamp, Instant deliveryTime,
                                 Duration delay) {

@@ -9,7 +9,10 @@ import java.util.List;
  * Sends records to the topic that {@link Topic} names. Thread-safe.
  *
  * <p>Within a JTA transaction, the records commit or roll back with it, and a failed send marks it for rollback. Outside of one, they are in the
- * topic when the method returns. Every method waits for the broker, and throws {@link SendException} if it fails.
+ * topic when the method returns. Every method throws {@link SendException} if it fails.
+ *
+ * <p>The methods whose names end in {@code OnCommit} append when the transaction commits, so a key's last record is that of the last commit on its
+ * row. The others append at once, wait for the broker and return positions. Concurrent transactions may then commit in another order.
  *
  * <p>The class of a key or value selects its format. Strings are UTF-8, and byte arrays are sent as they are. Numbers, UUIDs and enum constants are
  * text. Avro records and Protobuf messages use the schema registry. Everything else is JSON, by JSON-B.
@@ -17,6 +20,30 @@ import java.util.List;
  * @param <V> the type of the values
  */
 public interface Sender<V> {
+
+    /**
+     * Serializes the records now, and appends them when the caller's transaction commits, after its persistence contexts are flushed. A
+     * transaction can keep 32 MiB. If the broker refuses a record, the commit fails and the transaction rolls back. Outside a transaction, this is
+     * {@link #sendAll}.
+     */
+    default void sendAllOnCommit(List<? extends OutgoingRecord<? extends V>> records) {
+        sendAll(records);
+    }
+
+    /** As {@link #sendAllOnCommit}, for a record that has headers, a partition, a timestamp or a delay. The delay counts from the commit. */
+    default void sendRecordOnCommit(OutgoingRecord<? extends V> record) {
+        sendAllOnCommit(Collections.singletonList(record));
+    }
+
+    /** As {@link #sendAllOnCommit}, for a value without a key. */
+    default void sendOnCommit(V value) {
+        sendOnCommit(null, value);
+    }
+
+    /** As {@link #sendAllOnCommit}, for a value with a key. A null value is a tombstone. */
+    default void sendOnCommit(Object key, V value) {
+        sendRecordOnCommit(OutgoingRecord.of(key, value));
+    }
 
     /** Sends several records, with one request for each broker. Returns their positions in the same order. */
     List<RecordPosition> sendAll(List<? extends OutgoingRecord<? extends V>> records);

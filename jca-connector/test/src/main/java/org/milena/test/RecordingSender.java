@@ -13,7 +13,8 @@ import org.milena.cdi.Sender;
 
 /**
  * A {@link Sender} that keeps its records in memory, to test a bean without a broker. It refuses the objects that a real sender cannot
- * serialize, but keeps the objects themselves, and knows no transactions. A record without a partition is placed in partition 0. Thread-safe.
+ * serialize, but keeps the objects themselves, and knows no transactions: {@code sendOnCommit} records at once. A record without a partition is
+ * placed in partition 0. Thread-safe.
  *
  * @param <V> the type of the values
  */

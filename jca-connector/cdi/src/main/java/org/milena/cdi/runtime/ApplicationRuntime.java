@@ -228,7 +228,7 @@ public class ApplicationRuntime implements Listeners {
         detach();
     }
 
-    List<RecordPosition> send(String id, Class<?> owner, List<? extends OutgoingRecord<?>> records) {
+    List<RecordPosition> send(String id, Class<?> owner, List<? extends OutgoingRecord<?>> records, Sends.Append append) {
         SenderDefinition sender = extension.sender(id, owner);
         try {
             if (records.isEmpty()) {
@@ -236,7 +236,7 @@ public class ApplicationRuntime implements Listeners {
             }
             Attachment current = attachment;
             Sends sends = (current != null ? current : attachment()).sender(sender);
-            return tracing.send(sends, records);
+            return tracing.send(sends, records, append);
         } catch (SendException e) {
             throw e;
         } catch (RuntimeException e) {

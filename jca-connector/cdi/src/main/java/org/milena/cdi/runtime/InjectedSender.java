@@ -17,7 +17,12 @@ record InjectedSender<V>(ApplicationRuntime runtime, String id, Class<?> owner) 
 
     @Override
     public List<RecordPosition> sendAll(List<? extends OutgoingRecord<? extends V>> records) {
-        return runtime.send(id, owner, records);
+        return runtime.send(id, owner, records, Sends.Append.AT_ONCE);
+    }
+
+    @Override
+    public void sendAllOnCommit(List<? extends OutgoingRecord<? extends V>> records) {
+        runtime.send(id, owner, records, Sends.Append.ON_COMMIT);
     }
 
     /** The id may contain a password. */

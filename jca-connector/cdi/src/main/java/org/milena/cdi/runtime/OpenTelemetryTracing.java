@@ -65,16 +65,16 @@ final class OpenTelemetryTracing implements Tracing {
     }
 
     @Override
-    public List<RecordPosition> send(Sends sends, List<? extends OutgoingRecord<?>> records) {
+    public List<RecordPosition> send(Sends sends, List<? extends OutgoingRecord<?>> records, Sends.Append append) {
         Span span = span("send", sends.topic(), SpanKind.PRODUCER).startSpan();
         try (Scope scope = span.makeCurrent()) {
             List<Header> context = new ArrayList<>();
             propagator.inject(Context.current(), context, (headers, name, value) -> headers.add(Header.of(name, value)));
-            List<RecordPosition> positions = sends.send(records.stream().map(record -> withContext(record, context)).toList());
+            List<RecordPosition> positions = sends.send(records.stream().map(record -> withContext(record, context)).toList(), append);
             if (positions.size() == 1) {
                 span.setAttribute(PARTITION, String.valueOf(positions.get(0).partition())).setAttribute(OFFSET, positions.get(0).offset());
-            } else {
-                span.setAttribute(COUNT, positions.size());
+            } else if (records.size() > 1) {
+                span.setAttribute(COUNT, records.size());
             }
             return positions;
         } catch (RuntimeException e) {

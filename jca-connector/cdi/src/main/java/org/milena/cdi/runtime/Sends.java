@@ -15,13 +15,21 @@ import org.milena.connector.spi.Receipt;
 /** Translates the sends of one channel between the application's types and the adapter's. */
 record Sends(Channel channel, String topic) {
 
+    /** When the records of a transaction are appended. */
+    enum Append { AT_ONCE, ON_COMMIT }
+
     private record Translated(Object key, Object value, Integer partition, Instant timestamp, Instant deliveryTime, Duration delay,
                               List<Map.Entry<String, byte[]>> headers) implements Outgoing {
     }
 
-    /** @throws SendException if a record was not written */
-    List<RecordPosition> send(List<? extends OutgoingRecord<?>> records) {
-        Receipt receipt = channel.send(records.stream().map(Sends::translate).toList());
+    /**
+     * Returns no positions for records that wait for a commit.
+     *
+     * @throws SendException if a record was not written
+     */
+    List<RecordPosition> send(List<? extends OutgoingRecord<?>> records, Append append) {
+        List<Outgoing> translated = records.stream().map(Sends::translate).toList();
+        Receipt receipt = append == Append.ON_COMMIT ? channel.sendOnCommit(translated) : channel.send(translated);
         List<RecordPosition> positions = receipt.positions().stream().map(each -> each == null ? null
                 : new RecordPosition(topic, each.partition(), each.offset(), Instant.ofEpochMilli(each.timestampMs()))).toList();
         Throwable failure = receipt.failure();

@@ -22,8 +22,8 @@ interface Tracing {
         return OpenTelemetryTracing.find(beans);
     }
 
-    default List<RecordPosition> send(Sends sends, List<? extends OutgoingRecord<?>> records) {
-        return sends.send(records);
+    default List<RecordPosition> send(Sends sends, List<? extends OutgoingRecord<?>> records, Sends.Append append) {
+        return sends.send(records, append);
     }
 
     /** @param delivery returns its failure, or null */

@@ -64,7 +64,7 @@ class OpenTelemetryTracingTest implements Channel {
     }
 
     private SpanData send(OutgoingRecord<String> record) {
-        tracing.send(new Sends(this, topic()), List.of(record));
+        tracing.send(new Sends(this, topic()), List.of(record), Sends.Append.AT_ONCE);
         return spans.get(spans.size() - 1).toSpanData();
     }
 

@@ -31,13 +31,22 @@ final class ConnectionHandle implements MilenaConnection {
 
     @Override
     public List<RecordMetadata> send(List<OutboundRecord> records) throws MilenaException {
+        return send(records, Append.AT_ONCE);
+    }
+
+    @Override
+    public void sendOnCommit(List<OutboundRecord> records) throws MilenaException {
+        send(records, Append.ON_COMMIT);
+    }
+
+    private List<RecordMetadata> send(List<OutboundRecord> records, Append append) throws MilenaException {
         try {
             MilenaManagedConnection open = open();
             if (records.isEmpty()) {
                 return List.of();
             }
             List<OutboundRecord> copy = new ArrayList<>(records);
-            return guard == null ? open.send(this, copy, false) : guard.send(this, copy);
+            return guard == null ? open.send(this, copy, false, append) : guard.send(this, copy, append);
         } catch (MilenaException | RuntimeException | Error e) {
             failed(e);
             throw e;

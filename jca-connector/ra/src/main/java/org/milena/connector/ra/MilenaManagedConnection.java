@@ -85,7 +85,7 @@ final class MilenaManagedConnection extends BaseManagedConnection {
     }
 
     /** @param enlisted whether to fail if the connection is in no transaction; the server may end one at any time, from another thread */
-    List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> given, boolean enlisted) throws MilenaException {
+    List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> given, boolean enlisted, Append append) throws MilenaException {
         Branch branch = branch();
         try {
             List<OutboundRecord> records = serialization.serialize(given);
@@ -93,14 +93,14 @@ final class MilenaManagedConnection extends BaseManagedConnection {
                 warnings().sendsInTransaction(transactions(), records);
             }
             if (branch != null) {
-                return branch.send(client.cluster(), records);
+                return append.to(branch, client.cluster(), records);
             }
             synchronized (producer) {
                 Transaction transaction = transaction();
                 if (transaction == null && enlisted) {
                     throw new MilenaException("Nothing was sent: the transaction has ended");
                 }
-                return transaction == null ? producer.send(records) : transaction.send(records);
+                return transaction == null ? producer.send(records) : append.to(transaction, records);
             }
         } catch (ClientException e) {
             throw told(handle, e);

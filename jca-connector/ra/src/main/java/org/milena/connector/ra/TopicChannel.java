@@ -90,6 +90,15 @@ final class TopicChannel implements Channel, AutoCloseable {
 
     @Override
     public Receipt send(List<Outgoing> records) {
+        return send(records, Append.AT_ONCE);
+    }
+
+    @Override
+    public Receipt sendOnCommit(List<Outgoing> records) {
+        return send(records, Append.ON_COMMIT);
+    }
+
+    private Receipt send(List<Outgoing> records, Append append) {
         int status = owner == null ? Status.STATUS_NO_TRANSACTION : client.transactions().getTransactionStatus();
         boolean enlisted = status != Status.STATUS_NO_TRANSACTION && !Completion.isInCallback(status);
         boolean sent = false;
@@ -98,7 +107,7 @@ final class TopicChannel implements Channel, AutoCloseable {
             if (owner != null && status == Status.STATUS_NO_TRANSACTION && SendWarnings.isOnWorkerThread()) {
                 client.warnings().escaped("A send to topic " + topic, "a sender with transactional = false");
             }
-            List<RecordMetadata> positions = enlisted ? sendInTransaction(status, serialized) : sendAlone(serialized);
+            List<RecordMetadata> positions = enlisted ? sendInTransaction(status, serialized, append) : sendAlone(serialized);
             sent = true;
             return new SendReceipt(null, null, false, positions);
         } catch (ClientException e) {
@@ -135,11 +144,11 @@ final class TopicChannel implements Channel, AutoCloseable {
         return serialized;
     }
 
-    private List<RecordMetadata> sendInTransaction(int status, List<OutboundRecord> records)
+    private List<RecordMetadata> sendInTransaction(int status, List<OutboundRecord> records, Append append)
             throws ClientException, RollbackException, SystemException {
         Branch branch = branch(status);
         client.warnings().sendsInTransaction(client.transactions(), records);
-        return branch.send(cluster, records);
+        return append.to(branch, cluster, records);
     }
 
     private Branch branch(int status) throws RollbackException, SystemException {

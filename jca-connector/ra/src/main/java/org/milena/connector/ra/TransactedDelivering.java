@@ -150,6 +150,11 @@ final class TransactedDelivering implements Delivering {
         if (Endpoints.isStopping(thrown)) {
             return new Outcome(Outcome.Kind.PREVENTED, thrown);
         }
+        // Deferred records fail at the prepare, whose exception a server may discard.
+        ClientException unsent = thrown == null && end == DeliveryResource.End.REFUSED ? branch.doomed() : null;
+        if (unsent != null) {
+            return new Outcome(unsent.isAboutRecords() ? Outcome.Kind.FAILED : Outcome.Kind.UNKNOWN, unsent);
+        }
         Throwable cause = thrown != null ? thrown : atEnd;
         // A broker that was away, or has lost the transaction by its restart, looks like a bean that takes too long.
         if (thrown == null ? end == DeliveryResource.End.REFUSED : branch.doomed().isTemporary()) {

@@ -32,25 +32,25 @@ final class TransactionGuard {
         this.pool = pool;
     }
 
-    List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> records) throws MilenaException {
+    List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> records, Append append) throws MilenaException {
         MilenaManagedConnection connection = handle.open();
         int status = connection.transactions().getTransactionStatus();
         if (status == Status.STATUS_NO_TRANSACTION) {
             if (SendWarnings.isOnWorkerThread() && !connection.isEnlisted() && PoolTransactions.of(pool) == PoolTransactions.TRANSACTIONAL) {
                 connection.warnings().escaped("A send to topic " + records.get(0).topic(), "a connection factory with NoTransaction");
             }
-            return connection.send(handle, records, false);
+            return connection.send(handle, records, false, append);
         }
         if (Completion.isInCallback(status)) {
             return connection.sendAfterCompletion(handle, records);
         }
         if (connection.isInCallersTransaction()) {
-            return connection.send(handle, records, true);
+            return connection.send(handle, records, true, append);
         }
         PoolTransactions support = PoolTransactions.of(pool);
         if (support != PoolTransactions.TRANSACTIONAL) {
             warnOnce(support);
-            return connection.send(handle, records, false);
+            return connection.send(handle, records, false, append);
         }
         if (status != Status.STATUS_ACTIVE) {
             throw new MilenaException("Nothing was sent: the transaction is marked for rollback, has timed out or is completing");
@@ -59,7 +59,7 @@ final class TransactionGuard {
             if (!borrowed.open().isInCallersTransaction()) {
                 throw notEnlisted();
             }
-            return borrowed.open().send(borrowed, records, true);
+            return borrowed.open().send(borrowed, records, true, append);
         }
     }
 

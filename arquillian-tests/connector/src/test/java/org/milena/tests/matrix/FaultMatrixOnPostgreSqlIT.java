@@ -3,13 +3,16 @@ package org.milena.tests.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.matrix.app.Journal;
 import org.milena.tests.matrix.app.JournalServlet;
+import org.milena.tests.matrix.prices.Prices.Way;
 
 /** The matrix on PostgreSQL, which discards a transaction's work when one of its statements fails. */
 class FaultMatrixOnPostgreSqlIT extends FaultMatrix {
@@ -33,6 +36,22 @@ class FaultMatrixOnPostgreSqlIT extends FaultMatrix {
         assertThat(database.rows(prefix)).isEmpty();
         assertThat(database.preparedBranches()).isZero();
         assertThat(journal.logged(SPLIT)).isEmpty();
+    }
+
+    @Test
+    @Order(3)
+    void recordsAreInTheOrderOfTheDatabasesLogAndFollowTheirRows() throws Exception {
+        int changes = Seeds.isLongRun() ? 2_000 : 200;
+        try (CommitOrderJudge judge = new CommitOrderJudge((PostgreSqlServer) database, journal.server())) {
+            Wait.forValue("another order with send", () -> judge.run(Way.JPA_AND_SEND, 100), verdict -> !verdict.records().equals(verdict.log()));
+
+            for (Way way : List.of(Way.JPA, Way.JDBC, Way.JMS)) {
+                CommitOrderJudge.Verdict verdict = judge.run(way, changes);
+
+                assertThat(verdict.records()).as("the records of %s", way).isEqualTo(verdict.log());
+                assertThat(verdict.missingRows()).as("the records of %s that preceded their rows", way).isEmpty();
+            }
+        }
     }
 
     @Test

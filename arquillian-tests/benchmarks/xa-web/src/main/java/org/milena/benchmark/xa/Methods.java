@@ -37,7 +37,7 @@ public class Methods implements Broker {
 
     @Override
     public void send(byte[] message) {
-        sent.send(message);
+        sent.sendOnCommit(message);
     }
 
     @Override

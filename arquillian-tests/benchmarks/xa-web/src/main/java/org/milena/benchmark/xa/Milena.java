@@ -32,7 +32,7 @@ public class Milena implements Broker {
     @Override
     public void send(byte[] message) throws Exception {
         try (MilenaConnection connection = milena.getConnection()) {
-            connection.send(OutboundRecord.to("sent").value(message));
+            connection.sendOnCommit(OutboundRecord.to("sent").value(message));
         }
     }
 

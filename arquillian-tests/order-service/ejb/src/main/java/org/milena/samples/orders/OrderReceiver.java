@@ -52,7 +52,7 @@ public class OrderReceiver implements RecordListener<String, Order> {
         }
         database.persist(new PlacedOrder(order, record.deliveryCount()));
         try (MilenaConnection connection = milena.getConnection()) {
-            connection.send(OutboundRecord.to("shipments").key(order.id).value(Shipment.of(order), this::json));
+            connection.sendOnCommit(OutboundRecord.to("shipments").key(order.id).value(Shipment.of(order), this::json));
         }
         if (!warehouse.has(order.article)) {
             warehouse.stock(order.article);

@@ -170,7 +170,8 @@ class SendOnCommitTest {
     }
 
     private static ResourceManager waitingFor(CompletableFuture<Void> database, String server) {
-        return new ResourceManager(new ServerProcess(server, "p"), "i", System::nanoTime, (xid, recovered) -> new DatabaseCommits(database, 0));
+        return new ResourceManager(new ServerProcess(server, "p"), "i", System::nanoTime,
+                (xid, recovered) -> new DatabaseCommits(() -> database, 0));
     }
 
     @Test

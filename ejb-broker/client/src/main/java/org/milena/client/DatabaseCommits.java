@@ -2,6 +2,7 @@ package org.milena.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.transaction.xa.Xid;
 
 /**
@@ -18,16 +19,18 @@ final class DatabaseCommits {
     private final CompletableFuture<Void> done;
     private final long waitUntilNanos;
 
-    DatabaseCommits(CompletableFuture<Void> done, long waitMs) {
-        this.done = done;
+    /** @param waitMs includes the time that {@code start} takes, which makes the first attempts */
+    DatabaseCommits(Supplier<CompletableFuture<Void>> start, long waitMs) {
         this.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs);
+        this.done = start.get();
     }
 
     /** Begins them, because the transaction manager has decided to commit. */
     @FunctionalInterface
     interface Starter {
 
-        Starter GUARDS = (xid, recovered) -> new DatabaseCommits(DatabaseGuards.commit(xid, recovered), recovered ? RECOVERY_WAIT_MS : FIRST_WAIT_MS);
+        Starter GUARDS = (xid, recovered) ->
+                new DatabaseCommits(() -> DatabaseGuards.commit(xid, recovered), recovered ? RECOVERY_WAIT_MS : FIRST_WAIT_MS);
 
         /** @param recovered whether another process or deployment has prepared the transaction */
         DatabaseCommits start(Xid xid, boolean recovered);

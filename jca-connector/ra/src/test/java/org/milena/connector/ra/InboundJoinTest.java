@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.connector.DeadLetter;
 import org.milena.connector.MilenaConnection;
 import org.milena.connector.MilenaException;
 import org.milena.connector.OutboundRecord;
@@ -124,6 +125,28 @@ class InboundJoinTest {
             assertThat(sending.sent(1)).containsExactly("a again");
             assertThat(sending.branches()).isEqualTo(1);
             assertThat(sending.endpoints.ends).containsExactly(onePhase ? "committed in one phase" : "committed");
+        }
+    }
+
+    /** The refusal comes at the prepare, when the bean has returned. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeferredRecordThatTheBrokerRefusesIsTheFailureOfItsDelivery(boolean onePhase) throws Exception {
+        try (Sending sending = new Sending("deferred-" + onePhase, "too large", "fits")) {
+            sending.factory.setMaxRequestSize(3_000_000);
+            sending.server.spec.setDeliveryCountLimit("2");
+            sending.deploy(record -> {
+                sending.endpoints.onePhase = onePhase;
+                seen.add(record.value() + "#" + record.deliveryCount());
+                String value = record.value().equals("fits") ? "sent" : "x".repeat(2_000_000);
+                ((MilenaConnection) sending.connection().getConnection(null, null)).sendOnCommit(sending.out(), null, value);
+            });
+            sending.awaitOffset(2);
+
+            assertThat(seen).containsExactly("too large#1", "too large#2", "fits#1");
+            assertThat(sending.sent(1)).containsExactly("sent");
+            ConsumerRecord<String, String> letter = InboundFixture.read(broker, sending.topic + ".DLT", 1).get(0);
+            assertThat(InboundFixture.header(letter, DeadLetter.CAUSE_MESSAGE)).contains("MESSAGE_TOO_LARGE");
         }
     }
 

@@ -125,3 +125,28 @@ tests:
             exp_annotations:
               summary: milena refuses writes, because another site has taken over its backup.
               runbook: docs/operate/troubleshooting.md#the-cluster-is-fenced
+
+  - name: a pending commit raises one alert for its server after two minutes, also while a broker restarts
+    interval: 1m
+    input_series:
+      - series: milena_transaction_oldest_pending_commit_seconds{job="milena", instance="b1", server="web-1"}
+        values: 0 60 120 180 stale _ _
+      - series: milena_transaction_oldest_pending_commit_seconds{job="milena", instance="b2", server="web-1"}
+        values: 0 60 120 180 240 stale _
+    alert_rule_test:
+      - {alertname: MilenaCommitPending, eval_time: 2m, exp_alerts: []}
+      - alertname: MilenaCommitPending
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: milena, server: web-1}
+            exp_annotations:
+              summary: A database commit of web-1 has been pending for 3m 0s. Its rows stay locked.
+              runbook: docs/operate/troubleshooting.md#a-commit-is-pending
+      - alertname: MilenaCommitPending
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: milena, server: web-1}
+            exp_annotations:
+              summary: A database commit of web-1 has been pending for 4m 0s. Its rows stay locked.
+              runbook: docs/operate/troubleshooting.md#a-commit-is-pending
+      - {alertname: MilenaCommitPending, eval_time: 5m, exp_alerts: []}

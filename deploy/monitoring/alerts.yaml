@@ -366,6 +366,13 @@ groups:
         annotations:
           summary: "Another resource failed to complete a transaction as {{ $labels.job }} did. Topics and a database may disagree."
           runbook: docs/operate/troubleshooting.md#a-transaction-is-split
+      - alert: MilenaCommitPending
+        expr: max by (job, server) (milena_transaction_oldest_pending_commit_seconds{job=~"milena.*"}) > 120
+        labels:
+          severity: critical
+        annotations:
+          summary: "A database commit of {{ $labels.server }} has been pending for {{ $value | humanizeDuration }}. Its rows stay locked."
+          runbook: docs/operate/troubleshooting.md#a-commit-is-pending
       - alert: MilenaXaBranchInDoubt
         expr: milena_transaction_oldest_branch_in_doubt_seconds{job=~"milena.*"} > 600
         labels:

@@ -24,6 +24,7 @@ import org.milena.broker.handler.offsets.OffsetForLeaderEpochHandler;
 import org.milena.broker.handler.produce.ProduceApi;
 import org.milena.broker.handler.produce.ProduceHandler;
 import org.milena.broker.handler.producer.DescribeProducersHandler;
+import org.milena.broker.handler.transaction.ReportPendingCommitsHandler;
 import org.milena.broker.handler.transaction.ReportSplitHandler;
 import org.milena.broker.handler.transaction.TransactionApis;
 import org.milena.broker.logging.BrokerLoggers;
@@ -68,6 +69,7 @@ final class Apis {
         TransactionApis.register(registry, transactions.coordinator(), context.metadata()::image, groups::partitionFor,
                 transactions.markers(), topology.nameClaims(transactions.names()), context.clock(),
                 context.metrics());
+        registry.register(new ReportPendingCommitsHandler(transactions.pendingCommits()::report, context.clock()).api());
         registry.register(new ReportSplitHandler(access.splits()::record, context.clock()).api());
         context.metrics().counter("milena_transaction_splits", "Reported transactions in which another resource did not complete as Milena did",
                 access.splits()::count);

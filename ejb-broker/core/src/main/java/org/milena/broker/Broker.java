@@ -10,6 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.BackupReport;
+import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.TopicRestores;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaValidatorSlot;
@@ -130,7 +131,7 @@ public final class Broker implements AutoCloseable {
         Supplier<ListenerStage> started = () -> listeners.ifStarted()
                 .orElseThrow(() -> Errors.BROKER_NOT_AVAILABLE.exception("The broker is starting"));
         ActivitySources activity = new ActivitySources(() -> started.get().monitoring(), new SecurityReport(this), transactions(),
-                () -> started.get().problems().problems());
+                () -> started.get().problems().problems(), transactions.get().pendingCommits()::all);
         listeners.set(ListenerStage.start(context, logs.get(), partitions.get(), groups.get(), transactions.get(), housekeeping.get(), access.get(),
                 activity, this::report));
     }
@@ -180,7 +181,8 @@ public final class Broker implements AutoCloseable {
                 partitions.ifStarted().map(stage -> stage.topology().health()).orElse(ClusterHealth.STANDALONE),
                 () -> housekeeping.ifStarted().map(stage -> TieredStorageAlerts.of(stage.remoteLogs(), context.clock().millis()))
                         .orElse(TieredStorageAlerts.NONE),
-                () -> listening.map(stage -> stage.monitoring().backup()).orElse(BackupReport.OFF));
+                () -> listening.map(stage -> stage.monitoring().backup()).orElse(BackupReport.OFF),
+                () -> transactions.ifStarted().map(stage -> stage.pendingCommits().check()).orElse(Check.up(Map.of())));
     }
 
     public FileLogManager logs() {

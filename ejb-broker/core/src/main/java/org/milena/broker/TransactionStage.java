@@ -5,6 +5,7 @@ import org.milena.broker.coordinator.CoordinatorElections;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.group.share.state.LocalShareStateStore;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
+import org.milena.broker.health.PendingCommitReports;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metrics.BranchesInDoubt;
 import org.milena.broker.replication.CoordinatorPartitions;
@@ -24,7 +25,7 @@ import org.milena.broker.transaction.TransactionTopic;
  * @param shareStates of the share groups that this broker coordinates; it takes part in transactions
  */
 record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission admission, PartitionMarkers markers, PartitionDurability durability,
-                        ResourceManagerNames names, LocalShareStateStore shareStates) {
+                        ResourceManagerNames names, LocalShareStateStore shareStates, PendingCommitReports pendingCommits) {
 
     static TransactionStage start(BrokerContext context, LogStage logs, PartitionStage partitions, GroupStage groups, TransactionHooks hooks) {
         ReplicaManager replicas = partitions.replicas();
@@ -44,9 +45,11 @@ record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission
                 inDoubt::count);
         context.metrics().gauge("milena_transaction_oldest_branch_in_doubt_seconds", "Age of the oldest XA branch in doubt, or 0",
                 inDoubt::oldestSeconds);
+        PendingCommitReports pendingCommits = new PendingCommitReports(context.clock());
+        context.metrics().observe(pendingCommits, context.clock());
         TransactionAdmission admission = routing.coordinators().admission(coordinator);
         return new TransactionStage(coordinator, admission, markers, durability, new ResourceManagerNames(),
                 new LocalShareStateStore(groups.coordinator().runtime(), groups.coordinator()::partitionFor, admission,
-                        durability::startOffsetsFlush));
+                        durability::startOffsetsFlush), pendingCommits);
     }
 }

@@ -29,6 +29,7 @@ import org.milena.protocol.schema.LagHistorySchemas;
 import org.milena.protocol.schema.ListenerSchemas;
 import org.milena.protocol.schema.OffsetResetSchemas;
 import org.milena.protocol.schema.PartitionSchemas;
+import org.milena.protocol.schema.PendingCommitSchemas;
 import org.milena.protocol.schema.ProblemSchemas;
 import org.milena.protocol.schema.RecoveryPointSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
@@ -121,6 +122,8 @@ public enum PrivateApiKey {
     /** Records that another resource of a JTA transaction has failed to complete as Milena's branch did. */
     REPORT_SPLIT_TRANSACTION(30_028, "ReportSplitTransaction", CONNECTOR,
             new Version(SplitTransactionSchemas.REQUEST, SplitTransactionSchemas.RESPONSE)),
+    /** Tells a broker which database commits are pending in an application server. */
+    REPORT_PENDING_COMMITS(30_041, "ReportPendingCommits", CONNECTOR, new Version(PendingCommitSchemas.REQUEST, PendingCommitSchemas.RESPONSE)),
 
     /** Appends to the schema registry's topic, if its log still ends at the expected offset. */
     APPEND_SCHEMA_RECORDS(30_030, "AppendSchemaRecords", BROKER, new Version(SchemaTopicSchemas.REQUEST, SchemaTopicSchemas.RESPONSE)),
@@ -182,7 +185,7 @@ public enum PrivateApiKey {
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
             LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS, FINISH_RECORDS, TAKE_RECOVERY_POINT,
-            RESTORE_TOPIC, REPORT_TOPIC_RESTORE);
+            RESTORE_TOPIC, REPORT_TOPIC_RESTORE, REPORT_PENDING_COMMITS);
     private static final Set<PrivateApiKey> FORWARDED = EnumSet.of(LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, LIST_DISPLACED_RECORDS,
             EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, FINISH_RECORDS, JMS_CATALOG, RESTORE_TOPIC);
     private static final PrivateApiKey[] BY_ID = indexById();

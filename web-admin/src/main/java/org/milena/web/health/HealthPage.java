@@ -29,7 +29,7 @@ public class HealthPage {
 
     /** The checks whose names are translated; others are shown as they are. */
     private static final Set<String> TRANSLATED_CHECKS = Set.of(CheckNames.METADATA, CheckNames.LOGS, CheckNames.DISK_SPACE, CheckNames.TOPICS,
-            CheckNames.CLUSTER, CheckNames.DEAD_LETTERS, CheckNames.BACKUP, CheckNames.THREADS);
+            CheckNames.CLUSTER, CheckNames.DEAD_LETTERS, CheckNames.BACKUP, CheckNames.TRANSACTIONS, CheckNames.THREADS);
     /** The startup phases whose names are translated; others are shown as they are. */
     private static final Set<String> TRANSLATED_PHASES = Set.of("server", "configuration", "metadata", "logs", "partitions", "groups", "transactions",
             "housekeeping", "users", "listener");
@@ -115,6 +115,7 @@ public class HealthPage {
             case SINGLE_REPLICA -> Texts.of("Health", "topics.single", warning.topics());
             case INTERNAL_SINGLE_REPLICA -> Texts.of("Health", "topics.internal", warning.topics());
             case TIERED_STORAGE -> Texts.of("Tiered", "health", warning.topics());
+            case PENDING_COMMITS -> Texts.of("Health", "transactions.pending", warning.topics());
         };
     }
 

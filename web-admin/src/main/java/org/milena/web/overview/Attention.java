@@ -177,6 +177,7 @@ public class Attention {
             return List.of(ProblemList.of("certificates",
                     CertificatePoints.of(view.getCertificates(), clock.instant(), Pages.brokers() + "#certificates").stream()));
         });
+        check(() -> List.of(transactionPoints.pendingCommits(Await.result(clusterMonitoring.pendingCommits(me.caller())))));
         check(() -> transactionPoints.of(await(transactions, ClusterTransactions::missing)));
         checkGroups(troubles, GroupPoints::of);
         checkGroups(lags, found -> List.of(GroupPoints.of(found)));

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.milena.broker.api.access.SplitTransactions.Split;
 import org.milena.broker.api.cluster.ClusterMonitoring.ClusterTransactions;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
+import org.milena.broker.api.cluster.PendingCommits;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
@@ -17,7 +18,7 @@ import org.milena.web.page.Format;
 import org.milena.web.page.Texts;
 
 /**
- * The overview's entries for transactions that are in doubt, completed by an operator, open for too long, or split.
+ * The overview's entries for transactions that are in doubt, completed by an operator, open for too long, or split, and for pending commits.
  *
  * @param page returns the URL of a transaction's page
  */
@@ -46,6 +47,14 @@ record TransactionPoints(Function<UnfinishedTransaction, String> page, Instant n
             return new Point(Texts.of("Overview", text, transaction.transactionalId(), Format.duration(ageMs)), page.apply(transaction),
                     state == State.IN_DOUBT);
         });
+    }
+
+    ProblemList pendingCommits(PendingCommits pending) {
+        return ProblemList.of("pending-commits", pending.commits().stream().map(commit -> {
+            long ageMs = Math.max(0, Duration.between(commit.since(), now).toMillis());
+            return new Point(Texts.of("Overview", "pending", commit.server(), commit.database(), Format.duration(ageMs)),
+                    CurrentUrl.of("transactions", "q", commit.server()) + "#pending", true);
+        })).partialIf(pending.omitted() > 0);
     }
 
     /** @param latest newest first */

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import org.milena.broker.api.access.SplitTransactions;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
+import org.milena.broker.api.cluster.PendingCommits.Commit;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.login.CurrentUser;
@@ -21,6 +22,8 @@ import org.milena.web.rest.view.ClusterActivityView;
 import org.milena.web.rest.view.ClusterConnectionPageView;
 import org.milena.web.rest.view.ConnectionView;
 import org.milena.web.rest.view.Listed;
+import org.milena.web.rest.view.PendingCommitPageView;
+import org.milena.web.rest.view.PendingCommitView;
 import org.milena.web.rest.view.SplitTransactionView;
 import org.milena.web.rest.view.TieredStorageView;
 import org.milena.web.rest.view.UnfinishedTransactionPageView;
@@ -71,6 +74,16 @@ public class ClusterResource {
         Function<Page<CoordinatedTransaction>, Listed<UnfinishedTransactionView>> listed = paging.toResponse(UnfinishedTransactionView::of);
         return replies.respond(cluster.transactions(me.caller(), paging.query(search)),
                 found -> UnfinishedTransactionPageView.of(listed.apply(found.page()), found.missing()));
+    }
+
+    /** Application servers report to every broker, so no broker can be missing. */
+    @GET
+    @Path("pending-commits")
+    public CompletionStage<PendingCommitPageView> pendingCommits(@QueryParam("q") String search, @BeanParam Paging paging) {
+        String text = paging.query(search).search();
+        Function<Page<Commit>, Listed<PendingCommitView>> listed = paging.toResponse(PendingCommitView::of);
+        return replies.respond(cluster.pendingCommits(me.caller()),
+                found -> PendingCommitPageView.of(listed.apply(paging.slice(found.matching(text))), found.omitted()));
     }
 
     /** Reads the metadata database, so no broker can be missing. */

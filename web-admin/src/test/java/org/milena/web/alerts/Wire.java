@@ -26,6 +26,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.protocol.PrivateAcknowledgeTypes;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.ListenerSchemas;
+import org.milena.protocol.schema.PendingCommitSchemas;
 import org.milena.protocol.schema.SplitTransactionSchemas;
 import org.milena.testing.Wait;
 
@@ -78,6 +79,14 @@ record Wire(EmbeddedBroker broker) {
                 .set(SplitTransactionSchemas.XID.name, "1:01:02").set(SplitTransactionSchemas.COMMITTED.name, true)
                 .set(SplitTransactionSchemas.SOURCE.name, source).set(SplitTransactionSchemas.RECORDS.name, "orders-3 at offset 17")
                 .set(SplitTransactionSchemas.CAUSE.name, "The connection was lost").set(SplitTransactionSchemas.TIME.name, 0L));
+    }
+
+    void reportPendingCommit(Duration age) throws IOException {
+        Struct commit = new Struct(PendingCommitSchemas.COMMIT).set(PendingCommitSchemas.XID.name, "7:01:03")
+                .set(PendingCommitSchemas.DATABASE.name, "db-1/orders").set(PendingCommitSchemas.AGE.name, age.toMillis())
+                .set(PendingCommitSchemas.CAUSE.name, "The connection was lost");
+        send(PrivateApiKey.REPORT_PENDING_COMMITS, new Struct(PendingCommitSchemas.REQUEST).set(PendingCommitSchemas.RESOURCE_MANAGER.name, "web-1")
+                .set(PendingCommitSchemas.COMMITS.name, new Object[] {commit}).set(PendingCommitSchemas.TOTAL.name, 1));
     }
 
     private void send(PrivateApiKey api, Struct request) throws IOException {

@@ -158,7 +158,7 @@ class AttentionTest {
     @ParameterizedTest
     @CsvSource({"ClusterMonitoring, problems", "ClusterMonitoring, summaries", "ClusterMonitoring, transactions", "ClusterMonitoring, configWarnings",
         "GroupOperations, troubles", "GroupOperations, overview", "GroupOperations, retention", "TopicOperations, tieredStorage",
-        "TopicOperations, overview", "BrokerOperations, replication"})
+        "TopicOperations, overview", "BrokerOperations, replication", "ClusterMonitoring, pendingCommits"})
     void aSourceThatFailsIsUnknownAndHidesNoOther(String source, String operation) {
         Class<?> type = Map.of("ClusterMonitoring", ClusterMonitoring.class, "GroupOperations", GroupOperations.class,
                 "TopicOperations", TopicOperations.class, "BrokerOperations", BrokerOperations.class).get(source);

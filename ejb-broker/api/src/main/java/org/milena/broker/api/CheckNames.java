@@ -10,6 +10,7 @@ public final class CheckNames {
     public static final String CLUSTER = "cluster";
     public static final String DEAD_LETTERS = "dead letters";
     public static final String BACKUP = "backup";
+    public static final String TRANSACTIONS = "transactions";
     public static final String THREADS = "threads";
 
     private CheckNames() {

@@ -3,7 +3,8 @@ package org.milena.broker.api;
 /**
  * A problem that needs an operator although the broker is ready, in a form that a program can tell apart and translate.
  *
- * @param topics the names of the topics concerned, for display; for {@link Code#TIERED_STORAGE}, the kinds of the problems
+ * @param topics the names of the topics concerned, for display; for {@link Code#TIERED_STORAGE}, the kinds of the problems; for
+ *               {@link Code#PENDING_COMMITS}, the application servers
  */
 public record HealthWarning(Code code, String topics) {
 
@@ -18,6 +19,8 @@ public record HealthWarning(Code code, String topics) {
         /** The internal topics have not been replicated yet. */
         INTERNAL_SINGLE_REPLICA,
         /** Tiered storage has a problem on this broker. */
-        TIERED_STORAGE
+        TIERED_STORAGE,
+        /** Application servers report database commits that are decided but not done. */
+        PENDING_COMMITS
     }
 }

@@ -51,6 +51,7 @@ import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.queue.ShareRecordMessages;
 import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
+import org.milena.broker.handler.transaction.PendingCommitRequests;
 import org.milena.broker.handler.transaction.SplitRequests;
 import org.milena.broker.operation.finish.FinishMessages;
 import org.milena.broker.operation.tiered.DisplacedMessages;
@@ -214,6 +215,7 @@ final class MatrixRequests {
         addBoth("transaction", name -> findCoordinator(CoordinatorType.TRANSACTION, name));
         addBoth("transaction", name -> new DescribeTransactionsRequestData().setTransactionalIds(List.of(name)));
         addBoth("transaction", name -> new InitProducerIdRequestData().setTransactionalId(name));
+        requests.put("ReportPendingCommits", PendingCommitRequests.request(OWN));
         requests.put("ReportSplitTransaction", SplitRequests.request(OWN));
         requests.put("XaBranches", new StructMessage(PrivateApiKey.XA_BRANCHES, BranchMessages.request(XaBranchSchemas.Action.RECOVER, OWN)));
         add("idempotent", new InitProducerIdRequestData().setTransactionalId(null));

@@ -94,7 +94,7 @@ class AddReplicasTest {
             get(topics.create(ANNA, new NewTopic("bills", 1, 1, Map.of())));
             get(topics.create(ANNA, new NewTopic("pairs", 1, 2, Map.of())));
             new BrokerReport(cluster.node(1).metadata(), null, null, null, new Pulse(BrokerClock.SYSTEM), List.of(), ClusterHealth.STANDALONE,
-                    () -> TieredStorageAlerts.NONE, () -> BackupReport.OFF).register(status);
+                    () -> TieredStorageAlerts.NONE, () -> BackupReport.OFF, () -> BrokerStatus.Check.up(Map.of())).register(status);
             assertThat(status.readiness().get("topics")).isEqualTo(new BrokerStatus.Check(true, Map.of(
                     "replication factor 1, so one disk failure loses their records", "bills. " + SingleReplicaTopics.ADVICE)));
             assertThat(status.readiness().get("topics").warnings()).containsExactly(new HealthWarning(HealthWarning.Code.SINGLE_REPLICA, "bills"));

@@ -178,7 +178,8 @@ class StalledDirectoryTest {
         BrokerReport report = embedded.broker().report();
         BrokerStatus status = new BrokerStatus();
         report.register(status);
-        assertThat(answer(status::readiness)).containsOnlyKeys("logs", "disk space", "topics").allSatisfy((name, check) -> assertThat(check.up()).as(name).isTrue());
+        assertThat(answer(status::readiness)).containsOnlyKeys("logs", "disk space", "topics", "transactions")
+                .allSatisfy((name, check) -> assertThat(check.up()).as(name).isTrue());
         assertThat(answer(report::directories)).hasSize(directories).allSatisfy(d -> assertThat(d.failure()).isNull());
         Caller console = new Caller("anna", Caller.Origin.CONSOLE, null);
         assertThat(answer(() -> embedded.broker().operations().topics().list(console, new ListQuery("", 0, 100)).toCompletableFuture().get()).entries())

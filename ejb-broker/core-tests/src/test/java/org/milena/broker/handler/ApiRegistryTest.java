@@ -69,6 +69,7 @@ import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.queue.ShareRecordMessages;
 import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
+import org.milena.broker.handler.transaction.PendingCommitRequests;
 import org.milena.broker.handler.transaction.SplitRequests;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.finish.FinishMessages;
@@ -347,6 +348,7 @@ class ApiRegistryTest {
             case JMS_CATALOG -> new StructMessage(PrivateApiKey.JMS_CATALOG,
                     JmsCatalogSchemas.request(JmsCatalogSchemas.Action.RECEIVE_FROM_QUEUE, "open", ""));
             case REPORT_LISTENER -> ListenerReports.request("open", ListenerReports.RUNNING);
+            case REPORT_PENDING_COMMITS -> PendingCommitRequests.request("open");
             case REPORT_SPLIT_TRANSACTION -> SplitRequests.request("open");
             default -> null;
         };
@@ -382,6 +384,7 @@ class ApiRegistryTest {
                         isDenial(DisplacedMessages.error(message).error());
                 case JMS_CATALOG -> isDenial(Errors.forCode(message.struct().getShort(JmsCatalogSchemas.ERROR.name)));
                 case REPORT_LISTENER -> isDenial(ListenerMessages.error(message.struct()));
+                case REPORT_PENDING_COMMITS -> isDenial(PendingCommitRequests.error(message));
                 case REPORT_SPLIT_TRANSACTION -> isDenial(SplitRequests.error(message));
                 default -> false;
             };

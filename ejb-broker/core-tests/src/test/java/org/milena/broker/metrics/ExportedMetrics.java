@@ -42,6 +42,7 @@ import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.config.RetentionKeys;
 import org.milena.broker.handler.group.ListenerReports;
+import org.milena.broker.handler.transaction.PendingCommitRequests;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.WireClient;
@@ -121,6 +122,7 @@ final class ExportedMetrics {
                 List<String> declared = namesInSources();
                 Wait.untilAsserted("every metric is exported", () -> {
                     ListenerReports.send(first.broker().apis(), "billing", ListenerReports.RUNNING);
+                    PendingCommitRequests.send(first.broker().apis(), "web-1");
                     first.broker().operations().lagSampler().sample().join();
                     healthy.set(textOf(first) + backupSeries());
                     ExportedMetrics exported = new ExportedMetrics(healthy.get());

@@ -55,13 +55,16 @@ public final class BrokerReport {
     private final ClusterHealth cluster;
     private final Supplier<TieredStorageAlerts> tiered;
     private final Supplier<BackupReport> backup;
+    private final Supplier<Check> transactions;
 
     /**
      * @param connections how many clients are connected
      * @param self        this broker, which its cluster may not know yet; empty before it listens
      */
     public BrokerReport(MetadataCache metadata, LogManager logs, DiskSpaceGuard diskSpace, IntSupplier connections, Pulse pulse,
-            List<BrokerImage> self, ClusterHealth cluster, Supplier<TieredStorageAlerts> tiered, Supplier<BackupReport> backup) {
+            List<BrokerImage> self, ClusterHealth cluster, Supplier<TieredStorageAlerts> tiered, Supplier<BackupReport> backup,
+            Supplier<Check> transactions) {
+        this.transactions = transactions;
         this.backup = backup;
         this.tiered = tiered;
         this.cluster = cluster;
@@ -78,6 +81,7 @@ public final class BrokerReport {
         status.addReadiness(LOGS, this::logDirectories);
         status.addReadiness(DISK_SPACE, this::diskSpace);
         status.addReadiness(TOPICS, this::topics);
+        status.addReadiness(CheckNames.TRANSACTIONS, transactions);
         cluster.register(status);
         if (backup.get().isEnabled()) {
             status.addReadiness(CheckNames.BACKUP, () -> BackupHealth.check(backup.get()));
@@ -87,7 +91,7 @@ public final class BrokerReport {
 
     /** Before the broker is closed. */
     public void unregister(BrokerStatus status) {
-        List.of(LOGS, DISK_SPACE, TOPICS, ClusterHealth.CHECK, CheckNames.BACKUP, THREADS).forEach(status::removeChecks);
+        List.of(LOGS, DISK_SPACE, TOPICS, CheckNames.TRANSACTIONS, ClusterHealth.CHECK, CheckNames.BACKUP, THREADS).forEach(status::removeChecks);
     }
 
     private Check logDirectories() {

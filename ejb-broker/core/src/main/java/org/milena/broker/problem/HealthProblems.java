@@ -79,6 +79,7 @@ public final class HealthProblems implements ProblemFinder {
             case REMOTE_RECORDS_MISSING -> forEachTopic(Kind.REMOTE_RECORDS_MISSING, warning);
             case INTERNAL_SINGLE_REPLICA -> forEachTopic(Kind.INTERNAL_SINGLE_REPLICA, warning);
             case SINGLE_REPLICA, TIERED_STORAGE -> Stream.of(); // Monitoring.singleCopies and TopicOperations.tieredStorage have the details
+            case PENDING_COMMITS -> Stream.of(); // ClusterMonitoring.pendingCommits has the details
         };
     }
 

@@ -16,6 +16,7 @@ import org.milena.broker.Broker;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ConfigWarning;
+import org.milena.broker.api.cluster.PendingCommits;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -64,6 +65,11 @@ public class ClusterMonitoringBean implements ClusterMonitoring {
     @Override
     public CompletionStage<ByBroker<List<BrokerProblem>>> problems(Caller caller) {
         return monitoring.problems(caller);
+    }
+
+    @Override
+    public CompletionStage<PendingCommits> pendingCommits(Caller caller) {
+        return monitoring.pendingCommits(caller);
     }
 
     @Override

@@ -53,6 +53,14 @@ public interface ClusterMonitoring {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not report problems"));
     }
 
+    /**
+     * Returns the pending commits of all application servers. These report to every broker, so no other broker is queried. A user who is limited to
+     * some topics or groups sees none.
+     */
+    default CompletionStage<PendingCommits> pendingCommits(Caller caller) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not list pending commits"));
+    }
+
     /** Returns the denials of {@link AclOperations#denials}, and requires the same permission. */
     CompletionStage<RecentDenials> denials(Caller caller);
 

@@ -50,6 +50,7 @@ import org.milena.broker.api.cluster.ClusterMonitoring.BrokerSummary;
 import org.milena.broker.api.cluster.ClusterMonitoring.ClusterTransactions;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
 import org.milena.broker.api.cluster.ConfigWarning;
+import org.milena.broker.api.cluster.PendingCommits;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -69,6 +70,7 @@ import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.cluster.TestGate;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.TestRequest;
+import org.milena.broker.handler.transaction.PendingCommitRequests;
 import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.statistics.ActivityResponse;
@@ -298,10 +300,19 @@ class ClusterActivityTest {
 
     /** A private request has no error response, so a failure would close the connection that other requests share. */
     @Test
+    void pendingCommitsAreHiddenFromLimitedAndUnknownUsers() throws Exception {
+        PendingCommitRequests.send(broker(1).apis(), "web-1");
+
+        assertThat(get(view(1).pendingCommits(ANNA)).commits()).extracting(PendingCommits.Commit::cause).containsExactly(PendingCommitRequests.CAUSE);
+        assertThat(get(view(1).pendingCommits(SHOP))).isEqualTo(PendingCommits.NONE);
+        assertThatThrownBy(() -> get(view(1).pendingCommits(new Caller("eve", Caller.Origin.REST, null)))).hasMessageContaining("eve");
+    }
+
+    @Test
     void aStartingBrokerRespondsAndIsMarked() throws Exception {
         ActivitySources starting = new ActivitySources(() -> {
             throw new BrokerNotAvailableException("The broker is starting");
-        }, null, null, null);
+        }, null, null, null, null);
         PeerStatistics noPeers = new PeerStatistics(null, 2, null, null, null, null, time);
         ClusterActivity activity = new ClusterActivity(2, starting, noPeers, null, null, null, time, List::of);
 
@@ -404,7 +415,7 @@ class ClusterActivityTest {
         };
         Broker local = broker(1);
         StatisticsSources sources = new StatisticsSources(local.replicas(), local.groups(), null, () -> members, null, null, null,
-                new TestGate(), null, new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions(), List::of));
+                new TestGate(), null, new ActivitySources(local::monitoring, new SecurityReport(local), local.transactions(), List::of, null));
         Operations operations = new Operations(local.apis(), local.metadata()::image, caller -> NameLimits.NONE, local.config(), () -> Runnable::run,
                 Runnable::run, time, time, sources, peers, local.access().authorizer(), () -> CompletableFuture.completedFuture(Set.of()),
                 () -> BrokerShare.UNUSED);

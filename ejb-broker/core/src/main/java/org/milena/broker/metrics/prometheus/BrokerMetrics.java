@@ -22,6 +22,7 @@ import org.milena.broker.cluster.Membership.MemberStatus;
 import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.handler.transaction.BranchListener;
 import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.health.PendingCommitReports;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
@@ -161,6 +162,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     public void observe(ListenerRegistry listeners) {
         registry.register(new ListenerMetrics(listeners));
+    }
+
+    public void observe(PendingCommitReports reports, BrokerClock clock) {
+        registry.register(new PendingCommitMetrics(reports, clock));
     }
 
     /** @param partitions the share-partitions that this broker has loaded; must not block */

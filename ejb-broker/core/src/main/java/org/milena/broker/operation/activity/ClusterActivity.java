@@ -11,11 +11,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Clients;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.cluster.ConfigWarning;
+import org.milena.broker.api.cluster.PendingCommits;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -119,6 +121,25 @@ public final class ClusterActivity implements ClusterMonitoring {
     @Override
     public CompletionStage<ClusterTransactions> transactions(Caller caller, ListQuery query, Predicate<UnfinishedTransaction> filter) {
         return Failures.wrap("Transactions can't be listed", () -> transactions.list(caller, authorization(caller), query, filter));
+    }
+
+    @Override
+    public CompletionStage<PendingCommits> pendingCommits(Caller caller) {
+        return Failures.wrap("The pending commits could not be listed",
+                () -> CompletableFuture.completedFuture(visiblePendingCommits(authorization(caller))));
+    }
+
+    /** The rules are those of split transactions: a commit belongs to no topic or group, and its cause can quote data. */
+    private PendingCommits visiblePendingCommits(Authorization user) {
+        user.require(Operation.MONITOR, Resource.CLUSTER);
+        if (user.nameLimits() != NameLimits.NONE) {
+            return PendingCommits.NONE;
+        }
+        PendingCommits all = sources.pendingCommits().get();
+        if (user.allows(Operation.READ, Resource.all(ResourceType.TOPIC))) {
+            return all;
+        }
+        return new PendingCommits(all.commits().stream().map(PendingCommits.Commit::withoutCause).toList(), all.omitted());
     }
 
     private Authorization authorization(Caller caller) {

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.access.SecurityConfiguration;
 import org.milena.broker.api.cluster.BrokerProblem;
+import org.milena.broker.api.cluster.PendingCommits;
 import org.milena.broker.transaction.TransactionCoordinator;
 
 /**
@@ -14,5 +15,5 @@ import org.milena.broker.transaction.TransactionCoordinator;
  * @param problems   throws like {@code monitoring}
  */
 public record ActivitySources(Supplier<Monitoring> monitoring, SecurityConfiguration security, TransactionCoordinator transactions,
-                              Supplier<List<BrokerProblem>> problems) {
+                              Supplier<List<BrokerProblem>> problems, Supplier<PendingCommits> pendingCommits) {
 }

@@ -88,6 +88,7 @@ public final class PageTests {
         tests.put("SQL: the pages explain how to deploy it", SqlPages::thePagesExplainHowToDeployIt);
         tests.put("transactions that block consumers are ended", TransactionPages::blockingTransactionsAreEnded);
         tests.put("a split transaction is listed", TransactionPages::aSplitTransactionIsListed);
+        tests.put("a pending commit is shown with its branch", TransactionPages::aPendingCommitIsShownWithItsBranch);
         tests.put("dead letters are counted, searched, replayed and discarded", DeadLetterPages::deadLettersAreReplayedAndDiscarded);
         tests.put("a queue's records are moved and deleted", DeadLetterPages::aQueuesRecordsAreMovedAndDeleted);
         tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -19,7 +21,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.milena.client.PendingCommitReporter;
 import org.milena.client.SplitTransaction;
+import org.milena.testing.FakeGuard;
 
 /** Browser tests of the pages for unfinished transactions, which block {@code read_committed} consumers. */
 final class TransactionPages {
@@ -102,6 +106,48 @@ final class TransactionPages {
         RestClient viewer = RestClient.byPassword(console, server, admin.createUser(server, "viewer"));
         assertThat(admin.call("GET", path, null, 200).toString()).contains(xid, "PGXAException");
         assertThat(viewer.call("GET", path, null, 200).toString()).contains(xid).doesNotContain("PGXAException");
+    }
+
+    /** The overview leads to a pending commit and the branch that waits for it. The cause stays text, and is hidden from a viewer. */
+    static void aPendingCommitIsShownWithItsBranch(Console console) throws Exception {
+        String server = "pending-" + Uuid.randomUuid();
+        String transaction = "7:" + HexFormat.of().formatHex(server.getBytes(StandardCharsets.US_ASCII));
+        String cause = "ERROR: permission denied to finish prepared transaction " + MARKUP;
+        String path = "/cluster/pending-commits?q=" + server;
+        RestClient admin = RestClient.byPassword(console, "admin", console.password());
+        RestClient viewer = RestClient.byPassword(console, server, admin.createUser(server, "viewer"));
+        try (Admin topics = console.createAdminClient()) {
+            topics.createTopics(List.of(new NewTopic(server, 1, (short) 1))).all().get();
+        }
+        XaBranches.leaveInDoubt(console.bootstrap(), server, server);
+        Page page = console.admin();
+        PendingCommitReporter reporter = XaBranches.pendingCommitReporter(console.bootstrap(), server);
+        try (FakeGuard guard = new FakeGuard()) {
+            guard.addPending(transaction + ":02", "db-1:5432/orders", System.currentTimeMillis() - 7_200_000, cause);
+            reporter.poll();
+            assertThat(admin.call("GET", path, null, 200).toString()).contains(transaction, "permission denied");
+            assertThat(viewer.call("GET", path, null, 200).toString()).contains(transaction).doesNotContain("permission denied");
+
+            reporter.poll(); // before each step, because a report expires
+            page.navigate(console.url() + "/overview");
+            page.click("#attention p:has-text('A commit of " + server + "') a");
+            assertThat(page.locator("#pending tbody td")).containsText(new String[] {transaction, "db-1:5432/orders", cause});
+            assertThat(page.locator("#list .waits-for")).containsText("db-1:5432/orders, pending for 2 h");
+            assertThat(page.locator("#list .waits-for")).containsText(cause);
+            console.assertAccessible(page);
+
+            reporter.poll();
+            page.click("#list tbody th a");
+            assertThat(page.locator("#decided")).containsText("has decided to commit");
+            page.navigate(console.url() + "/status");
+            assertThat(page.locator("main")).containsText("Database commits are pending on " + server);
+        } finally {
+            reporter.poll();
+            admin.call("POST", "/xa-branches/" + transaction + ":01/commit", null, 200);
+            admin.call("DELETE", "/xa-branches/" + transaction + ":01", null, 204);
+        }
+        assertThat(admin.call("GET", path, null, 200).getAsJsonArray("items")).isEmpty();
+        page.context().close();
     }
 
     private static KafkaProducer<String, String> producer(Console console, Map<String, Object> overrides) {

@@ -11,6 +11,7 @@ import org.milena.client.ClientConfig;
 import org.milena.client.Cluster;
 import org.milena.client.ConsumerConfig;
 import org.milena.client.Endpoint;
+import org.milena.client.PendingCommitReporter;
 import org.milena.client.ResourceManager;
 import org.milena.client.ServerProcess;
 import org.milena.client.ShareConsumer;
@@ -68,6 +69,19 @@ final class XaBranches {
         } finally {
             thread.shutdown();
         }
+    }
+
+    /** Returns a reporter that connects for each report, like that of a resource adapter whose pool is empty. */
+    static PendingCommitReporter pendingCommitReporter(String bootstrap, String server) {
+        return new PendingCommitReporter(server, action -> {
+            ExecutorService thread = Executors.newSingleThreadExecutor();
+            try (SocketIo sockets = new SocketIo(Endpoint.parse(bootstrap), thread);
+                 Cluster cluster = new Cluster(sockets, ClientConfig.DEFAULT)) {
+                action.accept(cluster);
+            } finally {
+                thread.shutdown();
+            }
+        });
     }
 
     /** Leaves a branch that has accepted the first record of a topic for a share group. The member then leaves the group. */

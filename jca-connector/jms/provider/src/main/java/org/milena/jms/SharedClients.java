@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.Uuid;
 import org.milena.client.Cluster;
+import org.milena.client.PendingCommitReporter;
 import org.milena.client.ResourceManager;
 import org.milena.client.ServerProcess;
 import org.milena.client.SocketIo;
@@ -36,6 +37,7 @@ final class SharedClients {
         private final SocketIo sockets;
         private final Cluster cluster;
         private final JmsClient client;
+        private final PendingCommitReporter pendingCommits;
         private int users;
         private long unusedSinceNanos;
         private boolean retired;
@@ -48,6 +50,7 @@ final class SharedClients {
                     : settings.config().clientId().replace(ResourceManager.SEPARATOR, "-") + "-" + Uuid.randomUuid();
             ResourceManager manager = new ResourceManager(ServerProcess.current(name), Uuid.randomUuid().toString());
             this.client = new JmsClient(cluster, this::openCluster, threads, () -> manager, settings.transactionTimeoutMs());
+            this.pendingCommits = new PendingCommitReporter(name, action -> action.accept(cluster));
         }
 
         private Cluster openCluster() {
@@ -97,6 +100,7 @@ final class SharedClients {
         }
 
         private void close() {
+            pendingCommits.close();
             client.close();
             cluster.close();
             sockets.close();
@@ -126,6 +130,9 @@ final class SharedClients {
             shared = new Shared(settings);
             open.put(settings, shared);
             shared.threads.execute(shared::closeWhenUnused);
+            if (settings.resourceManager() != null) { // required for XA
+                shared.threads.execute(shared.pendingCommits);
+            }
         }
         shared.users++;
         return shared;

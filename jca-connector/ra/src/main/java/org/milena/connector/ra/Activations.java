@@ -168,6 +168,7 @@ final class Activations implements AutoCloseable {
     }
 
     private void watch(BranchOwner owner) {
+        clients.pendingCommits().watch(owner.manager(), owner.client());
         if (recovery != null) {
             recovery.recoverInBackground(owner.manager(), recovering(owner.client()));
         }

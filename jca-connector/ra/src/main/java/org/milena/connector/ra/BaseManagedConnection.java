@@ -49,6 +49,20 @@ abstract class BaseManagedConnection implements ManagedConnection {
                 super.start(xid, flags);
                 enlisted();
             }
+
+            @Override
+            public int prepare(Xid xid) throws XAException {
+                int vote = super.prepare(xid);
+                client.pendingCommits().watch(manager, client.settings());
+                return vote;
+            }
+
+            @Override
+            protected Xid[] scan() throws XAException {
+                Xid[] prepared = super.scan();
+                client.pendingCommits().watch(manager, client.settings());
+                return prepared;
+            }
         };
     }
 

@@ -25,6 +25,7 @@ final class Clients implements AutoCloseable {
     private final TransactionSynchronizationRegistry transactions;
     private final AutomaticRecovery recovery;
     private final CompletionWatch completions;
+    private final PendingCommitWatch pendingCommits;
     private final boolean createsTopics;
     private final Map<ClientSettings, Shared> open = new HashMap<>();
     private boolean closed;
@@ -39,6 +40,7 @@ final class Clients implements AutoCloseable {
         this.transactions = transactions;
         this.recovery = recovery;
         this.completions = new CompletionWatch(transactions);
+        this.pendingCommits = new PendingCommitWatch(this, threads);
     }
 
     TransactionSynchronizationRegistry transactions() {
@@ -55,6 +57,10 @@ final class Clients implements AutoCloseable {
     /** Whether the caller's thread is in a JTA transaction, however that stands. */
     boolean isInTransaction() {
         return transactions.getTransactionStatus() != Status.STATUS_NO_TRANSACTION;
+    }
+
+    PendingCommitWatch pendingCommits() {
+        return pendingCommits;
     }
 
     /** A client, to be given back with {@link Lease#close()}. */
@@ -95,6 +101,7 @@ final class Clients implements AutoCloseable {
 
     @Override
     public void close() {
+        pendingCommits.close();
         List<Shared> left;
         synchronized (this) {
             closed = true;
@@ -220,6 +227,10 @@ final class Clients implements AutoCloseable {
 
         CompletionWatch completions() {
             return clients.completions;
+        }
+
+        PendingCommitWatch pendingCommits() {
+            return clients.pendingCommits;
         }
 
         /** Idempotent. */

@@ -7,13 +7,30 @@ import javax.transaction.xa.Xid;
 /**
  * The database of a guarded connection.
  *
- * @param name for messages
+ * @param name     has its address, but no credentials
+ * @param login    equal for data sources whose sessions are interchangeable
+ * @param mayWrite false if the data source is meant for reading, perhaps from a standby
  */
-record Database(String name, Connector connector) {
+record Database(String name, Login login, boolean mayWrite, Connector connector) {
 
     /** Opens sessions with the credentials of the guarded connection. */
     interface Connector {
         Session connect() throws SQLException;
+    }
+
+    /** Any part may be null. */
+    record Login(String url, String user, String password) {
+
+        /** The URL may have a password too. */
+        @Override
+        public String toString() {
+            return "login of " + user;
+        }
+    }
+
+    /** Returns the hosts and the database of a JDBC URL, without its properties. */
+    static String address(String url) {
+        return String.valueOf(url).replaceFirst("\\?.*", "").replaceFirst("^.*(//|@)", "");
     }
 
     /** Opens a session for the guard's own statements, none of which waits for a response without a limit. */
@@ -21,6 +38,7 @@ record Database(String name, Connector connector) {
         Session session = connector.connect();
         try {
             session.jdbc().setNetworkTimeout(Runnable::run, Session.RESPONSE_TIMEOUT_MS);
+            session.dedicateToGuard();
             return session;
         } catch (SQLException e) {
             session.close();
@@ -28,10 +46,12 @@ record Database(String name, Connector connector) {
         }
     }
 
-    /** Lists the prepared branches on a new connection. */
+    /** Lists the prepared branches on a new connection. A branch that is missing counts as complete, so no failover may bring it back. */
     Xid[] preparedBranches() throws XAException {
         try (Session session = connectForGuard()) {
-            return session.preparedBranches();
+            Xid[] prepared = session.preparedBranches();
+            session.awaitReplication();
+            return prepared;
         } catch (SQLException | XAException e) {
             throw Xa.failure(XAException.XAER_RMFAIL, "The prepared branches of " + name + " cannot be listed: " + Xa.reason(e), e);
         }

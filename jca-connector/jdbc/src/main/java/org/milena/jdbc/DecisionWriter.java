@@ -13,10 +13,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
- * A connection of a {@link TransactionLogDataSource}. It notes the INSERT with which Narayana writes a decision. If the commit fails, it repeats that
- * on new connections until one commits, whether or not the first had. The branches stay prepared meanwhile, so a crash splits nothing.
+ * A connection of a {@link TransactionLogDataSource}. It notes the INSERT with which Narayana writes a decision. If the commit fails, or the
+ * synchronous standby has not confirmed it, it repeats that on new connections until one commits, whether or not the first had. The branches stay
+ * prepared meanwhile, so a crash splits nothing.
  *
  * <p>Like its connection, it serves one thread at a time.
  */
@@ -38,17 +40,19 @@ final class DecisionWriter {
     }
 
     private final Opener opener;
+    private final LogFence fence;
     private final Connection connection;
     /** The INSERT that the open transaction has executed; null if none. */
     private Insert uncommitted;
 
-    private DecisionWriter(Opener opener) throws SQLException {
+    private DecisionWriter(Opener opener, LogFence fence) throws SQLException {
         this.opener = opener;
+        this.fence = fence;
         this.connection = opener.open();
     }
 
-    static Connection wrap(Opener opener) throws SQLException {
-        DecisionWriter writer = new DecisionWriter(opener);
+    static Connection wrap(Opener opener, LogFence fence) throws SQLException {
+        DecisionWriter writer = new DecisionWriter(opener, fence);
         return proxy(Connection.class, (proxy, method, arguments) -> writer.call(method, arguments));
     }
 
@@ -60,6 +64,9 @@ final class DecisionWriter {
         }
         if (name.equals("rollback")) {
             uncommitted = null;
+        }
+        if (name.equals("prepareStatement")) {
+            fence.before((String) arguments[0], opener);
         }
         Object result = invoke(connection, method, arguments);
         if (name.equals("prepareStatement") && ((String) arguments[0]).startsWith("INSERT ")) {
@@ -84,7 +91,11 @@ final class DecisionWriter {
         Insert decision = uncommitted;
         uncommitted = null;
         try {
+            connection.clearWarnings();
             connection.commit();
+            if (decision != null) {
+                Replication.checkConfirmed(connection.getWarnings());
+            }
         } catch (SQLException e) {
             if (decision == null) {
                 throw e;
@@ -92,15 +103,15 @@ final class DecisionWriter {
             Abort.now(connection); // Its session may still lock the row.
             LOG.log(Level.WARNING, "A decision may not have reached the transaction log: " + Xa.reason(e)
                     + ". Its transaction waits, with its branches prepared, until the database takes it");
-            repeat(decision);
+            repeatUntil(() -> write(decision));
             LOG.log(Level.INFO, "The decision has reached the transaction log");
         }
     }
 
     /** An interrupt does not end the wait, because Narayana would take any outcome of the commit for success. */
-    private void repeat(Insert decision) {
+    static void repeatUntil(BooleanSupplier attempt) {
         boolean interrupted = Thread.interrupted();
-        while (!write(decision)) {
+        while (!attempt.getAsBoolean()) {
             interrupted |= Thread.interrupted();
             LockSupport.parkNanos(RETRY_NANOS);
         }
@@ -114,7 +125,9 @@ final class DecisionWriter {
             for (Map.Entry<Integer, Object> parameter : decision.parameters().entrySet()) {
                 statement.setObject(parameter.getKey(), parameter.getValue());
             }
+            statement.setQueryTimeout(Replication.WAIT_SECONDS);
             statement.executeUpdate();
+            Replication.checkConfirmed(statement.getWarnings());
             return true;
         } catch (SQLException e) {
             LOG.log(Level.DEBUG, "The transaction log is still unavailable", e);

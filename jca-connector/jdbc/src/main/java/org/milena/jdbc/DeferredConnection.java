@@ -27,12 +27,12 @@ final class DeferredConnection implements XAConnection, XAResource {
 
     @Override
     public Xid[] recover(int flags) throws XAException {
-        return (flags & TMSTARTRSCAN) == 0 ? new Xid[0] : Payara.listWithoutLosingDecisions(database);
+        return GuardedResource.recover(database, flags);
     }
 
     @Override
-    public void commit(Xid xid, boolean onePhase) {
-        Completion.commit(database, xid, null, failure).join();
+    public void commit(Xid xid, boolean onePhase) throws XAException {
+        GuardedResource.commitPrepared(database, xid);
     }
 
     @Override

@@ -19,6 +19,10 @@ public class FailoverPostgreSqlDataSource extends PGSimpleDataSource {
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return PrimaryWatch.appliesTo(this) ? PrimaryWatch.connect(this, user, password) : super.getConnection(user, password);
+        if (PrimaryWatch.appliesTo(this)) {
+            return PrimaryWatch.connect(this, user, password);
+        }
+        Connection connection = super.getConnection(user, password);
+        return Replication.acceptsStandby(this) ? connection : Replication.requirePrimary(connection);
     }
 }

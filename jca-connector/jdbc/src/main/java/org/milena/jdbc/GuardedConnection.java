@@ -13,19 +13,26 @@ import javax.transaction.xa.XAResource;
 /** A driver's connection whose XA resource is guarded. Applications get the driver's own handles, so statements cost nothing extra. */
 final class GuardedConnection implements XAConnection {
 
+    private final Database database;
     private final XAConnection driver;
-    private final XAResource resource;
+    private final GuardedResource resource;
     private final Map<ConnectionEventListener, ConnectionEventListener> relays = new ConcurrentHashMap<>();
 
     private GuardedConnection(Database database, Session session) {
+        this.database = database;
         this.driver = session.pooled();
         this.resource = new GuardedResource(database, session);
     }
 
     static XAConnection open(Database database) throws SQLException {
+        KnownDatabases known = Guard.INSTANCE.databases();
+        known.requested(database);
         try {
-            return new GuardedConnection(database, database.connector().connect());
+            GuardedConnection connection = new GuardedConnection(database, database.connector().connect());
+            known.opened(database, connection);
+            return connection;
         } catch (SQLException e) {
+            known.failed(database, e);
             if (Payara.isOpeningRecoveryConnections()) {
                 return new DeferredConnection(database, e);
             }
@@ -45,6 +52,8 @@ final class GuardedConnection implements XAConnection {
 
     @Override
     public void close() throws SQLException {
+        resource.releaseSession();
+        Guard.INSTANCE.databases().closed(database, this);
         driver.close();
     }
 

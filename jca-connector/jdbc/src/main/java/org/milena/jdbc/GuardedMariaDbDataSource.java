@@ -10,8 +10,6 @@ import org.mariadb.jdbc.MariaDbDataSource;
  */
 public class GuardedMariaDbDataSource extends MariaDbDataSource {
 
-    private static final String NAME = "MariaDB";
-
     /** Creates a data source whose properties are still to be set. */
     public GuardedMariaDbDataSource() {
         super();
@@ -19,11 +17,16 @@ public class GuardedMariaDbDataSource extends MariaDbDataSource {
 
     @Override
     public XAConnection getXAConnection() throws SQLException {
-        return GuardedConnection.open(new Database(NAME, () -> new MariaDbSession(super.getXAConnection())));
+        return open(getUser(), null, () -> MariaDbSession.open(super.getXAConnection()));
     }
 
     @Override
     public XAConnection getXAConnection(String user, String password) throws SQLException {
-        return GuardedConnection.open(new Database(NAME, () -> new MariaDbSession(super.getXAConnection(user, password))));
+        return open(user, password, () -> MariaDbSession.open(super.getXAConnection(user, password)));
+    }
+
+    private XAConnection open(String user, String password, Database.Connector connector) throws SQLException {
+        String name = "MariaDB database " + Database.address(getUrl());
+        return GuardedConnection.open(new Database(name, new Database.Login(getUrl(), user, password), true, connector));
     }
 }

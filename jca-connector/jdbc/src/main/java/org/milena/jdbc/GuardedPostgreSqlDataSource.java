@@ -3,7 +3,6 @@ package org.milena.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.XAConnection;
-import org.postgresql.core.BaseConnection;
 import org.postgresql.xa.PGXADataSource;
 
 /**
@@ -20,12 +19,18 @@ public class GuardedPostgreSqlDataSource extends PGXADataSource {
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return PrimaryWatch.appliesTo(this) ? PrimaryWatch.connect(this, user, password) : super.getConnection(user, password);
+        if (PrimaryWatch.appliesTo(this)) {
+            return PrimaryWatch.connect(this, user, password);
+        }
+        Connection connection = super.getConnection(user, password);
+        return Replication.acceptsStandby(this) ? connection : Replication.requirePrimary(connection);
     }
 
     @Override
     public XAConnection getXAConnection(String user, String password) throws SQLException {
-        String name = "PostgreSQL database " + getDatabaseName();
-        return GuardedConnection.open(new Database(name, () -> new PostgreSqlSession((BaseConnection) getConnection(user, password))));
+        String name = "PostgreSQL database " + Database.address(getUrl());
+        Database.Login login = new Database.Login(getUrl(), user, password);
+        boolean mayWrite = !Replication.isForReading(this);
+        return GuardedConnection.open(new Database(name, login, mayWrite, () -> PostgreSqlSession.open(getConnection(user, password))));
     }
 }

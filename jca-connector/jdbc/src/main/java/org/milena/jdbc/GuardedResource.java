@@ -1,10 +1,8 @@
 package org.milena.jdbc;
 
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import java.util.ArrayList;
+import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -15,8 +13,9 @@ import org.milena.jdbc.Session.TransactionId;
  * Gives a transaction manager only answers that are true, where the driver would guess.
  *
  * <ul>
- *   <li>A vote to commit means that the database has the branch's work.
+ *   <li>A vote to commit means that the database has the branch's work, and so has its synchronous standby.
  *   <li>A failed prepare leaves no prepared branch behind.
+ *   <li>A commit is reported as done only when it is as durable as the database promises.
  *   <li>A commit is reported as failed for good only if the database shows that the branch is gone.
  * </ul>
  *
@@ -24,11 +23,11 @@ import org.milena.jdbc.Session.TransactionId;
  */
 final class GuardedResource implements XAResource {
 
-    /** How long a commit holds up its transaction, where the transaction manager keeps its decision afterwards. */
-    private static final long COMMIT_WAIT_SECONDS = 30;
+    /** A branch passes through these in order, and can go from any to ROLLED_BACK. {@link PreparedBranch} follows its commit. */
+    private enum Phase { ACTIVE, PREPARING, PREPARED, ROLLED_BACK }
 
-    /** The latest branch of this connection. The id is null until it is prepared, and in a database without ids. */
-    private record Branch(Xid xid, boolean prepared, TransactionId id) {
+    /** The latest branch of this connection. It has an id from PREPARING on, and {@code prepared} only while it is PREPARED. */
+    private record Branch(Xid xid, Phase phase, TransactionId id, PreparedBranch prepared) {
     }
 
     private final Database database;
@@ -50,8 +49,18 @@ final class GuardedResource implements XAResource {
             throw withValidCode(e);
         }
         if (flags == TMNOFLAGS) {
-            latest = new Branch(xid, false, null);
+            releaseSession();
+            latest = new Branch(xid, Phase.ACTIVE, null, null);
             session.branchStarted();
+        }
+    }
+
+    /** Notes that the session no longer serves its latest branch, which may still be prepared. */
+    void releaseSession() {
+        Branch branch = latest;
+        if (branch != null && branch.phase() == Phase.PREPARED) {
+            branch.prepared().releaseSession();
+            Guard.INSTANCE.limitMemoryOf(branch.prepared());
         }
     }
 
@@ -72,130 +81,206 @@ final class GuardedResource implements XAResource {
     /** Never votes XA_RDONLY. PostgreSQL's driver does for a read-only connection, although it has prepared the branch. */
     @Override
     public int prepare(Xid xid) throws XAException {
+        if (!isActive(xid)) {
+            throw notActive(xid);
+        }
+        TransactionId id = null;
         try {
-            if (own(xid) != null) {
-                session.checkCommittable();
-                latest = new Branch(xid, true, session.transactionId());
-            }
-            driver.prepare(xid);
+            session.checkCommittable();
+            id = session.beforePrepare();
+            latest = new Branch(xid, Phase.PREPARING, id, null);
+            session.runReplicated(() -> driver.prepare(xid));
+            latest = new Branch(xid, Phase.PREPARED, id, Guard.INSTANCE.keep(new PreparedBranch(database, xid, id, session)));
             return XA_OK;
+        } catch (UnreplicatedException e) {
+            // A rollback on this connection would wait for the same standby.
+            latest = new Branch(xid, Phase.ROLLED_BACK, id, null);
+            Completion.rollBack(database, xid, id, e);
+            throw notPrepared(e);
         } catch (SQLException | XAException e) {
             rollback(xid);
-            int code = e instanceof XAException refusal && Xa.isRollback(refusal) ? refusal.errorCode : XAException.XA_RBOTHER;
-            throw Xa.failure(code, "The branch in " + database.name() + " was not prepared, and is rolled back: " + Xa.reason(e), e);
+            throw notPrepared(e);
         }
+    }
+
+    private XAException notActive(Xid xid) {
+        Branch branch = own(xid);
+        if (branch != null && branch.phase() == Phase.ROLLED_BACK) {
+            return Xa.failure(XAException.XA_RBOTHER, name(xid) + " is already rolled back", null);
+        }
+        return Xa.failure(branch == null ? XAException.XAER_NOTA : XAException.XAER_PROTO, name(xid) + " is not active on this connection", null);
+    }
+
+    private XAException notPrepared(Exception failure) {
+        int code = failure instanceof XAException refusal && Xa.isRollback(refusal) ? refusal.errorCode : XAException.XA_RBOTHER;
+        return Xa.failure(code, "The branch in " + database.name() + " was not prepared, and is rolled back: " + Xa.reason(failure), failure);
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
         if (onePhase) {
             commitInOnePhase(xid);
-            return;
-        }
-        try {
-            commitWithTimeout(xid);
-        } catch (SQLException | XAException e) {
-            commitOnNewConnections(xid, e);
+        } else {
+            commitPrepared(database, xid);
         }
     }
 
+    /** Gives the transaction manager the outcome of a commit that the connector or an earlier call may have started. */
+    static void commitPrepared(Database database, Xid xid) throws XAException {
+        PreparedBranch known = Guard.INSTANCE.find(xid);
+        PreparedBranch branch = known != null ? known : Guard.INSTANCE.keep(new PreparedBranch(database, xid, null, null));
+        Status status = branch.commitAndWait();
+        if (status != Status.IN_PROGRESS) {
+            Guard.INSTANCE.forget(branch);
+        }
+        if (status == Status.COMMITTED) {
+            return;
+        }
+        String name = name(database, xid);
+        throw switch (status) {
+            case ROLLED_BACK -> Xa.failure(XAException.XA_HEURRB, name + " was rolled back outside its transaction", null);
+            case LOST -> Xa.failure(XAException.XA_HEURHAZ, name + " was lost, as in a failover to an asynchronous standby", null);
+            case UNKNOWN -> Xa.failure(XAException.XA_HEURHAZ, name + " has an unknown outcome, and may have been lost in a failover", null);
+            case NOT_FOUND -> Xa.failure(XAException.XAER_NOTA, name + " is not prepared", null);
+            default -> Xa.failure(XAException.XAER_RMFAIL, name + " is not committed yet, and the commit is repeated", null);
+        };
+    }
+
     private void commitInOnePhase(Xid xid) throws XAException {
+        boolean isActive = isActive(xid);
         try {
-            if (own(xid) != null) {
+            if (isActive) {
                 session.checkCommittable();
             }
         } catch (SQLException e) {
             rollback(xid);
-            // Payara reports the XA_RB codes of a one-phase commit as an unknown outcome.
-            throw Xa.failure(XAException.XAER_RMERR, "The branch in " + database.name() + " is rolled back: " + e.getMessage(), e);
+            throw rolledBackInOnePhase(e);
         }
         try {
-            driver.commit(xid, true);
+            session.runReplicated(() -> driver.commit(xid, true));
+        } catch (SQLException e) {
+            throw Xa.failure(XAException.XA_HEURHAZ, name(xid) + " is committed, but it is unknown whether it will survive a failover", e);
         } catch (XAException e) {
-            throw withValidCode(e);
+            // The transaction manager calls nothing more, and the driver would refuse the next branch.
+            boolean wasRefused = isActive && e.getCause() instanceof SQLException && resetAfterFailedCommit(xid);
+            throw wasRefused && !Xa.isRollback(e) ? rolledBackInOnePhase(e) : withValidCode(e);
         }
     }
 
-    private void commitWithTimeout(Xid xid) throws SQLException, XAException {
-        Connection jdbc = session.jdbc();
-        int configuredMs = jdbc.getNetworkTimeout();
-        jdbc.setNetworkTimeout(Runnable::run, configuredMs == 0 ? Session.RESPONSE_TIMEOUT_MS : configuredMs);
+    /** Returns whether the session has survived, which shows that the database has refused the commit. */
+    private boolean resetAfterFailedCommit(Xid xid) {
         try {
-            driver.commit(xid, false);
-        } finally {
-            if (!jdbc.isClosed()) {
-                jdbc.setNetworkTimeout(Runnable::run, configuredMs);
+            session.runWithTimeout(() -> driver.rollback(xid));
+        } catch (SQLException | XAException e) {
+            boolean isGone = e instanceof XAException refusal && (Xa.isRollback(refusal) || refusal.errorCode == XAException.XAER_NOTA);
+            if (!isGone) {
+                session.close();
             }
+            return false;
         }
+        latest = new Branch(xid, Phase.ROLLED_BACK, null, null);
+        return true;
     }
 
-    private void commitOnNewConnections(Xid xid, Exception failure) throws XAException {
-        Branch branch = own(xid);
-        Status status = await(Completion.commit(database, xid, branch == null ? null : branch.id(), failure));
-        String name = "Branch " + Xa.text(xid) + " in " + database.name();
-        switch (status) {
-            case IN_PROGRESS -> throw Xa.failure(XAException.XAER_RMFAIL, name + " is not committed yet, and the commit is repeated", failure);
-            case ROLLED_BACK -> throw Xa.failure(XAException.XA_HEURRB, name + " was rolled back outside its transaction", failure);
-            case LOST -> throw Xa.failure(XAException.XA_HEURHAZ, name + " was lost, as in a failover to an asynchronous standby", failure);
-            case NOT_RECORDED -> rethrowIfUnknownBranch(failure);
-            case COMMITTED -> { }
-        }
-    }
-
-    /** After any other failure, a branch that is no longer prepared was committed by the attempt that got no response. */
-    private static void rethrowIfUnknownBranch(Exception failure) throws XAException {
-        if (failure instanceof XAException refusal && refusal.errorCode == XAException.XAER_NOTA) {
-            throw refusal;
-        }
-    }
-
-    /** Ignores interrupts, because Payara would drop its decision if this returned. */
-    private static Status await(CompletableFuture<Status> outcome) throws XAException {
-        try {
-            return Payara.isRunning() ? outcome.join() : outcome.completeOnTimeout(Status.IN_PROGRESS, COMMIT_WAIT_SECONDS, TimeUnit.SECONDS).join();
-        } catch (CompletionException e) {
-            throw Xa.failure(XAException.XAER_RMFAIL, "The commit could not be repeated: " + e.getCause(), e.getCause());
-        }
+    /** Payara reports the XA_RB codes of a one-phase commit as an unknown outcome. */
+    private XAException rolledBackInOnePhase(Exception failure) {
+        return Xa.failure(XAException.XAER_RMERR, "The branch in " + database.name() + " is rolled back: " + Xa.reason(failure), failure);
     }
 
     /** Does not wait for a database that is unavailable: without a logged decision, recovery also rolls back. */
     @Override
     public void rollback(Xid xid) throws XAException {
-        Branch branch = own(xid);
-        try {
-            driver.rollback(xid);
-        } catch (XAException e) {
-            if (branch == null && e.errorCode == XAException.XAER_NOTA) {
-                throw e;
-            }
-            if (!Xa.isRollback(e)) {
-                rollBackWithoutConnection(xid, branch, e);
-            }
-        }
-    }
-
-    private void rollBackWithoutConnection(Xid xid, Branch branch, XAException failure) {
-        if (branch == null) {
-            Completion.rollBack(database, xid, null, failure);
+        if (!withdraw(xid)) {
             return;
         }
-        session.close();
-        if (branch.prepared()) {
-            Completion.rollBack(database, xid, branch.id(), failure);
+        Branch branch = own(xid);
+        if (branch == null) {
+            rollBackRecovered(xid);
+        } else if (branch.phase() != Phase.ROLLED_BACK) {
+            rollBackOwn(branch);
+            latest = new Branch(xid, Phase.ROLLED_BACK, null, null);
         }
     }
 
-    /** A server keeps its connection for recovery across restarts of the database, so this does not depend on it. */
+    /**
+     * Forgets a prepared branch, and returns whether it is still to be rolled back. Narayana rolls back after its decision to commit if the first
+     * commit fails, and by then the connector has had this branch committed.
+     */
+    private boolean withdraw(Xid xid) throws XAException {
+        PreparedBranch branch = Guard.INSTANCE.find(xid);
+        if (branch == null) {
+            return true;
+        }
+        if (!branch.isDecided()) {
+            Guard.INSTANCE.forget(branch);
+            return true;
+        }
+        Status status = branch.commitAndWait();
+        if (status != Status.IN_PROGRESS) {
+            Guard.INSTANCE.forget(branch);
+        }
+        return switch (status) {
+            case COMMITTED -> throw Xa.failure(XAException.XA_HEURCOM, name(xid) + " was committed, as was decided", null);
+            case IN_PROGRESS, UNKNOWN -> throw Xa.failure(XAException.XA_HEURHAZ, name(xid) + " may be committed, as was decided", null);
+            case ROLLED_BACK, LOST, NOT_FOUND -> false;
+        };
+    }
+
+    private void rollBackOwn(Branch branch) {
+        try {
+            if (branch.phase() == Phase.PREPARED) {
+                session.runWithTimeout(() -> session.rollBack(branch.xid(), branch.id()));
+            } else if (session.hasFailedOnReadOnlyServer()) {
+                session.close();
+            } else {
+                driver.rollback(branch.xid());
+            }
+        } catch (SQLException | XAException e) {
+            if (e instanceof XAException refusal && Xa.isRollback(refusal)) {
+                return;
+            }
+            session.close();
+            if (branch.phase() != Phase.ACTIVE) {
+                Completion.rollBack(database, branch.xid(), branch.id(), e);
+            }
+        }
+    }
+
+    /** Uses a new session, because this one may be lost, or lack the role that has prepared the branch. */
+    private void rollBackRecovered(Xid xid) throws XAException {
+        try (Session other = database.connectForGuard()) {
+            TransactionId id = other.findPrepared(xid, null);
+            if (id != null) {
+                other.rollBack(xid, id);
+                return;
+            }
+        } catch (SQLException | XAException e) {
+            Completion.rollBack(database, xid, null, e);
+            return;
+        }
+        throw Xa.failure(XAException.XAER_NOTA, name(xid) + " is not prepared", null);
+    }
+
     @Override
     public Xid[] recover(int flags) throws XAException {
+        return recover(database, flags);
+    }
+
+    /**
+     * A server keeps its connection for recovery across restarts of the database, so this does not depend on it. The transaction manager takes a
+     * branch that is missing for committed, so those whose commit is pending or has failed are listed too.
+     */
+    static Xid[] recover(Database database, int flags) throws XAException {
         if ((flags & TMSTARTRSCAN) == 0) {
             return new Xid[0];
         }
-        try {
-            return session.preparedBranches();
-        } catch (SQLException | XAException e) {
-            return Payara.listWithoutLosingDecisions(database);
+        List<Xid> branches = new ArrayList<>(List.of(Payara.listWithoutLosingDecisions(database)));
+        for (Xid unfinished : Guard.INSTANCE.unfinishedIn(database)) {
+            if (branches.stream().noneMatch(listed -> Xa.same(listed, unfinished))) {
+                branches.add(unfinished);
+            }
         }
+        return branches.toArray(new Xid[0]);
     }
 
     /** Neither database remembers a heuristic outcome, and the guard has logged it. */
@@ -217,6 +302,19 @@ final class GuardedResource implements XAResource {
     @Override
     public boolean setTransactionTimeout(int seconds) throws XAException {
         return driver.setTransactionTimeout(seconds);
+    }
+
+    private boolean isActive(Xid xid) {
+        Branch branch = own(xid);
+        return branch != null && branch.phase() == Phase.ACTIVE;
+    }
+
+    private String name(Xid xid) {
+        return name(database, xid);
+    }
+
+    private static String name(Database database, Xid xid) {
+        return "Branch " + Xa.text(xid) + " in " + database.name();
     }
 
     /** Returns null for a branch of another connection, as in recovery. */

@@ -1,35 +1,94 @@
 package org.milena.jdbc;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Base64;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.postgresql.core.BaseConnection;
+import org.postgresql.core.BaseStatement;
+import org.postgresql.core.QueryExecutor;
 import org.postgresql.core.TransactionState;
 import org.postgresql.xa.PGXAConnection;
 
-/** A session of PostgreSQL. Its transaction ids show what became of a branch whose response was lost. */
+/**
+ * A session of PostgreSQL. Its transaction ids show what became of a branch whose response was lost. A promoted standby assigns the ids again that
+ * it has not received, so an id is valid only together with its position in the write-ahead log.
+ */
 final class PostgreSqlSession implements Session {
+
+    private static final Logger LOG = System.getLogger(PostgreSqlSession.class.getName());
 
     private static final String IN_FAILED_TRANSACTION = "25P02";
     private static final String NO_ACTIVE_TRANSACTION = "25P01";
-    private static final String CANNOT_CONNECT_NOW = "57P03";
+    private static final String ACTIVE_TRANSACTION = "25001";
     /** The state with which txid_status refuses an id that this server has not assigned yet. */
     private static final String INVALID_PARAMETER = "22023";
+    /** The state of COMMIT PREPARED while another session completes the branch. */
+    private static final String BUSY = "55000";
+
+    /** Two columns: the timeline, with which the name of a log file begins, and the log's end. */
+    private static final String LOG_POSITION = "pg_catalog.left(pg_catalog.pg_walfile_name(pg_catalog.pg_current_wal_insert_lsn()), 8),"
+            + " pg_catalog.pg_current_wal_insert_lsn()::text";
+    /** For a server that does not show its log. Each of its starts counts as a new timeline. */
+    private static final String START_AS_POSITION = "pg_catalog.date_part('epoch', pg_catalog.pg_postmaster_start_time())::text, NULL";
+    private static final String IDENTIFY = "SELECT pg_catalog.txid_current(), pg_catalog.pg_backend_pid(), current_user, ";
+    private static final String IDENTIFY_BY_LOG = IDENTIFY + LOG_POSITION + ", " + Replication.RAISE_SETTINGS;
+    private static final String IDENTIFY_BY_START = IDENTIFY + START_AS_POSITION + ", " + Replication.RAISE_SETTINGS;
+
+    /**
+     * @param process 0 if it is unknown
+     * @param owner   the role that has prepared the branch, which alone may complete it
+     * @param lsn     a position in the timeline after the transaction's writes, or null if the server does not show its log
+     */
+    private record Id(long transaction, int process, String owner, String timeline, String lsn) implements TransactionId {
+    }
 
     private final BaseConnection jdbc;
     private final PGXAConnection pooled;
+    /** The role that the session has unless an application has changed it. */
+    private volatile String role;
+    private volatile boolean showsLog;
+    /** 0 in a session of an application, which has only the network timeout. */
+    private volatile int queryTimeoutSeconds;
     /** Older drivers begin the transaction with its first statement. */
     private volatile boolean begunAtStart;
 
-    PostgreSqlSession(BaseConnection jdbc) throws SQLException {
+    private PostgreSqlSession(BaseConnection jdbc) throws SQLException {
         this.jdbc = jdbc;
         this.pooled = new PGXAConnection(jdbc);
+    }
+
+    /** Takes over a new connection, and closes it after a failure. */
+    static Session open(Connection connection) throws SQLException {
+        PostgreSqlSession session = new PostgreSqlSession((BaseConnection) connection);
+        try {
+            session.runWithTimeout(session::initialize);
+            return session;
+        } catch (SQLException | XAException e) {
+            session.close();
+            throw e instanceof SQLException failure ? failure : new SQLException(e);
+        }
+    }
+
+    private void initialize() throws SQLException {
+        role = query("SELECT current_user, " + Replication.RAISE_SETTINGS);
+        try {
+            query("SELECT " + LOG_POSITION);
+            showsLog = true;
+        } catch (SQLException e) {
+            if (jdbc.isClosed()) {
+                throw e;
+            }
+            LOG.log(Level.DEBUG, "The server does not show its write-ahead log, so a restart cannot be told from a failover", e);
+        }
     }
 
     @Override
@@ -45,6 +104,17 @@ final class PostgreSqlSession implements Session {
     @Override
     public XAResource resource() {
         return pooled;
+    }
+
+    /** A standby lists no branches, from which a transaction manager would conclude that they are complete. */
+    @Override
+    public void dedicateToGuard() throws SQLException {
+        try (Statement statement = jdbc.createStatement()) {
+            statement.execute("SET statement_timeout = 0; SET ROLE NONE; SET search_path = pg_catalog; SET default_transaction_read_only = off");
+            Replication.checkPrimary(statement);
+        }
+        role = query("SELECT current_user");
+        queryTimeoutSeconds = Replication.WAIT_SECONDS;
     }
 
     @Override
@@ -66,31 +136,124 @@ final class PostgreSqlSession implements Session {
         }
     }
 
+    /** A former primary may be fenced by this setting, which PostgreSQL 14 and newer report by themselves. */
     @Override
-    public TransactionId transactionId() throws SQLException {
-        try (Statement statement = jdbc.createStatement(); ResultSet row = statement.executeQuery("SELECT txid_current(), pg_backend_pid()")) {
+    public boolean hasFailedOnReadOnlyServer() throws SQLException {
+        return jdbc.getTransactionState() == TransactionState.FAILED && !jdbc.isReadOnly()
+                && "on".equals(jdbc.getParameterStatus("default_transaction_read_only"));
+    }
+
+    /** The settings are raised again, because the application may have lowered them. The server plans the statement once for each session. */
+    @Override
+    public TransactionId beforePrepare() throws SQLException {
+        try (PreparedStatement query = jdbc.prepareStatement(showsLog ? IDENTIFY_BY_LOG : IDENTIFY_BY_START); ResultSet row = query.executeQuery()) {
             row.next();
-            return new TransactionId(row.getLong(1), row.getInt(2));
+            return new Id(row.getLong(1), row.getInt(2), row.getString(3), row.getString(4), row.getString(5));
         }
     }
 
-    /** A standby lists no branches, from which a transaction manager would conclude that they are complete. */
     @Override
-    public Xid[] preparedBranches() throws SQLException, XAException {
-        // Unlike a statement, this begins no transaction on a connection without auto-commit.
-        try (ResultSet row = jdbc.execSQLQuery("SELECT pg_is_in_recovery()")) {
-            row.next();
-            if (row.getBoolean(1)) {
-                throw new SQLException("The server is a standby, which cannot complete prepared branches", CANNOT_CONNECT_NOW);
+    public void runReplicated(Work driverCall) throws SQLException, XAException {
+        jdbc.clearWarnings();
+        driverCall.run();
+        Replication.checkConfirmed(jdbc.getWarnings());
+    }
+
+    @Override
+    public void commit(Xid xid, TransactionId id) throws SQLException {
+        try {
+            completeAsOwner("COMMIT PREPARED '" + gid(xid) + "'", (Id) id);
+        } catch (SQLException e) {
+            if (BUSY.equals(e.getSQLState())) {
+                throw new SQLException("An earlier commit of the branch is still running, and probably waits for the synchronous standby", BUSY, e);
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void rollBack(Xid xid, TransactionId id) throws SQLException {
+        try {
+            completeAsOwner("ROLLBACK PREPARED '" + gid(xid) + "'", (Id) id);
+        } catch (UnreplicatedException e) {
+            LOG.log(Level.DEBUG, "If a failover undoes this rollback, recovery repeats it", e);
+        }
+    }
+
+    private void completeAsOwner(String command, Id id) throws SQLException {
+        if (jdbc.getTransactionState() != TransactionState.IDLE) {
+            throw new SQLException("The branch's connection is in another transaction", ACTIVE_TRANSACTION);
+        }
+        if (id.owner().equals(role)) {
+            complete(command);
+            return;
+        }
+        String previous = switchRole(id.owner());
+        try {
+            complete(command);
+        } finally {
+            restoreRole(previous);
+        }
+    }
+
+    /** Does not use the driver's resource, because older drivers discard the warnings. */
+    private void complete(String command) throws SQLException {
+        try (BaseStatement statement = (BaseStatement) jdbc.createStatement()) {
+            statement.setQueryTimeout(queryTimeoutSeconds);
+            statement.executeWithFlags(command, QueryExecutor.QUERY_SUPPRESS_BEGIN);
+            Replication.checkConfirmed(statement.getWarnings());
+        }
+    }
+
+    /** Returns the previous value of the setting. */
+    private String switchRole(String name) throws SQLException {
+        return query("SELECT pg_catalog.current_setting('role'), pg_catalog.set_config('role', '" + jdbc.escapeString(name) + "', false)");
+    }
+
+    private void restoreRole(String name) {
+        try {
+            switchRole(name);
+        } catch (SQLException e) {
+            LOG.log(Level.DEBUG, "A connection is closed, so that no application gets it with another role", e);
+            Abort.now(jdbc);
+        }
+    }
+
+    /** The name under which the driver prepares a branch. */
+    private static String gid(Xid xid) {
+        Base64.Encoder base64 = Base64.getEncoder();
+        return xid.getFormatId() + "_" + base64.encodeToString(xid.getGlobalTransactionId()) + "_" + base64.encodeToString(xid.getBranchQualifier());
+    }
+
+    @Override
+    public Xid[] preparedBranches() throws XAException {
+        return pooled.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
+    }
+
+    /** The view has only the lower 32 bits of a transaction id. The next id to be assigned is less than 2^31 away, and supplies the others. */
+    @Override
+    public TransactionId findPrepared(Xid xid, TransactionId known) throws SQLException {
+        try (PreparedStatement query = jdbc.prepareStatement("SELECT transaction::text::bigint, txid_snapshot_xmax(txid_current_snapshot()), owner, "
+                + position() + " FROM pg_prepared_xacts WHERE gid = ?")) {
+            query.setString(1, gid(xid));
+            try (ResultSet row = query.executeQuery()) {
+                if (!row.next()) {
+                    return null;
+                }
+                if (known instanceof Id id && id.timeline().equals(row.getString(4))) {
+                    return known;
+                }
+                long next = row.getLong(2);
+                int distance = (int) (row.getLong(1) - next);
+                return new Id(next + distance, 0, row.getString(3), row.getString(4), row.getString(5));
             }
         }
-        return pooled.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
     }
 
     /** Both ids must match, because each is reused after a crash. The view has only the lower 32 bits of a transaction id. */
     @Override
-    public boolean endOtherSession(Xid xid, TransactionId id) throws SQLException {
-        if (id == null) {
+    public boolean endOtherSession(Xid xid, TransactionId known) throws SQLException {
+        if (!(known instanceof Id id)) {
             return false;
         }
         try (PreparedStatement query = jdbc.prepareStatement(
@@ -104,26 +267,67 @@ final class PostgreSqlSession implements Session {
     }
 
     @Override
-    public Status status(TransactionId id) throws SQLException {
-        if (id == null) {
-            return Status.NOT_RECORDED;
+    public Status status(TransactionId known) throws SQLException {
+        Id id = (Id) known;
+        String timeline = query("SELECT " + position());
+        boolean isSameTimeline = timeline.equals(id.timeline());
+        Status status = statusOf(id.transaction());
+        if (isSameTimeline || status == Status.LOST) {
+            return status;
         }
-        try (PreparedStatement query = jdbc.prepareStatement("SELECT txid_status(?)")) {
-            query.setLong(1, id.transaction());
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                return switch (String.valueOf(row.getString(1))) {
-                    case "committed" -> Status.COMMITTED;
-                    case "aborted" -> Status.ROLLED_BACK;
-                    case "in progress" -> Status.IN_PROGRESS;
-                    default -> Status.LOST;
-                };
-            }
+        if (status == Status.ROLLED_BACK) {
+            return Status.LOST;
+        }
+        return wasPromotedAfter(id, timeline) ? status : Status.UNKNOWN;
+    }
+
+    private Status statusOf(long transaction) throws SQLException {
+        try {
+            return switch (String.valueOf(query("SELECT txid_status(" + transaction + ")"))) {
+                case "committed" -> Status.COMMITTED;
+                case "aborted" -> Status.ROLLED_BACK;
+                case "in progress" -> Status.IN_PROGRESS;
+                default -> Status.UNKNOWN;
+            };
         } catch (SQLException e) {
             if (INVALID_PARAMETER.equals(e.getSQLState())) {
                 return Status.LOST;
             }
             throw e;
+        }
+    }
+
+    /**
+     * Whether this server's timeline has forked from the transaction's after its writes, so that its id was not assigned again. The end of the
+     * replay is that fork only until the promoted server restarts, which also clears the position that it has received.
+     */
+    private boolean wasPromotedAfter(Id id, String timeline) throws SQLException {
+        if (id.lsn() == null || !showsLog || Long.parseLong(timeline, 16) != Long.parseLong(id.timeline(), 16) + 1) {
+            return false;
+        }
+        try (PreparedStatement query = jdbc.prepareStatement(
+                "SELECT pg_last_wal_receive_lsn() IS NOT NULL AND pg_last_wal_replay_lsn() >= ?::pg_lsn")) {
+            query.setString(1, id.lsn());
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() && row.getBoolean(1);
+            }
+        }
+    }
+
+    @Override
+    public void awaitReplication() throws SQLException {
+        Replication.await(jdbc);
+    }
+
+    private String position() {
+        return showsLog ? LOG_POSITION : START_AS_POSITION;
+    }
+
+    /** Returns the first column. Unlike a statement, this begins no transaction on a connection without auto-commit. */
+    private String query(String sql) throws SQLException {
+        try (ResultSet row = jdbc.execSQLQuery(sql)) {
+            row.next();
+            return row.getString(1);
         }
     }
 }

@@ -136,7 +136,10 @@ final class PrimaryWatch {
 
     private SQLException noPrimary() {
         String states = hosts.stream().map(host -> host + ": " + checks.get(host)).collect(Collectors.joining("; "));
-        return new SQLException("No host of PostgreSQL is available as the primary. " + states, UNABLE_TO_CONNECT);
+        // A refused login is the cause only if every host refuses it, because the others may yet become the primary.
+        boolean haveAllResponded = checks.values().stream().allMatch(check -> check.failure() != null && !check.isUnreachable());
+        SQLException cause = haveAllResponded ? checks.get(hosts.get(0)).failure() : null;
+        return new SQLException("No host of PostgreSQL is available as the primary. " + states, UNABLE_TO_CONNECT, cause);
     }
 
     private void startChecks() {

@@ -14,12 +14,33 @@ interface Session extends AutoCloseable {
     /** A connection that has not responded to a decision or to a query of the guard for this long counts as lost. */
     int RESPONSE_TIMEOUT_MS = 30_000;
 
-    /** The database's own identifiers of a transaction and of the process that runs it. */
-    record TransactionId(long transaction, int process) {
+    /** What identifies a branch's transaction, and the session that runs it, to other sessions of the same database. */
+    interface TransactionId {
     }
 
-    /** What the database knows of a transaction that it does not list as prepared. */
-    enum Status { COMMITTED, ROLLED_BACK, IN_PROGRESS, LOST, NOT_RECORDED }
+    /** What became of a branch that was to be committed. */
+    enum Status {
+        COMMITTED,
+        ROLLED_BACK,
+        IN_PROGRESS,
+        /** A failover or restore has removed the branch. */
+        LOST,
+        /** The branch was committed or lost, and the database cannot show which. */
+        UNKNOWN,
+        /** Neither the database nor this process knows the branch. */
+        NOT_FOUND;
+
+        /** Whether the transaction manager must learn that the changes are, or may be, missing. */
+        boolean isHeuristic() {
+            return this == ROLLED_BACK || this == LOST || this == UNKNOWN;
+        }
+    }
+
+    /** Statements on a session. */
+    @FunctionalInterface
+    interface Work {
+        void run() throws SQLException, XAException;
+    }
 
     /** The driver's connection for a pool. */
     XAConnection pooled();
@@ -30,17 +51,43 @@ interface Session extends AutoCloseable {
     /** The driver's resource. */
     XAResource resource();
 
+    /**
+     * Makes a new session independent of its role's settings. No application may use it afterwards.
+     *
+     * @throws SQLException if this server may not know all prepared branches
+     */
+    void dedicateToGuard() throws SQLException;
+
     /** Notes that the driver has begun a branch. */
     void branchStarted();
 
     /** @throws SQLException if the open transaction has lost its work, although the driver would commit it */
     void checkCommittable() throws SQLException;
 
-    /** Returns the id of the open transaction, or null if this database has none. */
-    TransactionId transactionId() throws SQLException;
+    /** Whether the open transaction has failed on a server that accepts no writes, so that a new connection may do better. */
+    boolean hasFailedOnReadOnlyServer() throws SQLException;
 
-    /** Lists all prepared branches, and fails if this server may not know all of them. */
-    Xid[] preparedBranches() throws SQLException, XAException;
+    /** Returns the id of the open transaction, which is about to be prepared. */
+    TransactionId beforePrepare() throws SQLException;
+
+    /** @throws UnreplicatedException if the driver's call has succeeded, but only on the primary */
+    void runReplicated(Work driverCall) throws SQLException, XAException;
+
+    /** Commits a prepared branch. It returns only if the commit is as durable as the database promises. */
+    void commit(Xid xid, TransactionId id) throws SQLException, XAException;
+
+    /** Rolls back a prepared branch. */
+    void rollBack(Xid xid, TransactionId id) throws SQLException, XAException;
+
+    /** Lists all prepared branches. */
+    Xid[] preparedBranches() throws XAException;
+
+    /**
+     * Returns the id with which this session can complete the branch, or null if the branch is not prepared.
+     *
+     * @param known null if the id is unknown
+     */
+    TransactionId findPrepared(Xid xid, TransactionId known) throws SQLException, XAException;
 
     /**
      * Returns whether another session may still prepare this branch. It asks that session to end, where that is possible.
@@ -49,8 +96,25 @@ interface Session extends AutoCloseable {
      */
     boolean endOtherSession(Xid xid, TransactionId id) throws SQLException, XAException;
 
-    /** @param id null if it is unknown */
+    /** Returns what this server knows of a transaction that it does not list as prepared. */
     Status status(TransactionId id) throws SQLException;
+
+    /** Returns when all that this session has seen is as durable as the database promises, and fails if that takes too long. */
+    void awaitReplication() throws SQLException;
+
+    /** Limits the wait for each response to {@link #RESPONSE_TIMEOUT_MS}, or to the connection's own shorter timeout. */
+    default void runWithTimeout(Work work) throws SQLException, XAException {
+        Connection jdbc = jdbc();
+        int configuredMs = jdbc.getNetworkTimeout();
+        jdbc.setNetworkTimeout(Runnable::run, configuredMs == 0 ? RESPONSE_TIMEOUT_MS : Math.min(configuredMs, RESPONSE_TIMEOUT_MS));
+        try {
+            work.run();
+        } finally {
+            if (!jdbc.isClosed()) {
+                jdbc.setNetworkTimeout(Runnable::run, configuredMs);
+            }
+        }
+    }
 
     /** The database rolls back an open transaction of a closed session. */
     @Override

@@ -13,8 +13,11 @@ final class Xa {
     }
 
     static boolean same(Xid one, Xid other) {
-        return one.getFormatId() == other.getFormatId() && Arrays.equals(one.getGlobalTransactionId(), other.getGlobalTransactionId())
-                && Arrays.equals(one.getBranchQualifier(), other.getBranchQualifier());
+        return one == other || (sameTransaction(one, other) && Arrays.equals(one.getBranchQualifier(), other.getBranchQualifier()));
+    }
+
+    static boolean sameTransaction(Xid one, Xid other) {
+        return one.getFormatId() == other.getFormatId() && Arrays.equals(one.getGlobalTransactionId(), other.getGlobalTransactionId());
     }
 
     static String text(Xid xid) {

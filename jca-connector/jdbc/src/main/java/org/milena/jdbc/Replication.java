@@ -1,0 +1,100 @@
+package org.milena.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.Set;
+import org.postgresql.ds.common.BaseDataSource;
+import org.postgresql.util.PSQLWarning;
+
+/**
+ * What it takes to know that a write will survive a failover of PostgreSQL. A successful commit does not show that: a role can switch the wait for
+ * the synchronous standby off, a cancelled wait is only a warning, and a role can hide warnings. Nor does a visible row, because a restart also
+ * ends the wait.
+ */
+final class Replication {
+
+    /** Two columns that raise the session's settings, so that commits wait for the standby and report a cancelled wait. */
+    static final String RAISE_SETTINGS = """
+            CASE WHEN pg_catalog.current_setting('synchronous_commit') IN ('off', 'local')
+                THEN pg_catalog.set_config('synchronous_commit', 'on', false) END,
+            CASE WHEN pg_catalog.current_setting('client_min_messages') = 'error'
+                THEN pg_catalog.set_config('client_min_messages', 'warning', false) END""";
+
+    /**
+     * The query timeout of a statement that is repeated until the standby confirms it. A session that waits for the standby does not notice that its
+     * client has left, so the network timeout alone would leave one session behind for each attempt.
+     */
+    static final int WAIT_SECONDS = 20;
+
+    private static final String CANNOT_CONNECT_NOW = "57P03";
+    private static final Set<String> STANDBY_TARGETS = Set.of("secondary", "slave", "preferSecondary", "preferSlave");
+
+    private Replication() {
+    }
+
+    /** Whether the data source is meant for reading, so that a standby serves it. */
+    static boolean isForReading(BaseDataSource source) {
+        return source.getReadOnly() || STANDBY_TARGETS.contains(source.getTargetServerType());
+    }
+
+    /** Whether the data source's properties allow the driver to choose a standby. */
+    static boolean acceptsStandby(BaseDataSource source) {
+        boolean balances = source.getLoadBalanceHosts() && source.getServerNames().length > 1;
+        return isForReading(source) || balances || "preferPrimary".equals(source.getTargetServerType());
+    }
+
+    /** Returns a new connection if it leads to a primary, and otherwise closes it. A pool would keep it, because it is valid. */
+    static Connection requirePrimary(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            int configuredMs = connection.getNetworkTimeout();
+            connection.setNetworkTimeout(Runnable::run, Session.RESPONSE_TIMEOUT_MS);
+            checkPrimary(statement);
+            connection.setNetworkTimeout(Runnable::run, configuredMs);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    static void checkPrimary(Statement statement) throws SQLException {
+        if (isTrue(statement, "SELECT pg_catalog.pg_is_in_recovery()")) {
+            throw new SQLException("The server is a standby, and the data source needs the primary. If it is meant to read from a standby, set"
+                    + " readOnly=true or targetServerType=preferSecondary", CANNOT_CONNECT_NOW);
+        }
+    }
+
+    /** The server's routine identifies the warning. Its text is translated, and its SQLState is that of any warning. */
+    static void checkConfirmed(SQLWarning warnings) throws UnreplicatedException {
+        for (SQLWarning each = warnings; each != null; each = each.getNextWarning()) {
+            if (each instanceof PSQLWarning warning && "SyncRepWaitForLSN".equals(warning.getServerErrorMessage().getRoutine())) {
+                throw new UnreplicatedException();
+            }
+        }
+    }
+
+    /**
+     * Returns when the synchronous standby, if one is configured, has all earlier commits. Only a commit that has written waits for it. A large
+     * object that is deleted at once needs no table, and does not appear in logical decoding.
+     *
+     * @param connection with auto-commit and {@link #RAISE_SETTINGS}
+     */
+    static void await(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(WAIT_SECONDS);
+            if (isTrue(statement, "SELECT pg_catalog.current_setting('synchronous_standby_names') <> ''")) {
+                statement.execute("SELECT pg_catalog.lo_unlink(pg_catalog.lo_create(0))");
+                checkConfirmed(statement.getWarnings());
+            }
+        }
+    }
+
+    private static boolean isTrue(Statement statement, String query) throws SQLException {
+        try (ResultSet row = statement.executeQuery(query)) {
+            return row.next() && row.getBoolean(1);
+        }
+    }
+}

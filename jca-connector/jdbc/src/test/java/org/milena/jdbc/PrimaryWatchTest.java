@@ -44,6 +44,7 @@ class PrimaryWatchTest {
             try (Connection current = source.getConnection(first.user(), "")) {
                 assertThat(query(current, "SELECT inet_server_port()")).isEqualTo(second.port());
             }
+            pooled.close();
         }
     }
 

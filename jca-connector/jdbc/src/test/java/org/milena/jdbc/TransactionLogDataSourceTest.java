@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -31,6 +32,7 @@ class TransactionLogDataSourceTest {
         database = PostgreSql.startOrSkip();
         execute("CREATE TABLE log (StateType integer, Hidden integer, TypeName text, UidString text, ObjectState bytea, "
                 + "PRIMARY KEY (UidString, TypeName, StateType))");
+        execute("ALTER ROLE CURRENT_USER SET synchronous_commit = off; ALTER ROLE CURRENT_USER SET client_min_messages = error");
     }
 
     @AfterAll
@@ -80,6 +82,58 @@ class TransactionLogDataSourceTest {
         assertThat(query("SELECT count(*) FROM log WHERE UidString = 'withdrawn'")).isEqualTo("0");
     }
 
+    @Test
+    void aDecisionWhoseWaitIsCancelledIsWrittenUntilTheStandbyConfirmsIt() throws Exception {
+        try (Connection log = insert("cancelled")) {
+            setStandby("absent");
+            FutureTask<Void> commit = startCommit(log);
+            String first = awaitSessionThatWaitsForTheStandby("0");
+            execute("SELECT pg_cancel_backend(" + first + ")");
+            String second = awaitSessionThatWaitsForTheStandby(first);
+            execute("SELECT pg_cancel_backend(" + second + ")");
+            awaitSessionThatWaitsForTheStandby(second);
+            assertThat(commit).isNotDone();
+            setStandby("");
+            commit.get();
+        }
+    }
+
+    @Test
+    void recoveryWaitsForADecisionOfAKilledServerThatIsStillInvisible() throws Exception {
+        try (Connection killed = DriverManager.getConnection(database.url(), database.user(), "")) {
+            setStandby("absent");
+            Orders.inBackground(() -> Orders.sql(killed, "SET synchronous_commit = on; INSERT INTO log VALUES (1, 0, 'AtomicAction', 'invisible')"));
+            Orders.awaitWaiting(database, "INSERT");
+            Abort.now(killed);
+        }
+
+        FutureTask<Boolean> found = Orders.inBackground(() -> lookUp("invisible"));
+        Orders.awaitWaiting(database, "lo_create");
+        assertThat(found).isNotDone();
+        setStandby("");
+        assertThat(found.get()).isTrue();
+    }
+
+    @Test
+    void recoveryDoesNotWaitForADecisionThatALostServerHasNotCommitted() throws Exception {
+        try (Connection lost = insert("uncommitted")) {
+            assertThat(lookUp("uncommitted")).isFalse();
+            assertThat(lost.isValid(0)).isFalse();
+        }
+    }
+
+    /** The first query of a new process. */
+    private static boolean lookUp(String uid) throws SQLException {
+        try (Connection log = connect();
+             PreparedStatement query = log.prepareStatement("SELECT StateType, Hidden FROM log WHERE TypeName = ? AND UidString = ?")) {
+            query.setString(1, "AtomicAction");
+            query.setString(2, uid);
+            try (ResultSet rows = query.executeQuery()) {
+                return rows.next();
+            }
+        }
+    }
+
     private static Connection connect() throws SQLException {
         TransactionLogDataSource source = new TransactionLogDataSource();
         source.setUrl("jdbc:postgresql://127.0.0.1:" + database.port() + "/postgres");
@@ -109,12 +163,8 @@ class TransactionLogDataSourceTest {
         return commit;
     }
 
-    /** Commits wait for a standby only once the checkpointer has read the setting, which a checkpoint ensures. */
-    private static void setStandby(String name) throws Exception {
-        execute("ALTER SYSTEM SET synchronous_standby_names = '" + name + "'");
-        execute("SELECT pg_reload_conf()");
-        Wait.until("the setting applies", () -> query("SHOW synchronous_standby_names").equals(name));
-        execute("CHECKPOINT");
+    private static void setStandby(String name) throws SQLException {
+        Orders.requireStandby(database, name);
     }
 
     private static String awaitSessionThatWaitsForTheStandby(String except) throws SQLException {

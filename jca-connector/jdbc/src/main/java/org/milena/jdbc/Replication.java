@@ -16,12 +16,15 @@ import org.postgresql.util.PSQLWarning;
  */
 final class Replication {
 
-    /** Two columns that raise the session's settings, so that commits wait for the standby and report a cancelled wait. */
+    /**
+     * Two columns that raise the session's settings, so that commits wait for the standby and report a cancelled wait. They also set a value that
+     * is high enough, because it may come from SET LOCAL, which ends with the prepare.
+     */
     static final String RAISE_SETTINGS = """
-            CASE WHEN pg_catalog.current_setting('synchronous_commit') IN ('off', 'local')
-                THEN pg_catalog.set_config('synchronous_commit', 'on', false) END,
-            CASE WHEN pg_catalog.current_setting('client_min_messages') = 'error'
-                THEN pg_catalog.set_config('client_min_messages', 'warning', false) END""";
+            pg_catalog.set_config('synchronous_commit', CASE WHEN pg_catalog.current_setting('synchronous_commit') IN ('off', 'local')
+                THEN 'on' ELSE pg_catalog.current_setting('synchronous_commit') END, false),
+            pg_catalog.set_config('client_min_messages', CASE WHEN pg_catalog.current_setting('client_min_messages') = 'error'
+                THEN 'warning' ELSE pg_catalog.current_setting('client_min_messages') END, false)""";
 
     /**
      * The query timeout of a statement that is repeated until the standby confirms it. A session that waits for the standby does not notice that its

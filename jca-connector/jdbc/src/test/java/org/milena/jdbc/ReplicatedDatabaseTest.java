@@ -75,7 +75,7 @@ class ReplicatedDatabaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SELECT 1", "RESET ALL", "SET synchronous_commit = off"})
+    @ValueSource(strings = {"SELECT 1", "RESET ALL", "RESET ALL; SET LOCAL synchronous_commit = on; SET LOCAL client_min_messages = notice"})
     void aCommitWhoseWaitIsCancelledStaysPending(String statement) throws Exception {
         try (Orders orders = Orders.guarded(primary)) {
             orders.prepare(statement);

@@ -11,14 +11,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.milena.jdbc.DecisionWriter.Opener;
+import org.postgresql.core.BaseConnection;
 
 /**
  * Makes the decisions of an earlier process final before this one reads or writes any.
  *
  * <p>A decision whose commit waits for the standby is invisible, also after its process has died. Recovery would roll back its branches, and commit
  * the rest when it appears. A visible decision that the standby lacks could vanish after some branches are committed. So the first look-up in a
- * table ends the sessions that still write to it, and waits for the standby. Narayana looks a decision up before it writes it, so none of those
- * sessions is this process's. Thread-safe.
+ * table ends the sessions that still write to it, and waits for the standby if it has decisions. Narayana looks a decision up before it writes it,
+ * so none of those sessions is this process's. Thread-safe.
  */
 final class LogFence {
 
@@ -67,13 +68,22 @@ final class LogFence {
                 if (endWriters(connection)) {
                     return false;
                 }
-                Replication.await(connection);
+                if (hasDecisions(connection)) {
+                    Replication.await(connection);
+                }
                 return true;
             } catch (SQLException e) {
                 LOG.log(hasWarned ? Level.DEBUG : Level.WARNING, "Recovery and two-phase transactions wait until the decisions in " + table
                         + " are final. Make the database and its synchronous standby available: " + Xa.reason(e));
                 hasWarned = true;
                 return false;
+            }
+        }
+
+        /** A deleted decision that a failover brings back does no harm. */
+        private boolean hasDecisions(Connection connection) throws SQLException {
+            try (ResultSet rows = connection.unwrap(BaseConnection.class).execSQLQuery("SELECT 1 FROM " + table + " LIMIT 1")) {
+                return rows.next();
             }
         }
 

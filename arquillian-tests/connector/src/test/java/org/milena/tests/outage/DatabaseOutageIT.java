@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -29,7 +30,6 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,17 +177,55 @@ class DatabaseOutageIT {
 
     @Test
     void aConnectionThatIsLostAtPrepareDoesNotCount() throws Exception {
-        Assumptions.assumeTrue(AppServer.isWildFly(), "Payara discards the exception of a prepare");
         send("disconnect");
         assertPersistedAtFirstDelivery("disconnect", 1);
     }
 
+    @Test
+    void recordsWaitWhileAllSlotsForPreparedTransactionsAreTaken() throws Exception {
+        int slots = Integer.parseInt(sql("SHOW max_prepared_transactions").get(0));
+        server.await("free slots", () -> sql("SELECT gid FROM pg_prepared_xacts").isEmpty());
+        sql(IntStream.range(0, slots).mapToObj(slot -> "BEGIN; PREPARE TRANSACTION 'other-" + slot + "';").collect(Collectors.joining()));
+        try {
+            sendAndAwaitRefusal("no-slot", "maximum number of prepared transactions");
+        } finally {
+            for (int slot = 0; slot < slots; slot++) {
+                sql("ROLLBACK PREPARED 'other-" + slot + "'");
+            }
+        }
+        assertPersistedAtFirstDelivery("no-slot", 1);
+    }
+
+    @Test
+    void recordsWaitWhileTheDatabaseIsReadOnly() throws Exception {
+        setReadOnly("on");
+        try {
+            sendAndAwaitRefusal("read-only", "read-only transaction");
+        } finally {
+            setReadOnly("off");
+        }
+        assertPersistedAtFirstDelivery("read-only", 1);
+    }
+
+    private static void setReadOnly(String value) throws SQLException {
+        sql("ALTER SYSTEM SET default_transaction_read_only = " + value);
+        sql("SELECT pg_reload_conf()");
+        server.await("the setting", () -> sql("SHOW default_transaction_read_only").contains(value));
+    }
+
+    private static void sendAndAwaitRefusal(String value, String message) {
+        send(value);
+        for (String bean : BEANS) {
+            server.await("the pause of " + bean, () -> !causes(value).isEmpty() || server.log().stream()
+                    .anyMatch(line -> line.contains(bean + " are paused") && line.contains("never counts") && line.contains(message)));
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({"invalid,valid_id,false", "overdrawn,insufficient funds,true", "duplicate,paid twice,true", "slow,The transaction timed out,false"})
-    void aDeadLetterNamesTheCauseOfTheRollback(String value, String cause, boolean atPrepare) {
-        String expected = atPrepare && !AppServer.isWildFly() ? "A resource did not prepare" : cause;
+    @CsvSource({"invalid,valid_id", "overdrawn,insufficient funds", "duplicate,paid twice", "slow,The transaction timed out"})
+    void aDeadLetterNamesTheCauseOfTheRollback(String value, String cause) {
         send(value);
         server.await("the dead letters of " + value, () -> causes(value).size() == BEANS.size());
-        assertThat(causes(value)).allSatisfy(each -> assertThat(each).contains(expected));
+        assertThat(causes(value)).allSatisfy(each -> assertThat(each).contains(cause));
     }
 }

@@ -17,7 +17,7 @@ import org.milena.common.retry.Backoff;
  * @param redeliveryBackoffMs the pause after the first failed delivery; doubles with each
  * @param deadLetterTopic     its name, with {@value #TOPIC} for that of the record
  * @param resourceManager     under which name deliveries take part in transactions; null: in none
- * @param resourceOutageTimeoutMs how long failures that an unavailable resource causes do not count as deliveries
+ * @param resourceOutageTimeoutMs how long a record may fail like an unavailable resource before its failures count as deliveries
  * @param options             those of a queue; none for a consumer group
  */
 record InboundConfig(ClientSettings client, ConsumerConfig consumer, boolean queue, int batch, int maxConcurrency, int deliveryCountLimit,

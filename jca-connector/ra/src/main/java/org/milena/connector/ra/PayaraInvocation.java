@@ -1,5 +1,6 @@
 package org.milena.connector.ra;
 
+import jakarta.transaction.Transaction;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Callable;
@@ -18,6 +19,8 @@ final class PayaraInvocation {
     private final Object invocation;
     private final Object transaction;
     private final boolean hasTimeout;
+    /** Null unless the prepare is watched. */
+    private PayaraPrepare prepare;
 
     private PayaraInvocation(Object invocation) throws ReflectiveOperationException {
         this.invocation = invocation;
@@ -31,16 +34,28 @@ final class PayaraInvocation {
      * @param server any object of the server's connector container
      */
     static Supplier<PayaraInvocation> finder(Object server) {
-        Object manager = !server.getClass().getName().startsWith("com.sun.enterprise.") ? null : read(() -> {
-            Class<?> runtime = server.getClass().getClassLoader().loadClass("com.sun.enterprise.connectors.ConnectorRuntime");
-            return get(runtime.getMethod("getRuntime").invoke(null), "getInvocationManager");
-        });
+        Object manager = !server.getClass().getName().startsWith("com.sun.enterprise.") ? null : read(() -> manager(server));
         return () -> manager == null ? null : read(() -> new PayaraInvocation(get(manager, "getCurrentInvocation")));
+    }
+
+    /** Returns Payara's InvocationManager, given any object of its connector container. */
+    static Object manager(Object server) throws ReflectiveOperationException {
+        Class<?> runtime = server.getClass().getClassLoader().loadClass("com.sun.enterprise.connectors.ConnectorRuntime");
+        return get(runtime.getMethod("getRuntime").invoke(null), "getInvocationManager");
+    }
+
+    /** Lets {@link #failure} report why a resource does not prepare. To be called after the bean, so that its persistence contexts flush first. */
+    void watchPrepare() {
+        if (transaction instanceof Transaction current) {
+            prepare = read(() -> PayaraPrepare.watch(current));
+        }
     }
 
     /** After {@code afterDelivery}: the exception of the bean or the commit, or null. */
     Throwable failure() {
-        return read(() -> (Throwable) invocation.getClass().getField("exception").get(invocation));
+        Throwable reported = read(() -> (Throwable) invocation.getClass().getField("exception").get(invocation));
+        Throwable refusal = prepare == null ? null : read(prepare::failure);
+        return refusal == null || SplitReport.isSplit(reported, false) ? reported : refusal;
     }
 
     /** Payara's own {@code isTimedOut} stays false for a transaction with an XA resource. */

@@ -17,15 +17,39 @@ import javax.transaction.xa.XAException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.client.ClientException;
 
-/** Recognizes the exceptions which show that a database, a connection pool or a broker is unavailable. */
+/**
+ * Recognizes the exceptions which show that a database, a connection pool or a broker is unavailable (decision 99).
+ *
+ * <ul>
+ * <li>A <em>refusal</em> is a state of the database in which it accepts no connection or no write, whatever the record is.
+ * <li>An <em>ambiguous</em> failure may also be the effect of the record, such as a connection that breaks while it is used.
+ * </ul>
+ */
 final class ResourceFailures {
 
-    /** SQLStates: no connection established, connection rejected, operator intervention, too many connections. */
-    private static final List<String> REFUSAL_STATES = List.of("08001", "08004", "57P", "53300");
+    /** SQLStates: no connection, connection rejected, read-only, wrong password, disk full, too many connections, starting or stopping, I/O error. */
+    private static final Set<String> REFUSAL_STATES = Set.of("08001", "08004", "25006", "28P01", "53100", "53300", "57P03", "58030");
+    /** PostgreSQL has no slot for a prepared transaction, or no transaction id before a vacuum. The SQLStates of both also have other meanings. */
+    private static final Set<String> REFUSAL_ROUTINES = Set.of("MarkAsPreparing", "GetNewTransactionId");
+    /** PostgreSQL's routine for RAISE, with which an application's trigger can report any SQLState for one record. */
+    private static final String RAISE_ROUTINE = "exec_stmt_raise";
+    /**
+     * MariaDB's SQLStates are too general, so its errors also need their code: three of a full disk, three of a read-only server or table, two of too
+     * many connections, a wrong password, and a Galera node outside its cluster.
+     */
+    private static final Set<String> MARIADB_REFUSALS = Set.of("HY000:1021", "HY000:1026", "HY000:1114", "HY000:1036", "HY000:1290", "HY000:1836",
+            "42000:1203", "42000:1226", "28000:1045", "08S01:1047");
+    /** IronJacamar and Payara cannot open a connection. They report that without an SQLState or an exception type of its own. */
+    private static final List<String> POOL_REFUSALS = List.of("IJ031084", "Connection could not be allocated because");
+
+    /** Prefixes of SQLStates: out of memory, insufficient resources, system error, session ended by the server, corrupt data or index. */
+    private static final List<String> AMBIGUOUS_STATES = List.of("53200", "HY001", "53000", "58", "57P", "XX001", "XX002");
+    /** A file cannot be written, the storage engine has failed, no memory, no thread, no undo slot, and a session that was killed. */
+    private static final Set<String> MARIADB_AMBIGUOUS = Set.of("HY000:3", "HY000:1030", "HY000:1041", "HY000:1135", "HY000:1637", "70100:1927");
+    /** The pools of IronJacamar, Agroal and Payara have no free connection. The delivery itself may hold them all. */
+    private static final List<String> POOL_TIMEOUTS = List.of("IJ000453", "IJ000655", "Sorry, acquisition timeout", "Acquisition timeout while",
+            "In-use connections equal max-pool-size");
     private static final String CONNECTION_STATE_CLASS = "08";
-    /** The pools of IronJacamar, Agroal and Payara report that they have no connection without an SQLState or an exception type of its own. */
-    private static final List<String> POOL_MESSAGES = List.of("IJ000453", "IJ000655", "Sorry, acquisition timeout", "Acquisition timeout while",
-            "In-use connections equal max-pool-size", "Connection could not be allocated because");
     /** IronJacamar and Payara cannot enlist a pooled connection that has broken, and drop the driver's exception. */
     private static final List<String> NOT_ENLISTED = List.of("IJ000461", "Cause: jakarta.transaction.SystemException");
     private static final Set<Errors> BROKER_ERRORS = EnumSet.of(Errors.NETWORK_EXCEPTION, Errors.LEADER_NOT_AVAILABLE, Errors.NOT_ENOUGH_REPLICAS,
@@ -34,11 +58,13 @@ final class ResourceFailures {
     private ResourceFailures() {
     }
 
-    /** Returns the exception within a failure that shows an unavailable resource, or null. */
+    /** Returns the exception within a failure that shows an unavailable resource, or null. It is a refusal if there is one. */
     static Throwable among(Throwable failure) {
         // A server closes the connections of a transaction that has timed out, so a lost connection then proves nothing.
         boolean timedOut = failure instanceof TransactionTimeoutException;
-        return related(failure).stream().filter(each -> isRefusal(each) || !timedOut && isLostConnection(each)).findFirst().orElse(null);
+        List<Throwable> related = related(failure);
+        return related.stream().filter(ResourceFailures::isRefusal).findFirst()
+                .or(() -> related.stream().filter(each -> isAmbiguous(each) || !timedOut && isLostConnection(each)).findFirst()).orElse(null);
     }
 
     /** Whether a call did not get the lock of a singleton or stateful bean in time. A call that would wait for its own lock never gets it. */
@@ -46,14 +72,35 @@ final class ResourceFailures {
         return related(failure).stream().anyMatch(each -> each instanceof ConcurrentAccessException && !(each instanceof IllegalLoopbackException));
     }
 
-    private static boolean isRefusal(Throwable failure) {
+    /** Whether an exception that {@link #among} has returned shows a failure that no record has caused. */
+    static boolean isRefusal(Throwable failure) {
+        String routine = postgreSqlRoutine(failure);
+        if (routine.equals(RAISE_ROUTINE) || postgreSqlRoutine(failure.getCause()).equals(RAISE_ROUTINE)) { // a batch repeats its cause's SQLState
+            return false;
+        }
+        return REFUSAL_STATES.contains(sqlState(failure)) || REFUSAL_ROUTINES.contains(routine) || MARIADB_REFUSALS.contains(stateAndCode(failure))
+                || isFromPool(failure, POOL_REFUSALS) || isFailedConnect(failure);
+    }
+
+    /** MariaDB's driver has one SQLState for a connection that it cannot open and one that it has lost. */
+    private static boolean isFailedConnect(Throwable failure) {
+        return sqlState(failure).startsWith(CONNECTION_STATE_CLASS) && String.valueOf(failure.getMessage()).startsWith("Socket fail to connect");
+    }
+
+    private static boolean isAmbiguous(Throwable failure) {
         String state = sqlState(failure);
-        if (failure instanceof SQLTransientConnectionException || REFUSAL_STATES.stream().anyMatch(state::startsWith)) {
+        // MariaDB's driver also uses this type for a trigger's SIGNAL and for truncated data.
+        if (failure instanceof SQLTransientConnectionException && (state.isEmpty() || state.startsWith(CONNECTION_STATE_CLASS))) {
             return true;
         }
-        // The message of an exception with an SQLState may quote the record.
-        return (failure instanceof SQLException || failure instanceof ResourceException) && state.isEmpty() && failure.getMessage() != null
-                && POOL_MESSAGES.stream().anyMatch(failure.getMessage()::contains);
+        return REFUSAL_STATES.contains(state) || AMBIGUOUS_STATES.stream().anyMatch(state::startsWith)
+                || MARIADB_AMBIGUOUS.contains(stateAndCode(failure)) || isFromPool(failure, POOL_TIMEOUTS);
+    }
+
+    /** The message of an exception with an SQLState is not searched, because it may quote the record. */
+    private static boolean isFromPool(Throwable failure, List<String> messages) {
+        return (failure instanceof SQLException || failure instanceof ResourceException) && sqlState(failure).isEmpty()
+                && messages.stream().anyMatch(String.valueOf(failure.getMessage())::contains);
     }
 
     private static boolean isLostConnection(Throwable failure) {
@@ -69,6 +116,23 @@ final class ResourceFailures {
 
     private static String sqlState(Throwable failure) {
         return failure instanceof SQLException sql && sql.getSQLState() != null ? sql.getSQLState() : "";
+    }
+
+    private static String stateAndCode(Throwable failure) {
+        return failure instanceof SQLException sql ? sql.getSQLState() + ":" + sql.getErrorCode() : "";
+    }
+
+    /** The function of PostgreSQL that has reported the error, or an empty text. Unlike the message, it does not depend on the server's language. */
+    private static String postgreSqlRoutine(Throwable failure) {
+        if (!(failure instanceof SQLException)) {
+            return "";
+        }
+        try {
+            Object message = failure.getClass().getMethod("getServerErrorMessage").invoke(failure);
+            return message == null ? "" : String.valueOf(message.getClass().getMethod("getRoutine").invoke(message));
+        } catch (ReflectiveOperationException otherDriver) {
+            return "";
+        }
     }
 
     /** The failure, which may be null, with all its causes, suppressed exceptions and chained SQL exceptions. */

@@ -13,8 +13,10 @@ import org.milena.client.ConsumedRecord;
  * Pauses one bean while a resource that it uses is unavailable (decision 50). All deliveries pass through {@link #deliver}. During a pause it admits
  * one of them as a probe after each backoff, and the first probe that succeeds ends the pause.
  *
- * <p>Such failures do not count as deliveries until the outage, or the failures of one record, have lasted for {@code resourceOutageTimeoutMs}.
- * The same holds for a delivery that waits in vain for the lock of a singleton bean, but that postpones only its own records.
+ * <p>A {@linkplain ResourceFailures refusal} never counts as a delivery. A record may cause any other such failure, whose time is charged
+ * to the record, whose failures count once they have taken {@code resourceOutageTimeoutMs} (decision 99). During a pause no time is charged twice,
+ * so at most one record reaches that limit in each such period. A delivery that waits in vain for the lock of a singleton bean is charged too, but
+ * postpones only its own records.
  * Thread-safe. The monitor is not held during a delivery.
  */
 final class ResourceOutage {
@@ -23,14 +25,16 @@ final class ResourceOutage {
 
     /** Also how long a probe that has not returned delays the next one. */
     private static final long MAX_PROBE_BACKOFF_MS = 10_000;
-    /** Failures that are further apart than this and the longest redelivery backoff belong to different outages. */
-    private static final long UNRELATED_AFTER_MS = 300_000;
+    /** The time between failures that are further apart than this and the longest redelivery backoff is not charged. */
+    private static final long IDLE_AFTER_MS = 300_000;
     private static final int MAX_TRACKED_RECORDS = 1_000;
 
     /** A series of failures, of the bean or of one record. */
     private static final class Series {
         private final long firstNanos;
         private long lastNanos;
+        /** Of a record: the time of the failures that it may have caused. */
+        private long chargedNanos;
 
         private Series(long now) {
             firstNanos = now;
@@ -47,12 +51,14 @@ final class ResourceOutage {
             return size() > MAX_TRACKED_RECORDS;
         }
     };
-    /** Null while resources are available. It outlasts the pause if it exceeds the timeout. */
-    private Series outage;
     /** Null unless the bean is paused. */
+    private Series outage;
+    /** Likewise, for threads without the monitor. */
     private volatile String reason;
     private volatile long nextProbeNanos;
     private int backoffs;
+    /** Of the current pause. */
+    private boolean refusalLogged;
     private boolean contentionLogged;
 
     ResourceOutage(InboundConfig config, FailureRules rules, LongSupplier nanoClock) {
@@ -131,8 +137,9 @@ final class ResourceOutage {
 
     /** The bean is not paused, because it is usually its other deliveries that hold the lock. */
     private Outcome lockedOut(ConsumedRecord record, Outcome outcome, long begunNanos) {
-        Series ofRecord = extend(byRecord.get(record.toString()), begunNanos, nanoClock.getAsLong());
-        byRecord.put(record.toString(), ofRecord);
+        long now = nanoClock.getAsLong();
+        Series ofRecord = byRecord.computeIfAbsent(record.toString(), absent -> new Series(now));
+        ofRecord.chargedNanos += extend(ofRecord, begunNanos, now);
         if (!contentionLogged) {
             contentionLogged = true;
             LOG.log(Level.WARNING, "A delivery to group " + groupId() + " did not get the lock of a singleton bean in time. It is repeated, and does"
@@ -144,48 +151,62 @@ final class ResourceOutage {
 
     private Outcome unavailable(ConsumedRecord record, Outcome outcome, Throwable evidence, boolean isProbe, long begunNanos) {
         long now = nanoClock.getAsLong();
-        Series earlier = byRecord.get(record.toString());
-        Series ofRecord = extend(earlier, begunNanos, now);
-        byRecord.put(record.toString(), ofRecord);
-        if (outage == null && ofRecord == earlier) { // other records have succeeded since, so only this one waits
-            return isOverdue(ofRecord) ? outcome : new Outcome(Outcome.Kind.PREVENTED, outcome.cause());
-        }
-        Series before = outage;
-        outage = extend(before, begunNanos, now);
-        if (isOverdue(outage)) {
-            if (isPaused()) {
-                LOG.log(Level.ERROR, "A resource of group " + groupId() + " is still unavailable after resourceOutageTimeoutMs ("
-                        + config.resourceOutageTimeoutMs() + "). Failed deliveries count again. Restore the resource, and replay the dead letters",
-                        outcome.cause());
-            }
+        boolean failedBefore = byRecord.containsKey(record.toString());
+        Series ofRecord = byRecord.computeIfAbsent(record.toString(), absent -> new Series(now));
+        long sinceOwnFailure = extend(ofRecord, begunNanos, now);
+        long elapsed = outage == null ? sinceOwnFailure : extend(outage, begunNanos, now);
+        boolean isRefusal = ResourceFailures.isRefusal(evidence);
+        if (!isRefusal && charge(record, ofRecord, elapsed, outcome.cause())) {
+            outage = null; // the next record shows whether this one was the cause
             reason = null;
             return outcome;
         }
-        if (outage != before) {
-            backoffs = 0;
-            LOG.log(Level.WARNING, "Deliveries to group " + groupId() + " are paused, because a resource is unavailable: " + evidence
-                    + ". They resume when a retry succeeds. Such failures do not count as deliveries for " + config.resourceOutageTimeoutMs()
-                    + " ms (resourceOutageTimeoutMs)", outcome.cause());
+        if (outage == null && failedBefore) { // other records have succeeded since, so only this one waits
+            return new Outcome(Outcome.Kind.PREVENTED, outcome.cause());
         }
-        if (outage != before || isProbe) {
+        boolean begins = outage == null;
+        if (begins) {
+            outage = new Series(now);
+            backoffs = 0;
+        }
+        if (begins || (isRefusal && !refusalLogged)) { // an outage often begins with a lost connection, which does not show its cause
+            refusalLogged = isRefusal;
+            String counting = isRefusal ? "No record causes this failure, so it never counts as a delivery"
+                    : "A record may cause this failure, so it counts as a delivery after " + config.resourceOutageTimeoutMs()
+                            + " ms (resourceOutageTimeoutMs)";
+            LOG.log(Level.WARNING, "Deliveries to group " + groupId() + " are paused, because a resource is unavailable. They resume when a retry"
+                    + " succeeds. " + counting + ": " + evidence, outcome.cause());
+        }
+        if (begins || isProbe) {
             long backoffMs = Math.max(config.clientConfig().retryBackoffMs(), config.redeliveryDelayMs(++backoffs));
             nextProbeNanos = now + TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_PROBE_BACKOFF_MS, backoffMs));
         }
         reason = evidence.toString();
-        return isOverdue(ofRecord) ? outcome : new Outcome(Outcome.Kind.PAUSED, outcome.cause());
+        return new Outcome(Outcome.Kind.PAUSED, outcome.cause());
     }
 
-    /** Adds a failure to the series, which may be null, or begins a new one. */
-    private Series extend(Series series, long begunNanos, long now) {
-        if (series == null || TimeUnit.NANOSECONDS.toMillis(begunNanos - series.lastNanos) > UNRELATED_AFTER_MS + config.redeliveryBackoffMaxMs()) {
-            return new Series(now);
+    /** Returns whether the record's failures count from now on. */
+    private boolean charge(ConsumedRecord record, Series ofRecord, long nanos, Throwable cause) {
+        boolean wasOverdue = isOverdue(ofRecord);
+        ofRecord.chargedNanos += nanos;
+        if (isOverdue(ofRecord) && !wasOverdue) {
+            LOG.log(Level.ERROR, "The deliveries of " + record + " to group " + groupId() + " have failed for resourceOutageTimeoutMs ("
+                    + config.resourceOutageTimeoutMs() + ") in a way that the record may cause, so they count from now on. If a resource is at"
+                    + " fault, restore it and replay the dead letter", cause);
         }
-        series.lastNanos = now;
-        return series;
+        return isOverdue(ofRecord);
     }
 
-    private boolean isOverdue(Series series) {
-        return TimeUnit.NANOSECONDS.toMillis(series.lastNanos - series.firstNanos) >= config.resourceOutageTimeoutMs();
+    /** Adds a failure to the series. Returns the time since the previous one, or 0 if the bean was idle in between. */
+    private long extend(Series series, long begunNanos, long now) {
+        long previousNanos = series.lastNanos;
+        series.lastNanos = now;
+        boolean wasIdle = TimeUnit.NANOSECONDS.toMillis(begunNanos - previousNanos) > IDLE_AFTER_MS + config.redeliveryBackoffMaxMs();
+        return wasIdle ? 0 : now - previousNanos;
+    }
+
+    private boolean isOverdue(Series ofRecord) {
+        return TimeUnit.NANOSECONDS.toMillis(ofRecord.chargedNanos) >= config.resourceOutageTimeoutMs();
     }
 
     private String groupId() {

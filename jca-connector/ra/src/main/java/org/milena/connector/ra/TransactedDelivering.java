@@ -72,6 +72,9 @@ final class TransactedDelivering implements Delivering {
         }
         Throwable atEnd = null;
         try {
+            if (payara != null) {
+                payara.watchPrepare();
+            }
             endpoint.afterDelivery();
             atEnd = payara == null ? null : payara.failure();
         } catch (ResourceException | RuntimeException | Error e) {

@@ -125,7 +125,7 @@ class FailedDeliveryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"consumer", "share"})
-    void anOutageBeyondTheTimeoutEndsInADeadLetter(String groupType) throws Exception {
+    void aRecordThatKeepsLosingItsConnectionEndsInADeadLetter(String groupType) throws Exception {
         try (InboundFixture server = server(broker, groupType, "a")) {
             server.spec.setResourceOutageTimeoutMs("50");
             InboundFixture.topic(broker, topic + ".DLT", 1);
@@ -134,6 +134,23 @@ class FailedDeliveryTest {
                     .contains("Connection lost");
         }
         assertThat(failures).hasValueGreaterThan(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"consumer", "share"})
+    void aFullDiskOutlastsTheTimeout(String groupType) throws Exception {
+        try (InboundFixture server = server(broker, groupType, "a", "b", "c")) {
+            server.spec.setResourceOutageTimeoutMs("1");
+            server.deploy((RecordListener<String, String>) record -> {
+                if (!available) {
+                    failures.incrementAndGet();
+                    throw new IllegalStateException(new SQLException("No space left on device", "53100"));
+                }
+                seen.add(record.value() + "#" + record.deliveryCount());
+            }, true);
+            awaitFailures(6);
+            assertFirstDeliveriesAfterTheOutage();
+        }
     }
 
     @Test

@@ -24,9 +24,31 @@ import org.milena.client.ConsumedRecord;
 class ResourceOutageTest {
 
     private static final Outcome DOWN = new Outcome(FAILED, state("08001"));
+    private static final Outcome BROKEN = new Outcome(FAILED, state("08006"));
 
     private long now;
     private ResourceOutage outage = outage("");
+
+    /** Has the methods by which PostgreSQL's driver reports the server's routine. */
+    public static final class ServerError extends SQLException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final String routine;
+
+        ServerError(String state, String routine) {
+            super(routine, state);
+            this.routine = routine;
+        }
+
+        public ServerError getServerErrorMessage() {
+            return this;
+        }
+
+        public String getRoutine() {
+            return routine;
+        }
+    }
 
     private ResourceOutage outage(String timeoutMs) {
         RecordActivationSpec spec = new RecordActivationSpec();
@@ -73,7 +95,8 @@ class ResourceOutageTest {
         circular.initCause(new Exception(circular));
         for (Throwable failure : List.of(state("23505"), state("57014"), state(null), rmFail(state("P0001")), circular,
                 new IllegalArgumentException("IJ000655"), new SQLException("Key IJ000655 exists", "23505"),
-                new TransactionTimeoutException(1, state("08003")))) {
+                new TransactionTimeoutException(1, state("08003")), new ServerError("55000", "currval_oid"), state("53400"),
+                new SQLTransientConnectionException("SIGNAL", "45000", 1644), new SQLException("No default value", "HY000", 1364))) {
             assertThat(ResourceFailures.among(failure)).as(failure.toString()).isNull();
         }
     }
@@ -103,23 +126,89 @@ class ResourceOutageTest {
         assertThat(outage.isPaused()).isTrue();
     }
 
-    @Test
-    void failuresCountAfterAnHourUntilTheResourceHasReturned() {
-        long offset = 0;
-        while (offset < 1_000 && deliver(offset, DOWN) == PAUSED) {
-            offset++;
+    /** The minutes until a failure of the same record counts, or -1 if none does within a day. */
+    private long minutesUntilCounted(Throwable failure) {
+        outage = outage("");
+        now = 0;
+        while (now < TimeUnit.DAYS.toNanos(1)) {
+            if (deliver(0, new Outcome(FAILED, failure)) == FAILED) {
+                return Duration.ofNanos(now).toMinutes();
+            }
+            now += TimeUnit.MINUTES.toNanos(1);
         }
-        assertThat(Duration.ofNanos(now).toMinutes()).isEqualTo(60);
-        assertThat(List.of(deliver(2_000, DOWN), deliver(2_001, Outcome.DONE), deliver(2_002, DOWN))).containsExactly(FAILED, DONE, PAUSED);
+        return -1;
+    }
+
+    @Test
+    void aRefusalNeverCounts() {
+        for (Throwable failure : List.of(state("08001"), state("25006"), state("28P01"), state("53100"), state("53300"), state("57P03"),
+                rmFail(new ServerError("55000", "MarkAsPreparing")), new ServerError("53200", "MarkAsPreparing"),
+                new SQLException("Read-only", "HY000", 1290), new SQLException("Table is full", "HY000", 1114),
+                new SQLException("Socket fail to connect to db:3306. Connection refused", "08000"),
+                new SQLException("max_user_connections", "42000", 1226), new SQLException("Connection could not be allocated because: no database"),
+                new ResourceException("IJ000453", new ResourceException("IJ031084: Unable to create connection", state("3D000"))))) {
+            assertThat(minutesUntilCounted(failure)).as(failure.toString()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aFailureThatTheRecordMayCauseCountsAfterAnHour() {
+        Throwable raised = new ServerError("25006", "exec_stmt_raise");
+        for (Throwable failure : List.of(state("08006"), state("57P01"), new ServerError("53200", "AllocSetAlloc"), raised,
+                new SQLException("Batch entry 0 was aborted", "25006", raised), new SQLException("Packet too large", "08S01", 1153),
+                new ResourceException("IJ000453", new ResourceException("IJ000655")))) {
+            assertThat(minutesUntilCounted(failure)).as(failure.toString()).isEqualTo(60);
+        }
+    }
+
+    @Test
+    void aRefusalDoesNotCountEvenIfOtherRecordsSucceed() {
+        outage = outage("60000");
+        deliver(0, DOWN);
+        for (int minute = 1; minute < 10; minute++) {
+            now += TimeUnit.MINUTES.toNanos(1);
+            assertThat(List.of(deliver(minute, Outcome.DONE), deliver(0, DOWN))).containsExactly(DONE, PREVENTED);
+        }
+    }
+
+    @Test
+    void theTimeOfRefusalsIsNotChargedToTheRecord() {
+        deliver(0, BROKEN);
+        while (now < TimeUnit.HOURS.toNanos(2)) {
+            deliver(0, DOWN);
+        }
+        assertThat(deliver(0, BROKEN)).isEqualTo(PAUSED);
+    }
+
+    @Test
+    void aRecordThatCrashesTheDatabaseCountsInTheEnd() {
+        while (now < TimeUnit.DAYS.toNanos(1) && deliver(0, BROKEN) == PAUSED) {
+            deliver(0, DOWN);
+        }
+        assertThat(Duration.ofNanos(now).toMinutes()).isBetween(118L, 121L);
+    }
+
+    @Test
+    void anAmbiguousOutageCostsAtMostOneRecordForEachTimeout() {
+        long[] offsets = {0, 1_000, 2_000};
+        int counted = 0;
+        for (int probe = 0; now < TimeUnit.HOURS.toNanos(10); probe++) {
+            int partition = probe % offsets.length;
+            if (deliver(offsets[partition], BROKEN) == FAILED) {
+                offsets[partition]++;
+                counted++;
+            }
+        }
+        assertThat(counted).isBetween(6, 10);
     }
 
     @Test
     void aRecordThatBreaksItsConnectionWaitsAloneAndCountsInTheEnd() {
         outage = outage("60000");
-        assertThat(List.of(deliver(0, DOWN), deliver(1, Outcome.DONE), deliver(0, DOWN))).containsExactly(PAUSED, DONE, PREVENTED);
+        assertThat(List.of(deliver(0, BROKEN), deliver(1, Outcome.DONE), deliver(0, BROKEN))).containsExactly(PAUSED, DONE, PREVENTED);
         assertThat(outage.isPaused()).isFalse();
         now += TimeUnit.MINUTES.toNanos(1);
-        assertThat(deliver(0, DOWN)).isEqualTo(FAILED);
+        assertThat(List.of(deliver(0, BROKEN), deliver(0, BROKEN), deliver(2, BROKEN))).containsExactly(FAILED, FAILED, PAUSED);
     }
 
     @Test
@@ -135,9 +224,9 @@ class ResourceOutageTest {
 
     @Test
     void anIdleDayIsNotPartOfAnOutage() {
-        deliver(0, DOWN);
+        deliver(0, BROKEN);
         now += TimeUnit.DAYS.toNanos(1);
-        assertThat(deliver(0, DOWN)).isEqualTo(PAUSED);
+        assertThat(deliver(0, BROKEN)).isEqualTo(PAUSED);
     }
 
     @Test

@@ -124,6 +124,19 @@ abstract class ShopContract {
         assertThat(List.of(committed.contains(observed), committed.contains(open))).containsOnly(commit);
     }
 
+    @ParameterizedTest
+    @CsvSource({"xa, commit, -success", "xa, rollback, -failure", "local, commit, -success", "local, rollback, -failure"})
+    void observersSendAfterAUserTransaction(String factory, String end, String observer) throws Exception {
+        String id = "user-" + factory + "-" + end;
+        boolean commit = end.equals("commit");
+
+        assertThat(buy("observed-user", factory, end, id)).isEqualTo("row=" + commit);
+
+        List<String> committed = committed();
+        assertThat(committed).containsOnlyOnce(id + observer, id + "-completed");
+        assertThat(committed.contains(id)).isEqualTo(commit);
+    }
+
     @Test
     void anEventInATransactionThatIsMarkedForRollbackLetsItsObserversOfFailureSend() throws Exception {
         assertThat(buy("doomed", "xa", "rollback", "doomed")).endsWith("row=false");

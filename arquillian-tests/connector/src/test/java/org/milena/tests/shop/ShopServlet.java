@@ -8,6 +8,7 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -95,6 +96,10 @@ public class ShopServlet extends HttpServlet {
                 openAndSend.run();
                 transactions.afterwards(factory, id);
             });
+            case "observed-user" -> withUserTransaction(id, rollBack, () -> {
+                openAndSend.run();
+                transactions.afterwards(factory, id);
+            });
             case "doomed" -> withRow(id, false, () -> {
                 markForRollback();
                 transactions.afterwards(factory, id);
@@ -134,6 +139,23 @@ public class ShopServlet extends HttpServlet {
                 markForRollback();
             }
         });
+    }
+
+    private static void withUserTransaction(String id, boolean rollBack, Work send) throws Exception {
+        UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
+        transaction.begin();
+        boolean commit = false;
+        try {
+            execute("INSERT INTO purchases VALUES (?)", id);
+            send.run();
+            commit = !rollBack;
+        } finally {
+            if (commit) {
+                transaction.commit();
+            } else {
+                transaction.rollback();
+            }
+        }
     }
 
     private static void markForRollback() throws Exception {

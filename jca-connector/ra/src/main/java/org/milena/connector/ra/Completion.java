@@ -33,6 +33,9 @@ final class Completion {
     private static final List<String> BOUNDARY_CLASSES = List.of("BMTInterceptor", "TransactionalInterceptorRequiresNew",
             "TransactionalInterceptorNotSupported", "EJBLocalObjectInvocationHandler", "EJBObjectInvocationHandler");
 
+    /** Kept because every allocation needs it. Null until the first one. */
+    private static volatile TransactionManager wildFlyManager;
+
     private Completion() {
     }
 
@@ -86,6 +89,27 @@ final class Completion {
 
     /** Takes a connection from the pool. A pool may refuse a thread whose transaction is not active, so that of a callback is suspended. */
     static Object allocate(ConnectionManager pool, ManagedConnectionFactory factory, ConnectionRequestInfo info) throws ResourceException {
+        return PoolTransactions.isIronJacamar(pool) ? allocateOnWildFly(pool, factory, info) : allocateElsewhere(pool, factory, info);
+    }
+
+    /** The pool must not get to refuse: IronJacamar would take the connection back twice, and later hand out the one that it has destroyed. */
+    private static Object allocateOnWildFly(ConnectionManager pool, ManagedConnectionFactory factory, ConnectionRequestInfo info)
+            throws ResourceException {
+        if (wildFlyManager == null) {
+            wildFlyManager = ServerTransactions.manager();
+        }
+        try {
+            boolean isCallback = isInCallback(wildFlyManager.getStatus());
+            return isCallback ? allocateOutside(wildFlyManager, pool, factory, info) : pool.allocateConnection(factory, info);
+        } catch (SystemException | InvalidTransactionException e) {
+            throw new ResourceException("The caller's transaction cannot be suspended or resumed", e);
+        }
+    }
+
+    /** Payara cannot resume a completed transaction, so only one that it has refused is suspended. */
+    private static Object allocateElsewhere(ConnectionManager pool, ManagedConnectionFactory factory, ConnectionRequestInfo info)
+            throws ResourceException {
+        PayaraCallback payara = PayaraCallback.hideCompletedTransaction(pool);
         try {
             return pool.allocateConnection(factory, info);
         } catch (ResourceException refused) {
@@ -101,6 +125,8 @@ final class Completion {
                 refused.addSuppressed(e);
             }
             throw refused;
+        } finally {
+            payara.restore();
         }
     }
 

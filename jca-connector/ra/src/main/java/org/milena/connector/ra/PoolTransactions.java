@@ -24,7 +24,7 @@ enum PoolTransactions {
 
     static PoolTransactions of(ConnectionManager pool) {
         String type = pool.getClass().getName();
-        if (type.startsWith(IRON_JACAMAR)) {
+        if (isIronJacamar(pool)) {
             return type.startsWith(IRON_JACAMAR + "notx.") ? NONE : TRANSACTIONAL;
         }
         try {
@@ -33,6 +33,10 @@ enum PoolTransactions {
             LOG.log(System.Logger.Level.DEBUG, "The transaction support of " + jndiName(pool) + " cannot be read", e);
             return UNKNOWN;
         }
+    }
+
+    static boolean isIronJacamar(ConnectionManager pool) {
+        return pool.getClass().getName().startsWith(IRON_JACAMAR);
     }
 
     private static PoolTransactions ofPayara(ConnectionManager pool) throws ReflectiveOperationException {

@@ -14,6 +14,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.connector.DeadLetter;
 import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.Wait;
@@ -31,7 +33,8 @@ class StoreIT {
     static void deploy() throws Exception {
         server = Servers.SHARED.withMilena();
         server.deploy(Servers.RAR);
-        Servers.deploy(server, StoreArchive.store("java:comp/DefaultDataSource").addClass(Dispatch.class));
+        Servers.deploy(server, StoreArchive.store("java:comp/DefaultDataSource")
+                .addClasses(Dispatch.class, Invoices.class, Invoice.class, Buyer.class));
         store = new StoreClient(server, server.bootstrap());
     }
 
@@ -69,6 +72,28 @@ class StoreIT {
 
         List<String> notes = List.of("observed committing", "observed committed");
         assertThat(store.awaitValues("store-notes", notes)).containsSubsequence(notes);
+    }
+
+    /** Only Hibernate refuses: it has a proxy for a single entity, and loads nothing for a detached one. */
+    @ParameterizedTest
+    @CsvSource({"buyer,managed,has a proxy", "payer,managed,has a proxy", "buyer,fetched,", "payer,fetched,", "readers,managed,",
+        "readers,reference,", "readers,detached,cannot be loaded"})
+    void aLazyRelationIsSentOrRefusedWithItsName(String relation, String way, String refusal) throws Exception {
+        String response = store.get("invoices?relation=" + relation + "&way=" + way);
+
+        if (refusal != null && AppServer.isWildFly()) {
+            assertThat(response).contains("The lazy property " + relation + " of " + Invoice.class.getName() + " " + refusal);
+            return;
+        }
+        assertThat(response).isEqualTo("sent");
+        String id = "\"id\":\"" + relation + "-" + way + "\"";
+        String target = "{\"id\":\"of-" + relation + "-" + way + "\"}";
+        String json = switch (relation) {
+            case "buyer" -> "{\"buyer\":" + target + "," + id + ",\"readers\":[]}";
+            case "payer" -> "{" + id + ",\"payer\":" + target + ",\"readers\":[]}";
+            default -> "{" + id + ",\"readers\":[" + target + "]}";
+        };
+        assertThat(store.awaitValues("store-invoices", List.of())).containsOnlyOnce(json);
     }
 
     @Test

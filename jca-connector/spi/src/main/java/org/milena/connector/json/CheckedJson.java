@@ -48,6 +48,7 @@ public final class CheckedJson implements AutoCloseable {
     private final Map<Class<?>, JacksonMapping> annotations = new ConcurrentHashMap<>();
     private final Set<Class<?>> writable = ConcurrentHashMap.newKeySet();
     private final Map<Purpose, Jsonb> bindings = new ConcurrentHashMap<>();
+    private final LazyProperties lazy = new LazyProperties(this::mapping);
     /** Null for the built-in JSON-B. */
     private final ApplicationMapper mapper;
     private final boolean chosen;
@@ -162,12 +163,15 @@ public final class CheckedJson implements AutoCloseable {
         if (mapper != null) {
             return mapper.writer().apply(data, declared);
         }
-        new ObjectCheck(this::mapping, this::jackson, this::checkWritableOnce).check(data, declared);
-        return jsonb(Purpose.WRITING).toJson(data);
+        Object content = LazyProperties.unwrap(data);
+        lazy.load(content);
+        new ObjectCheck(this::mapping, this::jackson, this::checkWritableOnce).check(content, declared);
+        return jsonb(Purpose.WRITING).toJson(content);
     }
 
-    /** @throws IllegalArgumentException if JSON-B would lose or disclose data of an object that is written for Jackson */
+    /** @throws IllegalArgumentException if JSON-B would lose or disclose data of an object that is written for Jackson, or of a lazy property */
     public void checkJackson(Object data) {
+        lazy.load(data);
         new ObjectCheck(this::mapping, this::jackson, type -> { }).check(data, data.getClass());
     }
 

@@ -4,6 +4,7 @@ import jakarta.json.JsonValue;
 import jakarta.json.bind.annotation.JsonbDateFormat;
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
+import jakarta.json.bind.annotation.JsonbVisibility;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedElement;
@@ -239,6 +240,17 @@ record JsonClass(Class<?> type, Kind kind, Map<String, Property> readable, List<
         List<Field> named = declaredFields(type, name).toList();
         return named.stream().anyMatch(field -> !isData(field)) || isCustom(named.stream())
                 || isCustom(Stream.of(method(type, name, 0, "get", "is", ""), method(type, name, 1, "set")));
+    }
+
+    /** Whether an adapter or a serializer of the application writes the class. */
+    static boolean hasOwnWriter(Class<?> type) {
+        return annotations(classesAndPackages(type)).anyMatch(Set.of("JsonbTypeAdapter", "JsonbTypeSerializer")::contains);
+    }
+
+    /** Returns the annotation of the class, a superclass or a package of these, or null. */
+    static JsonbVisibility visibility(Class<?> type) {
+        return classesAndPackages(type).filter(Objects::nonNull).map(each -> each.getAnnotation(JsonbVisibility.class)).filter(Objects::nonNull)
+                .findFirst().orElse(null);
     }
 
     private static Stream<Field> declaredFields(Class<?> type, String name) {

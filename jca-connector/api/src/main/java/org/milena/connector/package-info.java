@@ -3,7 +3,7 @@
  * {@link org.milena.connector.MilenaConnection} to send with. Neither Kafka's client library nor a class of the broker appears here.
  *
  * <pre>{@code
- * @Resource(lookup = "java:app/milena")
+ * @Resource(lookup = "java:app/shipping/milena")
  * MilenaConnectionFactory milena;
  *
  * void ship(Order order) throws MilenaException {

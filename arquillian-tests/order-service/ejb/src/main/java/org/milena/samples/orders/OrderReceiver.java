@@ -29,14 +29,14 @@ import org.milena.connector.RecordListener;
         properties = {"topic=orders", "partitions=3"})
 @AdministeredObjectDefinition(name = "java:app/topics/shipments", className = "org.milena.connector.ra.DeclaredTopic", resourceAdapter = "#milena-connector",
         properties = {"topic=shipments", "partitions=3"})
-@ConnectionFactoryDefinition(name = "java:app/milena", interfaceName = "org.milena.connector.MilenaConnectionFactory",
+@ConnectionFactoryDefinition(name = "java:app/orders/milena", interfaceName = "org.milena.connector.MilenaConnectionFactory",
         resourceAdapter = "#milena-connector", transactionSupport = TransactionSupportLevel.XATransaction)
 public class OrderReceiver implements RecordListener<String, Order> {
 
     @PersistenceContext
     private EntityManager database;
 
-    @Resource(lookup = "java:app/milena")
+    @Resource(lookup = "java:app/orders/milena")
     private MilenaConnectionFactory milena;
 
     @EJB

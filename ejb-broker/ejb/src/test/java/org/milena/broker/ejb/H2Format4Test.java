@@ -1,9 +1,9 @@
 package org.milena.broker.ejb;
 
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 
 /** Opens the data of a single broker of release 0.3. */
-@SecondTier
+@LongRun
 class H2Format4Test extends Format4Contract {
 
     H2Format4Test() {

@@ -1,9 +1,9 @@
 package org.milena.broker.ejb;
 
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 
 /** Opens the data of a cluster of release 0.4. */
-@SecondTier
+@LongRun
 class PostgreSqlFormat5Test extends Format5Contract {
 
     PostgreSqlFormat5Test() {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
 import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,11 +23,16 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.api.Configuration.Setting;
 import org.milena.broker.cluster.MemberStore;
+import org.milena.broker.command.RecoveryCommands;
 import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.platform.JvmPlatform;
@@ -77,15 +85,29 @@ final class UpgradedBrokers implements AutoCloseable {
         }
     }
 
-    /** Starts the broker of the data directory {@code node-N}, which finds its ID there. */
-    void start(int node, Map<String, String> serverSettings) throws IOException {
+    private Settings settings(int node, Map<String, String> serverSettings) {
         Map<String, String> all = new HashMap<>(serverSettings);
         all.put("milena.data.dir", dir.resolve("node-" + node).toString());
         all.put("milena.listeners", "PLAINTEXT://127.0.0.1:0");
         if (!releasedObjects.isEmpty()) {
             all.put("milena.remote.url", "file:" + bucket());
         }
-        Settings settings = new Settings(key -> Optional.ofNullable(all.get(key)).map(value -> new Setting(value, "test")), Optional.empty());
+        return new Settings(key -> Optional.ofNullable(all.get(key)).map(value -> new Setting(value, "test")), Optional.empty());
+    }
+
+    /** Runs a command of {@code bin/milena} for recovery points on {@code node-1}, checks that it succeeds, and returns its output. */
+    String recover(String... line) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        int exitCode = new RecoveryCommands(new JvmPlatform(Thread::new, clock, new NioDisk()), Thread::sleep, writer, writer)
+                .run(List.of(line), () -> RecoveryTool.installation(settings(1, Map.of())));
+        assertThat(exitCode).as("%s", output).isZero();
+        return output.toString();
+    }
+
+    /** Starts the broker of the data directory {@code node-N}, which finds its ID there. */
+    void start(int node, Map<String, String> serverSettings) throws IOException {
+        Settings settings = settings(node, serverSettings);
         Database database = Database.open(settings.database());
         databases.add(database);
         DatabaseMetadataStore metadata = new DatabaseMetadataStore(database);
@@ -97,6 +119,7 @@ final class UpgradedBrokers implements AutoCloseable {
                 () -> metadata, () -> Optional.<MemberStore>of(members).filter(MemberStore::shared), null));
         brokers.add(broker);
         broker.openLogs();
+        assertThat(broker.importRestore(() -> new DatabaseAccessStore(database))).isEmpty();
         broker.lead();
         broker.coordinate();
         broker.coordinateTransactions();
@@ -157,12 +180,46 @@ final class UpgradedBrokers implements AutoCloseable {
         return brokers.stream().map(broker -> "127.0.0.1:" + broker.server().addresses().get(0).getPort()).collect(Collectors.joining(","));
     }
 
+    /** Returns the committed records up to the current last stable offset. */
+    List<ConsumerRecord<String, String>> read(String topic) {
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", bootstrap(),
+                "isolation.level", "read_committed", "fetch.max.wait.ms", 10), new StringDeserializer(), new StringDeserializer())) {
+            List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
+                    .map(info -> new TopicPartition(topic, info.partition())).toList();
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            consumer.assign(partitions);
+            consumer.seekToBeginning(partitions);
+            List<ConsumerRecord<String, String>> all = new ArrayList<>();
+            Wait.until("the end offsets " + ends, () -> {
+                // A fetch returns one remote segment, so there is no pause while records arrive.
+                while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+                    ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
+                    if (records.isEmpty()) {
+                        return false;
+                    }
+                    records.forEach(all::add);
+                }
+                return true;
+            });
+            return all;
+        }
+    }
+
     /** Returns the secret of a token that the release created: permanent, expiring, expired, revoked or single-sign-on. */
     String token(String purpose) throws IOException {
-        try (Reader reader = Files.newBufferedReader(dir.resolve("tokens.properties"))) {
-            Properties tokens = new Properties();
-            tokens.load(reader);
-            return Optional.ofNullable(tokens.getProperty(purpose)).orElseThrow();
+        return property("tokens.properties", purpose);
+    }
+
+    /** Returns the id of a recovery point that the release wrote: early or late. */
+    String point(String name) throws IOException {
+        return property("points.properties", name);
+    }
+
+    private String property(String file, String key) throws IOException {
+        try (Reader reader = Files.newBufferedReader(dir.resolve(file))) {
+            Properties properties = new Properties();
+            properties.load(reader);
+            return Optional.ofNullable(properties.getProperty(key)).orElseThrow();
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -94,14 +95,24 @@ public final class TieredWriter {
 
     /** The objects of the first records are deleted, which keeps the fixture small. Two more stay as the manifest's garbage. */
     private void expireHistory() throws Exception {
-        clients.alter(ConfigResource.Type.BROKER, "", Map.of(DELETE_DELAY, "0"));
+        setDeleteDelay("0");
         clients.deleteRecordsBefore("history", PURGED_RECORDS);
         Clients.await("the deletion of objects", () -> objects().stream().noneMatch(object -> isSegment(object, PURGED_RECORDS - 1)));
 
-        clients.alter(ConfigResource.Type.BROKER, "", Map.of(DELETE_DELAY, "86400000"));
+        setDeleteDelay("86400000");
         clients.deleteRecordsBefore("history", EXPIRED_RECORDS);
         Clients.await("a manifest with garbage", () -> objects().stream().filter(object -> object.getParent().endsWith("manifest"))
                 .anyMatch(manifest -> text(manifest).contains("\noffsets " + EXPIRED_RECORDS + " ")));
+    }
+
+    /** Returns when every broker has the config, because a leader writes the delay that it knows into the manifest. */
+    private void setDeleteDelay(String delayMs) throws Exception {
+        clients.alter(ConfigResource.Type.BROKER, "", Map.of(DELETE_DELAY, delayMs));
+        for (Node node : clients.admin().describeCluster().nodes().get()) {
+            ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, node.idString());
+            Clients.await("the delay on broker " + node.id(),
+                    () -> delayMs.equals(clients.admin().describeConfigs(List.of(broker)).all().get().get(broker).get(DELETE_DELAY).value()));
+        }
     }
 
     /** The topic's objects stay until the delay has passed. */

@@ -70,8 +70,8 @@ class UpgradeIT {
 
     /** CI upgrades only from the latest release, whose lists include those of the earlier ones. */
     static List<Release> releases() {
-        Release latest = new Release("0.4", 5, 200);
-        return Seeds.isLongRun() ? List.of(latest, new Release("0.3", 4, 401)) : List.of(latest);
+        Release latest = new Release("0.5", 6, 200);
+        return Seeds.isLongRun() ? List.of(latest, new Release("0.4", 5, 200), new Release("0.3", 4, 401)) : List.of(latest);
     }
 
     @BeforeParameterizedClassInvocation

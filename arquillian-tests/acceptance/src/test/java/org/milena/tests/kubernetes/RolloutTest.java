@@ -22,7 +22,7 @@ import org.milena.testing.LongRun;
 @LongRun
 class RolloutTest {
 
-    private static final String RELEASE_0_4 = "5c6d1f0d5";
+    private static final String PREVIOUS_RELEASE = "4dcd599ed";
     private static final String MANIFEST = "deploy/kubernetes/milena.yaml";
     private static final String[] BROKERS = {"milena-0", "milena-1", "milena-2"};
     private static final String ROLLOUT = "milena-rollout";
@@ -63,7 +63,7 @@ class RolloutTest {
 
     @Test
     void thePlainManifestUpdatesItsReleasedFormButStopsABrokerWhileAnotherIsDown() throws Exception {
-        apply(Commands.run("git", "-C", Commands.CHECKOUT.toString(), "show", RELEASE_0_4 + ":" + MANIFEST).ok());
+        apply(Commands.run("git", "-C", Commands.CHECKOUT.toString(), "show", PREVIOUS_RELEASE + ":" + MANIFEST).ok());
         kubelet.awaitReady(BROKERS);
         takeDown("milena-0");
         kubernetes.run("kubectl", "rollout", "restart", "statefulset/milena").ok();

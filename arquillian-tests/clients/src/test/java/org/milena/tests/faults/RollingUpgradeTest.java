@@ -33,8 +33,8 @@ import org.milena.tests.streams.StreamsUpgradeCheck;
 class RollingUpgradeTest {
     private static final int NODES = 3;
     private static final String TOPIC = "t";
-    /** The feature level of release 0.4. */
-    private static final int PREVIOUS_LEVEL = 5;
+    /** The feature level of release 0.5. This build has a higher one only if it has added a feature. */
+    private static final int PREVIOUS_LEVEL = 6;
     private static final String LEVEL_RAISED = "The cluster now uses feature level ";
     private static final List<String> ARCHIVES = List.of("ear/target/milena.ear", "ecosystem/connect/target/milena-connect.war",
             "ecosystem/sql/target/milena-sql.war");
@@ -46,6 +46,7 @@ class RollingUpgradeTest {
             new Setting(ConfigResource.Type.GROUP, "milena.share.delayed.delivery.enable", "true"),
             new Setting(ConfigResource.Type.GROUP, "milena.share.key.order.enable", "true"),
             new Setting(ConfigResource.Type.GROUP, "milena.share.redelivery.backoff.ms", "1000"),
+            new Setting(ConfigResource.Type.GROUP, "milena.share.priority.enable", "true"),
             new Setting(ConfigResource.Type.TOPIC, "milena.retention.groups", TOPIC));
 
     /** A config of the topic, or of the group with the same name. */
@@ -91,14 +92,14 @@ class RollingUpgradeTest {
                     clients.reset();
                     for (Step step : steps) {
                         Wait.until("full ISRs", ServiceLoad.TIMEOUT, () -> FaultInjector.allIsrsAreFull(admin));
-                        assertThat(nodes.countLogLines(raised)).isZero();
+                        assertThat(nodes.countLogLines(LEVEL_RAISED + (PREVIOUS_LEVEL + 1))).isZero();
                         nodes.stop(step.node());
                         for (String archive : ARCHIVES) {
                             nodes.install(step.node(), step.build().resolve(archive));
                         }
                         nodes.start(step.node());
                         services.awaitProgress(step.node());
-                        if (steps.indexOf(step) == 1) { // The previous release cannot run this query, so it may wait for the end of the upgrade.
+                        if (steps.indexOf(step) == 1) { // If the previous release cannot run this query, it waits for the end of the upgrade.
                             services.copyTotals(step.node(), "created");
                         }
                         clients.awaitProgress();

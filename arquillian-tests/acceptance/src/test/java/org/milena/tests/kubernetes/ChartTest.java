@@ -124,7 +124,7 @@ class ChartTest {
     }
 
     /** By kind and name. */
-    private static Map<String, JsonNode> objects(Commands.Result rendered) throws IOException {
+    static Map<String, JsonNode> objects(Commands.Result rendered) throws IOException {
         return YAML.readerFor(JsonNode.class).<JsonNode>readValues(rendered.ok()).readAll().stream().filter(object -> object.has("kind"))
                 .collect(Collectors.toMap(object -> object.get("kind").asText() + "/" + object.at("/metadata/name").asText(), object -> object));
     }

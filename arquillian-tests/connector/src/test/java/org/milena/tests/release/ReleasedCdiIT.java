@@ -1,16 +1,19 @@
 package org.milena.tests.release;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.ByteArrayAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Servers;
@@ -21,10 +24,19 @@ class ReleasedCdiIT {
 
     private AppServer server;
 
-    private static WebArchive application(String version) {
-        return ShrinkWrap.create(WebArchive.class, "released-cdi.war").addClasses(ReleasedCdiBean.class, ReleasedCdiServlet.class)
+    private static WebArchive application(String version, String prefix) throws IOException {
+        return ShrinkWrap.create(WebArchive.class, "released-cdi.war").addClasses(ReleasedCdiBean.Parcel.class, ReleasedCdiServlet.class)
+                .addAsResource(beanWithPrefix(prefix), ReleasedCdiBean.class.getName().replace('.', '/') + ".class")
                 .addAsLibraries(jar("milena-cdi", version), jar("milena-connector-spi", version))
-                .addAsResource(new StringAsset("milena.connector.sender.reports.topic=cdi04-reports"), "META-INF/microprofile-config.properties");
+                .addAsResource(new StringAsset("milena.connector.sender.reports.topic=" + prefix + "-reports"),
+                        "META-INF/microprofile-config.properties");
+    }
+
+    /** The releases share a broker, so each needs its own topics and groups. The class file stays valid if the prefix keeps its length. */
+    private static ByteArrayAsset beanWithPrefix(String prefix) throws IOException {
+        try (InputStream in = ReleasedCdiBean.class.getResourceAsStream("ReleasedCdiBean.class")) {
+            return new ByteArrayAsset(new String(in.readAllBytes(), ISO_8859_1).replace("cdi04", prefix).getBytes(ISO_8859_1));
+        }
     }
 
     private static File jar(String artifact, String version) {
@@ -32,14 +44,15 @@ class ReleasedCdiIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "0.4.0")
-    void sendersAndListenersWork(String version) throws Exception {
+    @CsvSource({"0.4.0, cdi04", "0.5.0, cdi05"})
+    void sendersAndListenersWork(String version, String prefix) throws Exception {
         server = Servers.SHARED.withMilena();
         server.deploy(Servers.RAR);
-        Servers.deploy(server, application(version));
+        Servers.deploy(server, application(version, prefix));
         awaitStatus("state=PAUSED");
 
-        assertThat(get("ship?id=bad")).isEqualTo("RecordPosition[topic=cdi04-parcels, partition=1, offset=0, timestamp=2026-01-01T00:00:00Z]");
+        assertThat(get("ship?id=bad"))
+                .isEqualTo("RecordPosition[topic=" + prefix + "-parcels, partition=1, offset=0, timestamp=2026-01-01T00:00:00Z]");
         assertThat(get("roll-back?id=lost")).isEqualTo("Rolled back");
         assertThat(get("ship?id=good")).startsWith("RecordPosition");
         assertThat(get("too-large")).isEqualTo("MESSAGE_TOO_LARGE false");
@@ -47,11 +60,11 @@ class ReleasedCdiIT {
 
         try (StoreClient client = new StoreClient(server, server.bootstrap())) {
             List<String> parcels = List.of(json("bad"), json("good"));
-            assertThat(client.awaitValues("cdi04-parcels", parcels)).isEqualTo(parcels);
+            assertThat(client.awaitValues(prefix + "-parcels", parcels)).isEqualTo(parcels);
             List<String> reports = List.of("batch bad", "batch good", "queue bad delayed", "queue good delayed",
-                    "single cdi04-parcels 1 2026-01-01T00:00:00Z good Parcel[id=good, grams=250, packed=2026-01-01T00:00:00Z] servlet 1");
-            assertThat(client.awaitValues("cdi04-reports", reports)).containsExactlyInAnyOrderElementsOf(reports);
-            assertThat(client.awaitValues("cdi04-parcels.DLT", List.of(json("bad")))).hasSize(1);
+                    "single " + prefix + "-parcels 1 2026-01-01T00:00:00Z good Parcel[id=good, grams=250, packed=2026-01-01T00:00:00Z] servlet 1");
+            assertThat(client.awaitValues(prefix + "-reports", reports)).containsExactlyInAnyOrderElementsOf(reports);
+            assertThat(client.awaitValues(prefix + "-parcels.DLT", List.of(json("bad")))).hasSize(1);
         }
         awaitStatus("state=RUNNING", "processedRecords=1", "deadLetters=1", "A bad parcel");
         get("pause");

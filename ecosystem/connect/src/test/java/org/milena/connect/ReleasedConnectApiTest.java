@@ -38,7 +38,7 @@ class ReleasedConnectApiTest {
             });
         }
 
-        today.assertCompatibleWith("converter-keys", "0.3", "0.4");
+        today.assertCompatibleWith("converter-keys", "0.3", "0.4", "0.5");
     }
 
     @Test
@@ -50,7 +50,7 @@ class ReleasedConnectApiTest {
                     .filter(Objects::nonNull).forEach(verb -> describeRoute(verb.value() + " " + path, method));
         }
 
-        today.assertCompatibleWith("migration-api", "0.3", "0.4");
+        today.assertCompatibleWith("migration-api", "0.3", "0.4", "0.5");
     }
 
     private void describeRoute(String route, Method method) {

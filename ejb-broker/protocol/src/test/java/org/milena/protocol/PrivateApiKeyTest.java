@@ -58,6 +58,7 @@ class PrivateApiKeyTest {
         assertThat(released("0.2")).hasSize(19).isSubsetOf(current());
         assertThat(released("0.3")).isNotEmpty().isSubsetOf(current());
         assertThat(released("0.4")).isNotEmpty().isSubsetOf(current());
+        assertThat(released("0.5")).isNotEmpty().isSubsetOf(current());
     }
 
     /** A broker closes the connection when it receives a key that it does not know. */

@@ -26,7 +26,7 @@ class ReleasedCdiApiTest {
     void theJavaApiIsCompatible() throws Exception {
         JavaApi.publicTypesBeside(Sender.class).forEach(new JavaApi(Sender.class.getPackageName(), today)::describe);
 
-        today.assertCompatibleWith("cdi-api", "0.4");
+        today.assertCompatibleWith("cdi-api", "0.4", "0.5");
     }
 
     @Test
@@ -36,7 +36,7 @@ class ReleasedCdiApiTest {
         IMPLEMENTED_BY_APPLICATIONS.forEach(spi::describe);
         today.offer("The operation " + Adapter.OPERATION + " of " + Adapter.MBEAN + " returns the adapter");
 
-        today.assertCompatibleWith("spi", "0.4");
+        today.assertCompatibleWith("spi", "0.4", "0.5");
     }
 
     /** A released library takes the first method with the right name and number of parameters. */

@@ -12,6 +12,6 @@ class ReleasedTestApiTest {
         FrozenList today = new FrozenList();
         JavaApi.publicTypesBeside(TestBroker.class).forEach(new JavaApi(TestBroker.class.getPackageName(), today)::describe);
 
-        today.assertCompatibleWith("test-api", "0.4");
+        today.assertCompatibleWith("test-api", "0.4", "0.5");
     }
 }

@@ -40,7 +40,7 @@ class ReleasedRestApiTest {
             }
         }));
 
-        today.assertCompatibleWith("rest-api", "0.2", "0.3", "0.4");
+        today.assertCompatibleWith("rest-api", "0.2", "0.3", "0.4", "0.5");
     }
 
     private void describeOperation(String name, JsonObject path, JsonObject operation) {

@@ -28,6 +28,15 @@ public final class FrozenList {
         lines.add(fact);
     }
 
+    /** Adds the constants of an enum whose ordinals are sent or stored. Further constants may only follow them. */
+    public void offerOrdinals(Class<?> type) {
+        String name = type.getName().substring(type.getPackageName().length() + 1);
+        for (Object constant : type.getEnumConstants()) {
+            Enum<?> value = (Enum<?>) constant;
+            offer(name + " " + value.name() + " = " + value.ordinal());
+        }
+    }
+
     /** Adds something that users of {@code subject} must supply: an abstract method, a mandatory field. */
     public void require(String subject, String requirement) {
         lines.add(subject);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class ReleasedBrokerApiTest {
         new ClassFileImporter().importPackages(API).stream().filter(type -> !type.getPackageName().equals(API + ".health"))
                 .map(JavaClass::reflect).filter(type -> Modifier.isPublic(type.getModifiers())).forEach(new JavaApi(API, today)::describe);
 
-        today.assertCompatibleWith("broker-api", "0.2", "0.3", "0.4");
+        today.assertCompatibleWith("broker-api", "0.2", "0.3", "0.4", "0.5");
     }
 
     @Test
@@ -43,7 +44,19 @@ class ReleasedBrokerApiTest {
             }
         }));
 
-        today.assertCompatibleWith("config-keys", "0.2", "0.3", "0.4");
+        today.assertCompatibleWith("config-keys", "0.2", "0.3", "0.4", "0.5");
+    }
+
+    /** These are sent between brokers or stored as their ordinals. {@code ReleasedBytesTest} has the enums of the module {@code protocol}. */
+    @Test
+    void enumsKeepTheirOrdinals() throws Exception {
+        List<String> enums = List.of("backup.Step", "group.OffsetReset$MemberHandling", "share.Run$Failure",
+                "transaction.CoordinatorMessages$Action");
+        for (String name : enums) {
+            today.offerOrdinals(Class.forName("org.milena.broker." + name));
+        }
+
+        today.assertCompatibleWith("ordinals", "0.5");
     }
 
     /** {@code MetricsDocumentTest} ensures that the reference matches what brokers export. A metric without labels is a total, and gains none. */
@@ -56,6 +69,6 @@ class ReleasedBrokerApiTest {
             }
         });
 
-        today.assertCompatibleWith("metrics", "0.3", "0.4");
+        today.assertCompatibleWith("metrics", "0.3", "0.4", "0.5");
     }
 }

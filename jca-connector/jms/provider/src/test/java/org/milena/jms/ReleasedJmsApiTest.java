@@ -17,6 +17,6 @@ class ReleasedJmsApiTest {
         Stream.of(FactoryProperties.class, MilenaConnectionFactory.class, MilenaXAConnectionFactory.class, MilenaQueue.class, MilenaTopic.class)
                 .forEach(new JavaApi("org.milena.jms", today)::describe);
 
-        today.assertCompatibleWith("jms-api", "0.4");
+        today.assertCompatibleWith("jms-api", "0.4", "0.5");
     }
 }

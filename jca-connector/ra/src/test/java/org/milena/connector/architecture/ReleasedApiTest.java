@@ -36,7 +36,7 @@ class ReleasedApiTest {
             .importPackagesOf(MilenaConnection.class);
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1", "0.2", "0.3", "0.4"})
+    @ValueSource(strings = {"0.1", "0.2", "0.3", "0.4", "0.5"})
     void theApiOfEachReleaseStillExists(String version) throws IOException {
         Set<String> currentApi = new TreeSet<>();
         API.stream()

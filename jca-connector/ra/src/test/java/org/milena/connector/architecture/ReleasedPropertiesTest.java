@@ -9,6 +9,6 @@ class ReleasedPropertiesTest {
 
     @Test
     void thePropertiesAreCompatible() throws Exception {
-        AdapterProperties.of(Path.of("../rar/src/main/rar/META-INF/ra.xml")).assertCompatibleWith("properties", "0.3", "0.4");
+        AdapterProperties.of(Path.of("../rar/src/main/rar/META-INF/ra.xml")).assertCompatibleWith("properties", "0.3", "0.4", "0.5");
     }
 }

@@ -99,7 +99,7 @@ class ConfigLevelGuardTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.3, 4", "0.4, 5"})
+    @CsvSource({"0.3, 4", "0.4, 5", "0.5, 6"})
     void everyDynamicKeyThatAReleaseLacksDeclaresAHigherLevel(String release, int level) throws IOException {
         List<String> released = Files.readAllLines(Path.of("src/test/resources/release/config-keys-" + release + ".txt"));
         List<ConfigKey> accepted = Stream.of(BrokerKeys.KEYS, TopicKeys.KEYS, GroupKeys.KEYS).flatMap(keys -> keys.all().values().stream())

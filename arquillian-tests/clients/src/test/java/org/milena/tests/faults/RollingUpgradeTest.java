@@ -134,7 +134,7 @@ class RollingUpgradeTest {
             try {
                 Cluster.get(admin.deleteTopics(List.of(topic)).all());
                 return true;
-            } catch (NotLeaderOrFollowerException e) { // from a controller of release 0.4, while a coordinator moves
+            } catch (NotLeaderOrFollowerException e) { // while a coordinator moves
                 return false;
             }
         });

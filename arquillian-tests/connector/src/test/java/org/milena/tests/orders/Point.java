@@ -37,8 +37,8 @@ public enum Point {
     DECISION_WRITTEN_NOT_FLUSHED(Kind.COMMIT, "org.milena.broker.transaction.TransactionCoordinatorShard.committed", "AT ENTRY",
             "$2.branch() != null && $2.state().isDecided()"),
     AFTER_MILENA_COMMITTED(Kind.COMMIT, "org.milena.client.ResourceManager.commit(Cluster,Xid,boolean)", "AT EXIT"),
-    BEFORE_DATABASE_COMMITS(Kind.COMMIT, "org.postgresql.xa.PGXAConnection.commit", "AT ENTRY"),
-    AFTER_DATABASE_COMMITTED(Kind.COMMIT, "org.postgresql.xa.PGXAConnection.commit", "AT EXIT"),
+    BEFORE_DATABASE_COMMITS(Kind.COMMIT, "org.milena.jdbc.PostgreSqlSession.commit", "AT ENTRY"),
+    AFTER_DATABASE_COMMITTED(Kind.COMMIT, "org.milena.jdbc.PostgreSqlSession.commit", "AT EXIT"),
 
     // The markers
     BEFORE_MARKERS(Kind.MARKERS, "org.milena.broker.transaction.MarkerWriter.writeAll", "AT ENTRY", "$2.branch() != null"),

@@ -272,6 +272,7 @@ class QueueOptionsTest {
             two.spec.setSelector("region = 'us'");
             one.deploy((RecordListener<String, String>) record -> europe.add(record.value()), true);
             two.deploy(bean, false);
+            Wait.until("the group", () -> admin.listGroups().all().get().stream().anyMatch(group -> group.groupId().equals("g-" + topic)));
             Wait.until("both members", () -> admin.describeShareGroups(List.of("g-" + topic)).all().get().get("g-" + topic).members().size() == 2);
             List<OutboundRecord> records = new ArrayList<>();
             for (int partition = 0; partition < 2; partition++) {

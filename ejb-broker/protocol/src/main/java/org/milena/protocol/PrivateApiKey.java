@@ -32,6 +32,7 @@ import org.milena.protocol.schema.PartitionSchemas;
 import org.milena.protocol.schema.PendingCommitSchemas;
 import org.milena.protocol.schema.ProblemSchemas;
 import org.milena.protocol.schema.RecoveryPointSchemas;
+import org.milena.protocol.schema.RequestChainSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
 import org.milena.protocol.schema.RetentionSchemas;
 import org.milena.protocol.schema.SchemaTopicSchemas;
@@ -56,7 +57,8 @@ import org.milena.protocol.schema.XaBranchSchemas;
 public enum PrivateApiKey {
 
     /** Prepares, completes and recovers XA branches for a transaction manager. */
-    XA_BRANCHES(30_000, "XaBranches", CONNECTOR, new Version(XaBranchSchemas.REQUEST, XaBranchSchemas.RESPONSE)),
+    XA_BRANCHES(30_000, "XaBranches", CONNECTOR, new Version(XaBranchSchemas.REQUEST, XaBranchSchemas.RESPONSE),
+            new Version(XaBranchSchemas.REQUEST_V1, XaBranchSchemas.RESPONSE)),
     /** Lists XA branches and completes them heuristically, for an operator. */
     OPERATE_XA_BRANCHES(30_001, "OperateXaBranches", TRANSACTIONS_TOOL, new Version(XaAdminSchemas.REQUEST, XaAdminSchemas.RESPONSE)),
     /** Sets a group's committed offsets atomically, optionally after removing its members. */
@@ -124,6 +126,8 @@ public enum PrivateApiKey {
             new Version(SplitTransactionSchemas.REQUEST, SplitTransactionSchemas.RESPONSE)),
     /** Tells a broker which database commits are pending in an application server. */
     REPORT_PENDING_COMMITS(30_041, "ReportPendingCommits", CONNECTOR, new Version(PendingCommitSchemas.REQUEST, PendingCommitSchemas.RESPONSE)),
+    /** Carries the last writes of an XA branch, and the request for its vote. */
+    REQUEST_CHAIN(30_042, "RequestChain", CONNECTOR, new Version(RequestChainSchemas.REQUEST, RequestChainSchemas.RESPONSE)),
 
     /** Appends to the schema registry's topic, if its log still ends at the expected offset. */
     APPEND_SCHEMA_RECORDS(30_030, "AppendSchemaRecords", BROKER, new Version(SchemaTopicSchemas.REQUEST, SchemaTopicSchemas.RESPONSE)),
@@ -185,7 +189,7 @@ public enum PrivateApiKey {
             LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
             REPORT_LISTENER, DESCRIBE_LISTENERS, DESCRIBE_BROKER_ACTIVITY, LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, REPORT_SPLIT_TRANSACTION,
             LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, WATCH_SHARE_RECORDS, FINISH_RECORDS, TAKE_RECOVERY_POINT,
-            RESTORE_TOPIC, REPORT_TOPIC_RESTORE, REPORT_PENDING_COMMITS);
+            RESTORE_TOPIC, REPORT_TOPIC_RESTORE, REPORT_PENDING_COMMITS, REQUEST_CHAIN);
     private static final Set<PrivateApiKey> FORWARDED = EnumSet.of(LIST_SHARE_RECORDS, ALTER_SHARE_RECORD, LIST_DISPLACED_RECORDS,
             EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS, FINISH_RECORDS, JMS_CATALOG, RESTORE_TOPIC);
     private static final PrivateApiKey[] BY_ID = indexById();

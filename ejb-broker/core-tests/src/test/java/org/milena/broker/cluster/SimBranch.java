@@ -85,7 +85,8 @@ final class SimBranch {
     CompletableFuture<XaAnswer> request(SimNode coordinator, Action action) {
         BranchId xid = new BranchId(1, Utils.utf8(transactionalId), new byte[0]);
         BranchRequest branch = new BranchRequest(transactionalId, producerId, epoch, xid, RESOURCE_MANAGER);
-        Struct request = BranchMessages.request(action, RESOURCE_MANAGER, List.of(branch), action == Action.PREPARE ? acknowledged : Set.of());
+        Struct request = action == Action.PREPARE ? BranchMessages.prepareSingleBatches(branch, acknowledged)
+                : BranchMessages.request(action, RESOURCE_MANAGER, branch);
         return coordinator.serve(-1, PrivateApiKey.XA_BRANCHES, request).thenApply(response -> {
             Object[] results = response.getArray(XaBranchSchemas.RESULTS.name);
             return XaAnswer.forCode((results.length == 0 ? response : (Struct) results[0]).getInt(XaBranchSchemas.CODE.name));

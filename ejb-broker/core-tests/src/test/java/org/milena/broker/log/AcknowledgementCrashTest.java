@@ -113,6 +113,8 @@ class AcknowledgementCrashTest {
         boolean sent = broker.send(U, "id", scene.branch.producerId(), 0, "result") && scene.acknowledge(OFFSET) == Errors.NONE;
         boolean promised = sent && switch (way) {
             case COMMIT, ROLL_BACK -> scene.prepare(OFFSET) == XaAnswer.OK && way == Way.COMMIT;
+            case COMMIT_AFTER_EARLY_VOTE -> broker.call(() -> scene.branches().prepareSingleBatches(scene.branch,
+                    Set.of(new BranchContent.Offset(GROUP, T, OFFSET), new BranchContent.Records(broker.topicId(U), 0, 0)))) == XaAnswer.OK;
             case ONE_PHASE -> broker.call(() -> scene.branches().commitInOnePhase(scene.branch, content(OFFSET))) == XaAnswer.OK;
         };
         if (sent && way != Way.ONE_PHASE) {

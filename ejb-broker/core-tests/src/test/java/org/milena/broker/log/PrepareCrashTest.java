@@ -31,7 +31,7 @@ class PrepareCrashTest {
     private static final String MANAGER = "crm";
     private static final List<String> ALL = List.of("one", "two");
 
-    enum Way { COMMIT, ROLL_BACK, ONE_PHASE }
+    enum Way { COMMIT, ROLL_BACK, ONE_PHASE, COMMIT_AFTER_EARLY_VOTE }
 
     /** The worst of power cuts: what is not synced is gone. */
     static final Random NOTHING = new Nothing();
@@ -72,8 +72,9 @@ class PrepareCrashTest {
                 end = broker.call(() -> broker.coordinator().branches().commitInOnePhase(branch, acknowledged));
                 return;
             }
-            vote = broker.call(() -> broker.coordinator().branches().prepare(branch, acknowledged));
-            willCommit = way == Way.COMMIT && vote == XaAnswer.OK;
+            vote = broker.call(() -> way == Way.COMMIT_AFTER_EARLY_VOTE ? broker.coordinator().branches().prepareSingleBatches(branch, acknowledged)
+                    : broker.coordinator().branches().prepare(branch, acknowledged));
+            willCommit = way != Way.ROLL_BACK && vote == XaAnswer.OK;
             end = broker.call(() -> broker.coordinator().branches().decide(branch, willCommit));
         }
 
@@ -176,13 +177,13 @@ class PrepareCrashTest {
     @Test
     void whateverElseTheDiskKept() throws Exception {
         Seeds.forEach(75, 1500, random ->
-                run(Way.values()[random.nextInt(3)], random.nextInt(60), random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(30), random, true));
+                run(Way.values()[random.nextInt(4)], random.nextInt(60), random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(30), random, true));
     }
 
     /** What a partition kept and its coordinator lost is ended: nothing hangs. */
     @Test
     void whateverElseTheDiskKeptNothingHangs() throws Exception {
         Seeds.forEach(75, 1500, random ->
-                run(Way.values()[random.nextInt(3)], random.nextInt(60), random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(30), random, false));
+                run(Way.values()[random.nextInt(4)], random.nextInt(60), random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(30), random, false));
     }
 }

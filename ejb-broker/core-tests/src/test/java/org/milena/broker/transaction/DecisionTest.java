@@ -37,8 +37,8 @@ class DecisionTest {
     @Test
     void whatATransactionManagerReads() {
         assertThat(List.of(XaAnswer.values())).extracting(XaAnswer::code).containsExactly(XAResource.XA_OK, XAException.XA_RBROLLBACK,
-                XAException.XA_HEURCOM, XAException.XA_HEURRB, XAException.XAER_NOTA, XAException.XAER_INVAL, XAException.XAER_DUPID,
-                XAException.XAER_RMFAIL);
+                XAException.XA_HEURCOM, XAException.XA_HEURRB, XAException.XAER_NOTA, XAException.XAER_INVAL, XAException.XAER_PROTO,
+                XAException.XAER_DUPID, XAException.XAER_RMFAIL);
     }
 
     @ParameterizedTest

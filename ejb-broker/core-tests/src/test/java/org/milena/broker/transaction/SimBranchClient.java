@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -160,7 +161,10 @@ final class SimBranchClient extends SimClient {
 
     private void prepare() {
         BranchRequest mine = branch;
-        call(() -> cluster.coordinator().branches().prepare(mine, Set.of()), answer -> {
+        Set<BranchContent> contents = truth.acknowledged.get(transaction).stream().map(SimPartitions::content).collect(Collectors.toSet());
+        boolean early = random.nextBoolean();
+        call(() -> early ? cluster.coordinator().branches().prepareSingleBatches(mine, contents)
+                : cluster.coordinator().branches().prepare(mine, contents), answer -> {
             if (answer == XaAnswer.OK && random.nextInt(4) > 0) {
                 log.add(mine.xid());
                 truth.commitSent.add(transaction);

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -135,7 +136,12 @@ final class SimPartitions implements TransactionMarkers, TransactionDurability {
                 throw new InvalidTxnStateException("not open in " + partition);
             }
             state.sealed = true;
-        }).thenApply(flushed -> Set.of());
+        }).thenApply(flushed -> Set.of(content(partition)));
+    }
+
+    /** What a transaction holds in a partition: one record. */
+    static BranchContent content(TopicPartition partition) {
+        return new BranchContent.Records(new Uuid(1, partition.topic().hashCode()), partition.partition(), 0);
     }
 
     @Override

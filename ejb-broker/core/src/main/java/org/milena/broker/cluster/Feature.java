@@ -4,7 +4,7 @@ package org.milena.broker.cluster;
  * Everything that a broker of an earlier release would ignore or misread, with the feature level that introduced it. Levels are stored in the
  * metadata database, so a released one never changes. Ask the {@link FeatureGate} before using a feature.
  *
- * <p>Level 1 is release 0.2, level 4 is release 0.3, level 5 is release 0.4, and level 6 is release 0.5.
+ * <p>Level 1 is release 0.2, level 4 is release 0.3, level 5 is release 0.4, level 6 is release 0.5, and level 7 is release 0.6.
  */
 public enum Feature {
 
@@ -48,7 +48,9 @@ public enum Feature {
     /** Version 2 of UpdateShareState. */
     DEAD_LETTER_ATTEMPTS(6),
     /** Leaders take part in recovery points, and keep remote objects for as long as those name them. */
-    RECOVERY_POINTS(6);
+    RECOVERY_POINTS(6),
+    /** A transaction coordinator stores the vote on an XA branch before its records are flushed, and checks them again if it is asked again. */
+    EARLY_VOTES(7);
 
     private final int level;
 

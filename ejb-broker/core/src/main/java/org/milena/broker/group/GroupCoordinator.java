@@ -54,6 +54,7 @@ import org.milena.broker.coordinator.Producer;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.group.record.GroupRecord.Scope;
 import org.milena.broker.log.TransactionEnd;
+import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -313,7 +314,8 @@ public final class GroupCoordinator {
      *         anything else: try again
      */
     public CompletableFuture<Set<BranchContent>> sealTransaction(int partition, long producerId, short producerEpoch) {
-        return new PatientWrite<>(runtime, partition, null, new Producer(producerId, producerEpoch, null), shard -> shard.seal(producerId)).run();
+        Producer producer = new Producer(producerId, producerEpoch, TransactionGuard.WITHOUT_RECORDS);
+        return new PatientWrite<>(runtime, partition, null, producer, shard -> shard.seal(producerId)).run();
     }
 
     public CompletableFuture<OffsetFetchResponseGroup> fetchOffsets(RequestInfo info, OffsetFetchRequestGroup request, boolean requireStable) {

@@ -150,7 +150,9 @@ final class ProducerStates {
     synchronized void checkTransaction(long producerId, short epoch, TransactionGuard guard, long logEndOffset) {
         ProducerEntry entry = entries.get(producerId);
         checkEpoch(entry, producerId, epoch, logEndOffset);
-        checkGuard(entry, producerId, epoch, guard);
+        if (guard != TransactionGuard.WITHOUT_RECORDS || !isOpen(entry, epoch)) {
+            checkGuard(entry, producerId, epoch, guard);
+        }
     }
 
     /** Judges a marker. */

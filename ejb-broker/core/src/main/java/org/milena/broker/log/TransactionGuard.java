@@ -9,6 +9,9 @@ package org.milena.broker.log;
  */
 public final class TransactionGuard {
 
+    /** For a check that is followed by no append. Any open transaction passes it, also one that has not been confirmed since the log was loaded. */
+    public static final TransactionGuard WITHOUT_RECORDS = new TransactionGuard((short) -1, 0, true, 0);
+
     /** True when the producer's epoch rises with each transaction (transaction version 2). */
     final boolean epochRises;
     final long createdMs;

@@ -20,13 +20,15 @@ final class Request implements RequestContext {
     private final Connection connection;
     private final RequestHeader header;
     private final long receivedNanos = System.nanoTime();
-    private final int requestBytes;
+    private int requestBytes;
     private final ApiSpec api;
     private final ApiMessage data;
     /** Null for a private API. */
     private final AbstractRequest body;
     private final Authorization forwarded;
     private Frame frame;
+    /** The chain that this request carries or is a part of; usually null. */
+    private RequestChain chain;
 
     /** Set on the event loop: the answer is there (null parts: none is wanted). */
     private boolean done;
@@ -47,6 +49,26 @@ final class Request implements RequestContext {
         this.forwarded = forwarded;
         this.requestBytes = frame.bytes().readableBytes();
         this.frame = frame;
+    }
+
+    /** Makes this the carrier of a chain. */
+    void carry(RequestChain carried) {
+        chain = carried;
+    }
+
+    /** Makes this a part of a chain, whose carrier keeps the frame. */
+    void linkTo(RequestChain containing, int bytes) {
+        chain = containing;
+        requestBytes = bytes;
+        frame = null;
+    }
+
+    RequestChain chain() {
+        return chain;
+    }
+
+    boolean isPartOfChain() {
+        return chain != null && chain.outer() != this;
     }
 
     AbstractRequest body() {
@@ -74,7 +96,7 @@ final class Request implements RequestContext {
 
     /** Its objects are slices of the network buffer until it is answered. */
     boolean keepsBuffer() {
-        return body != null && apiKey().requiresDelayedAllocation;
+        return chain != null || body != null && apiKey().requiresDelayedAllocation;
     }
 
     short responseHeaderVersion(short version) {
@@ -274,7 +296,7 @@ final class Request implements RequestContext {
 
     @Override
     public void closeConnection() {
-        connection.closeAfterError(this);
+        connection.closeAfterError(chain == null ? this : chain.outer());
     }
 
     @Override

@@ -56,7 +56,8 @@ final class RequestDispatcher {
         // Each step of a branch appends to a log. Within the JVM, the connector sends its heartbeats on other connections.
         boolean isLocalBranch = key == PrivateApiKey.XA_BRANCHES.id() && connection instanceof FrameChannel;
         boolean reads = key == ApiKeys.FETCH.id || key == ApiKeys.SHARE_FETCH.id || key == ApiKeys.LIST_OFFSETS.id;
-        return api != null && (api.routing().usesDataLoop() || isLocalBranch) ? dataLoops.choose(connection, reads) : null;
+        boolean appends = isLocalBranch || key == PrivateApiKey.REQUEST_CHAIN.id();
+        return api != null && (api.routing().usesDataLoop() || appends) ? dataLoops.choose(connection, reads) : null;
     }
 
     Authorizer authorizer() {
@@ -91,7 +92,7 @@ final class RequestDispatcher {
         return new Request(connection, header, spec, body.data(), body, forwarded, frame);
     }
 
-    /** An envelope is opened here, so that its request is served and answered like any other. */
+    /** An envelope or a chain is opened here, so that its requests are served like any other. */
     private Request parsePrivate(Connection connection, Frame frame, ApiSpec.Private spec, ByteBuffer buffer, Authorization forwarded) {
         RequestHeaderData header = new RequestHeaderData(new ByteBufferAccessor(buffer), PrivateApiKey.REQUEST_HEADER_VERSION);
         Struct struct = spec.key().requestSchema(header.requestApiVersion()).read(buffer);
@@ -99,13 +100,19 @@ final class RequestDispatcher {
             Envelope envelope = Envelope.open(connection.member(), struct);
             return parse(connection, frame, envelope.request(), new Authorization(authorizer(), envelope.principal()));
         }
-        return new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), spec, new StructMessage(spec.key(), struct),
-                null, forwarded, frame);
+        Request request = new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), spec,
+                new StructMessage(spec.key(), struct), null, forwarded, frame);
+        if (spec.key() == PrivateApiKey.REQUEST_CHAIN && forwarded == null) {
+            request.carry(new RequestChain(request, struct, part -> parse(connection, frame, part, null)));
+        }
+        return request;
     }
 
     void dispatch(Request request, ConnectionThrottle throttle) {
         if (request.body() instanceof ApiVersionsRequest apiVersions && apiVersions.hasUnsupportedRequestVersion()) {
             request.reply(apiVersions.getErrorResponse(0, Errors.UNSUPPORTED_VERSION.exception()).data(), (short) 0);
+        } else if (request.chain() != null) {
+            request.chain().start(part -> throttle.serve(part, processor));
         } else {
             throttle.serve(request, processor);
         }

@@ -13,9 +13,16 @@ import org.milena.broker.metadata.Restore;
  * @param decisionEpoch   of the markers; the records have the epoch before
  * @param nextProducerId  the producer id after the decision, when the branch uses up the last epoch; or -1
  * @param outcome         null while it is prepared
+ * @param early           whether it is in doubt by a vote that was stored before its records were flushed (decision 101). A power failure may have
+ *                        taken them, but then the transaction manager has not received the vote
  */
 public record Branch(BranchId xid, String resourceManager, long preparedTimeMs, long producerId, short decisionEpoch,
-                     long nextProducerId, Outcome outcome) {
+                     long nextProducerId, Outcome outcome, boolean early) {
+
+    public Branch(BranchId xid, String resourceManager, long preparedTimeMs, long producerId, short decisionEpoch, long nextProducerId,
+                  Outcome outcome) {
+        this(xid, resourceManager, preparedTimeMs, producerId, decisionEpoch, nextProducerId, outcome, false);
+    }
 
     /** How a branch ended, and by whom; with the numbers of the record. */
     public enum Outcome {
@@ -56,6 +63,10 @@ public record Branch(BranchId xid, String resourceManager, long preparedTimeMs, 
             }
             return values()[id - 1];
         }
+    }
+
+    Branch withEarly(boolean isEarly) {
+        return new Branch(xid, resourceManager, preparedTimeMs, producerId, decisionEpoch, nextProducerId, outcome, isEarly);
     }
 
     Branch ended(Outcome how) {

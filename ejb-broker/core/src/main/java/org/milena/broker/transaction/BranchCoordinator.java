@@ -15,13 +15,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
-import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.PolicyViolationException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
@@ -43,6 +41,7 @@ public final class BranchCoordinator {
     private final TransactionQueries queries;
     private final TransactionDurability durability;
     private final OtherCoordinators others;
+    private final BranchVotes votes;
     /** Topics that are being deleted, by how many requests: no vote is given on records in them. */
     private final Map<String, Integer> deleting = new ConcurrentHashMap<>();
 
@@ -51,6 +50,7 @@ public final class BranchCoordinator {
         this.queries = queries;
         this.durability = durability;
         this.others = others;
+        this.votes = new BranchVotes(coordinator, durability, this::isBeingDeleted, this::flushed);
     }
 
     /**
@@ -60,12 +60,21 @@ public final class BranchCoordinator {
      * that the transaction had begun.
      */
     public CompletableFuture<XaAnswer> prepare(BranchRequest request, Set<BranchContent> acknowledged) {
-        return answer(request, ballot(request, acknowledged, false));
+        return orUnavailable(request, votes.cast(request, acknowledged, BranchVotes.Kind.AFTER_FLUSH));
+    }
+
+    /**
+     * The same for a branch that has written one batch to each of its partitions. Its vote is flushed beside its records, so the result can also be
+     * {@link XaAnswer#INCOMPLETE}.
+     */
+    public CompletableFuture<XaAnswer> prepareSingleBatches(BranchRequest request, Set<BranchContent> acknowledged) {
+        BranchVotes.Kind kind = others.supportsEarlyVotes() ? BranchVotes.Kind.EARLY : BranchVotes.Kind.AFTER_FLUSH;
+        return orUnavailable(request, votes.cast(request, acknowledged, kind));
     }
 
     /** Commits what was not prepared, as {@link #prepare} decides; asked again with the same Xid it tells the outcome. */
     public CompletableFuture<XaAnswer> commitInOnePhase(BranchRequest request, Set<BranchContent> acknowledged) {
-        return answer(request, ballot(request, acknowledged, true));
+        return orUnavailable(request, votes.cast(request, acknowledged, BranchVotes.Kind.ONE_PHASE));
     }
 
     /** The decision of the transaction manager; the same again is OK. */
@@ -75,7 +84,8 @@ public final class BranchCoordinator {
 
     /**
      * An operator's decision on a branch in doubt, which the transaction manager is told of until it {@link #forget}s it. OK or, where an
-     * operator has ended it before, how; NOT_KNOWN where its transaction manager has.
+     * operator has ended it before, how; NOT_KNOWN where its transaction manager has. A commit is refused as INCOMPLETE if an early vote lacks
+     * its records.
      */
     public CompletableFuture<XaAnswer> completeHeuristically(BranchRequest request, boolean commit) {
         int elsewhere = coordinator.elsewhere(request.transactionalId());
@@ -88,7 +98,9 @@ public final class BranchCoordinator {
     }
 
     CompletableFuture<XaAnswer> completeHere(BranchRequest request, boolean commit) {
-        return answer(request, decided(request, commit, true)).thenApply(answer -> {
+        CompletableFuture<XaAnswer> checked = commit ? votes.checkEarlyVote(request) : CompletableFuture.completedFuture(XaAnswer.OK);
+        return answer(request, checked.thenCompose(found ->
+                found == XaAnswer.OK ? decided(request, commit, true) : CompletableFuture.completedFuture(found))).thenApply(answer -> {
             if (answer == XaAnswer.OK) {
                 LOG.log(Level.WARNING, "An operator {0} branch {1} of {2} (transactional id {3}) without its transaction manager",
                         commit ? "committed" : "rolled back", request.xid(), request.resourceManager(), request.transactionalId());
@@ -233,67 +245,22 @@ public final class BranchCoordinator {
                 coordinator.write(request.transactionalId(), shard -> shard.decide(request, commit, heuristic, fresh)));
     }
 
-    private CompletableFuture<XaAnswer> ballot(BranchRequest request, Set<BranchContent> acknowledged, boolean onePhase) {
-        Object voter = new Object();
-        return coordinator.write(request.transactionalId(), shard ->
-                Result.of(shard.ballot(voter, request, onePhase))).thenCompose(ballot -> {
-                    if (ballot.answer() != null) {
-                        return CompletableFuture.completedFuture(ballot.answer());
-                    }
-                    return ballot.inherited() ? undo(request, ballot.seen(), "it began before its coordinator was last loaded")
-                            : secureAndVote(request, ballot.seen(), acknowledged, onePhase);
-                }).whenComplete((answer, error) -> coordinator.closeBallot(request.transactionalId(), voter));
-    }
-
-    private CompletableFuture<XaAnswer> secureAndVote(BranchRequest request, TransactionMetadata seen, Set<BranchContent> acknowledged, boolean onePhase) {
-        return secure(seen, acknowledged).handle((done, error) -> Errors.maybeUnwrapException(error)).thenCompose(error -> {
-            if (error == null) {
-                return coordinator.withFreshProducerId(fresh ->
-                        coordinator.write(request.transactionalId(), shard -> shard.vote(request, seen, onePhase, fresh)));
-            }
-            if (error instanceof UnknownTopicOrPartitionException || error instanceof InvalidTxnStateException) {
-                return undo(request, seen, error.getMessage());
-            }
-            return CompletableFuture.failedFuture(error);
-        });
-    }
-
-    /**
-     * That the transaction is open need not be on disk before: the vote says it again, and records that got there alone are ended by
-     * {@link HangingTransactions}.
-     */
-    private CompletableFuture<Void> secure(TransactionMetadata seen, Set<BranchContent> acknowledged) {
-        if (isBeingDeleted(TransactionTopic.NAME) || seen.partitions().stream().anyMatch(partition -> isBeingDeleted(partition.topic()))) {
-            return CompletableFuture.failedFuture(Errors.CONCURRENT_TRANSACTIONS.exception("A topic of the transaction is being deleted"));
-        }
-        Set<BranchContent> missing = ConcurrentHashMap.newKeySet();
-        missing.addAll(acknowledged);
-        return CompletableFuture.allOf(seen.partitions().stream().map(partition -> durability.secure(partition, seen.producerId(), seen.producerEpoch())
-                .thenAccept(missing::removeAll)).toArray(CompletableFuture[]::new)).thenAccept(done -> {
-                    if (!missing.isEmpty()) {
-                        throw new InvalidTxnStateException("Writes that were acknowledged to the client are missing, "
-                                + "as can happen after a power failure: "
-                                + missing.stream().map(Object::toString).sorted().collect(Collectors.joining(", ")));
-                    }
-                });
-    }
-
     private boolean isBeingDeleted(String topic) {
         return deleting.containsKey(topic) || others.isMarkedForDeletion(topic);
     }
 
-    private CompletableFuture<XaAnswer> undo(BranchRequest request, TransactionMetadata seen, String why) {
-        LOG.log(Level.WARNING, "Branch {0} of {1} (transactional id {2}) cannot be committed and is rolled back: {3}", request.xid(),
-                request.resourceManager(), request.transactionalId(), why);
-        return coordinator.withFreshProducerId(fresh ->
-                coordinator.write(request.transactionalId(), shard -> shard.undo(request, seen, fresh)));
+    private CompletableFuture<XaAnswer> answer(BranchRequest request, CompletableFuture<XaAnswer> result) {
+        return orUnavailable(request, flushed(request, result));
     }
 
     /** Nothing is answered that a power cut can take back; nor that a branch is not known, which may lie where nobody can read. */
-    private CompletableFuture<XaAnswer> answer(BranchRequest request, CompletableFuture<XaAnswer> result) {
+    private CompletableFuture<XaAnswer> flushed(BranchRequest request, CompletableFuture<XaAnswer> result) {
         return result.thenCompose(answer -> durability.flushState(coordinator.partitionFor(request.transactionalId())).thenApply(done ->
-                        answer == XaAnswer.NOT_KNOWN && !durability.allOnline() ? XaAnswer.UNAVAILABLE : answer))
-                .exceptionally(e -> unavailable(request, Errors.maybeUnwrapException(e)));
+                answer == XaAnswer.NOT_KNOWN && !durability.allOnline() ? XaAnswer.UNAVAILABLE : answer));
+    }
+
+    private static CompletableFuture<XaAnswer> orUnavailable(BranchRequest request, CompletableFuture<XaAnswer> result) {
+        return result.exceptionally(e -> unavailable(request, Errors.maybeUnwrapException(e)));
     }
 
     private static XaAnswer unavailable(BranchRequest request, Throwable error) {

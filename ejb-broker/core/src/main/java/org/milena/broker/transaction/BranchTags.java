@@ -79,7 +79,7 @@ final class BranchTags {
     }
 
     /** Null when there was none. @throws IllegalArgumentException only parts of one were there */
-    Branch branch() {
+    Branch branch(boolean early) {
         if (identity == null && reserved == null && outcome == null) {
             return null;
         }
@@ -87,6 +87,6 @@ final class BranchTags {
             throw new IllegalArgumentException("A part of the branch is missing");
         }
         return new Branch(identity.xid, identity.resourceManager, identity.preparedTimeMs, reserved.producerId, reserved.epoch,
-                reserved.nextProducerId, outcome);
+                reserved.nextProducerId, outcome, early);
     }
 }

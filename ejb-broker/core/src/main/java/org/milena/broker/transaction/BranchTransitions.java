@@ -18,8 +18,11 @@ final class BranchTransitions {
     private BranchTransitions() {
     }
 
-    /** Is there something to vote on? Answers the request when there is not, or when the vote was given before. */
+    /** Is there something to vote on? Answers the request when there is not, or when the vote was given before and was not early. */
     static Step beginPrepare(TransactionMetadata current, BranchRequest request) {
+        if (hasEarlyVote(current, request)) {
+            return new Step(current, null);
+        }
         if (isOf(current, request)) {
             boolean undone = current.branch().outcome() == Branch.Outcome.ROLLED_BACK;
             return new Step(current, undone ? XaAnswer.ROLLED_BACK : XaAnswer.OK);
@@ -27,9 +30,13 @@ final class BranchTransitions {
         return new Step(current, isVotable(current, request) ? null : ended(current, request));
     }
 
-    /** The vote is yes; everything is on disk. */
-    static TransactionMetadata prepare(TransactionMetadata current, BranchRequest request, long freshProducerId, long nowMs) {
-        return current.prepared(branch(current, request, nowMs, freshProducerId, null), nowMs);
+    static boolean hasEarlyVote(TransactionMetadata current, BranchRequest request) {
+        return isOf(current, request) && current.branch().early();
+    }
+
+    /** The vote is yes; everything is on disk, unless it is early. */
+    static TransactionMetadata prepare(TransactionMetadata current, BranchRequest request, boolean early, long freshProducerId, long nowMs) {
+        return current.prepared(branch(current, request, nowMs, freshProducerId, null).withEarly(early), nowMs);
     }
 
     /** May this branch be committed in one phase? Answers the request when its outcome is known already. */

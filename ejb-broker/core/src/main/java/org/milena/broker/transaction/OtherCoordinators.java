@@ -25,6 +25,9 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
     /** Whether all brokers know the controller's deletion marks (rules 23). */
     abstract boolean supportsDeletionMarks();
 
+    /** Whether every broker that may take over a vote knows {@linkplain Branch#early early ones}. */
+    abstract boolean supportsEarlyVotes();
+
     /** Whether the controller is about to delete the topic, according to this broker's metadata. */
     abstract boolean isMarkedForDeletion(String topic);
 
@@ -70,6 +73,11 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
         @Override
         boolean supportsDeletionMarks() {
             return false;
+        }
+
+        @Override
+        boolean supportsEarlyVotes() {
+            return true;
         }
 
         @Override

@@ -74,6 +74,11 @@ public final class RemoteCoordinators extends OtherCoordinators {
         return features.isSupported(Feature.DELETION_MARKS);
     }
 
+    @Override
+    boolean supportsEarlyVotes() {
+        return features.isSupported(Feature.EARLY_VOTES);
+    }
+
     /** A controller of release 0.4 would never remove a mark, so marks count only while no such broker is registered. */
     @Override
     boolean isMarkedForDeletion(String name) {

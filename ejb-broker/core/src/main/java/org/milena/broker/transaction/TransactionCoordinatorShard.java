@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -249,12 +250,18 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         return branches.open(voter, new ShardBranches.Ballot(request, current, step.answer(), inherited.contains(request.transactionalId())));
     }
 
-    /** Everything of {@code seen} is on disk. If the transaction is another by now, the client is to come again. */
-    Result<XaAnswer> vote(BranchRequest request, TransactionMetadata seen, boolean onePhase, long freshProducerId) {
+    /** Everything of {@code seen} is on disk, unless the vote is early. If the transaction is another by now, the client is to come again. */
+    Result<XaAnswer> vote(BranchRequest request, TransactionMetadata seen, BranchVotes.Kind kind, long freshProducerId) {
         unchanged(request.transactionalId(), seen);
-        TransactionMetadata to = onePhase ? BranchTransitions.commitOnePhase(seen, request, freshProducerId, now())
-                : BranchTransitions.prepare(seen, request, freshProducerId, now());
+        TransactionMetadata to = kind == BranchVotes.Kind.ONE_PHASE ? BranchTransitions.commitOnePhase(seen, request, freshProducerId, now())
+                : BranchTransitions.prepare(seen, request, kind == BranchVotes.Kind.EARLY, freshProducerId, now());
         return change(request.transactionalId(), to, XaAnswer.OK);
+    }
+
+    /** The transaction, if the branch is in doubt by an early vote. */
+    Optional<TransactionMetadata> earlyVote(BranchRequest request) {
+        pending.exclude(request.transactionalId());
+        return Optional.ofNullable(transactions.get(request.transactionalId())).filter(each -> BranchTransitions.hasEarlyVote(each, request));
     }
 
     /** What {@code seen} wrote is not all there: it can only be rolled back. */

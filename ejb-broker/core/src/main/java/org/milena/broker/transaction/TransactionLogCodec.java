@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
  * written in version 1 of the value, read in 0 and 1. Tags that are not known are passed over, as KIP-915 wants; so Kafka passes
  * over ours: those of {@link BranchTags}, so that it sees an open transaction in a prepared one (rules 22), and {@value #LAST_PRODUCER_EPOCH}, the
  * epoch before (a version, which is 0, and an int16), without which a retried InitProducerId is fenced after a restart, as Kafka's are.
- * Tag {@value #RESTORED} is empty, and present if {@link TransactionMetadata#restored} is set.
+ * Tag {@value #RESTORED} is empty, and present if {@link TransactionMetadata#restored} is set. So is tag {@value #EARLY_VOTE}, for {@link Branch#early}.
  */
 final class TransactionLogCodec {
 
@@ -31,6 +31,7 @@ final class TransactionLogCodec {
     private static final int LAST_PRODUCER_EPOCH = 10_003;
     private static final byte LAST_PRODUCER_EPOCH_VERSION = 0;
     private static final int RESTORED = 10_004;
+    private static final int EARLY_VOTE = 10_005;
 
     private TransactionLogCodec() {
     }
@@ -56,7 +57,7 @@ final class TransactionLogCodec {
 
     static byte[] encodeValue(TransactionMetadata value) {
         byte[][] branch = BranchTags.encode(value.branch());
-        ByteBuffer buffer = ByteBuffer.allocate(96 + sizeOf(value.partitions()) + sizeOf(branch));
+        ByteBuffer buffer = ByteBuffer.allocate(104 + sizeOf(value.partitions()) + sizeOf(branch));
         ByteBufferAccessor out = new ByteBufferAccessor(buffer);
         out.writeShort(VALUE_VERSION);
         out.writeLong(value.producerId());
@@ -112,8 +113,9 @@ final class TransactionLogCodec {
         boolean next = value.nextProducerId() != TransactionMetadata.NO_PRODUCER_ID;
         boolean version = value.clientTransactionVersion() != 0;
         boolean last = value.lastProducerEpoch() != TransactionMetadata.NO_EPOCH;
+        boolean early = value.branch() != null && value.branch().early();
         out.writeUnsignedVarint((previous ? 1 : 0) + (next ? 1 : 0) + (version ? 1 : 0) + branch.length + (last ? 1 : 0)
-                + (value.restored() ? 1 : 0));
+                + (value.restored() ? 1 : 0) + (early ? 1 : 0));
         if (previous) {
             writeTag(out, PREVIOUS_PRODUCER_ID, Long.BYTES);
             out.writeLong(value.previousProducerId());
@@ -137,6 +139,9 @@ final class TransactionLogCodec {
         }
         if (value.restored()) {
             writeTag(out, RESTORED, 0);
+        }
+        if (early) {
+            writeTag(out, EARLY_VOTE, 0);
         }
     }
 
@@ -176,6 +181,7 @@ final class TransactionLogCodec {
         short clientVersion = 0;
         short last = TransactionMetadata.NO_EPOCH;
         boolean restored = false;
+        boolean early = false;
         BranchTags branch = new BranchTags();
         for (int tags = flexible ? in.readUnsignedVarint() : 0; tags > 0; tags--) {
             int tag = in.readUnsignedVarint();
@@ -186,11 +192,12 @@ final class TransactionLogCodec {
                 case CLIENT_TRANSACTION_VERSION -> clientVersion = content.readShort();
                 case LAST_PRODUCER_EPOCH -> last = readLastEpoch(content);
                 case RESTORED -> restored = true;
+                case EARLY_VOTE -> early = true;
                 default -> branch.read(tag, content);
             }
         }
         return new TransactionMetadata(producerId, previous, next, epoch, last, timeoutMs, state, partitions,
-                startTimeMs, lastUpdateTimeMs, clientVersion, branch.branch(), restored);
+                startTimeMs, lastUpdateTimeMs, clientVersion, branch.branch(early), restored);
     }
 
     /** A later version is passed over: it costs a retry its answer, no more. */

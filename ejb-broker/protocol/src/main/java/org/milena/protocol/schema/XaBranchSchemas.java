@@ -41,7 +41,11 @@ public final class XaBranchSchemas {
             new ArrayOf(new Schema(CODE, TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID, QUALIFIER, PREPARED_TIME, OUTCOME)),
             "In the order of the request; for RECOVER, the branches found");
 
+    public static final Field SINGLE_BATCHES = new Field("single_batches", Type.BOOLEAN,
+            "For PREPARE: each branch has written one batch to each of its partitions. After XAER_PROTO, the client rolls the branch back");
+
     public static final Schema REQUEST = new Schema(ACTION, RESOURCE_MANAGER, PROCESS, BRANCHES);
+    public static final Schema REQUEST_V1 = new Schema(ACTION, RESOURCE_MANAGER, PROCESS, BRANCHES, SINGLE_BATCHES);
     public static final Schema RESPONSE = new Schema(CODE, RESULTS);
 
     private XaBranchSchemas() {

@@ -131,6 +131,9 @@ public final class TransactionsCommand {
             case XAException.XA_HEURCOM, XAException.XA_HEURRB -> completedBefore(branch, commit, code == XAException.XA_HEURCOM);
             case XAException.XAER_NOTA -> throw new ToolException("Branch " + branch.xid()
                     + " is no longer in doubt: its transaction manager has just completed it. Nothing was changed");
+            case XAException.XAER_PROTO -> throw new ToolException("Branch " + branch.xid() + " cannot be committed, because records of it are"
+                    + " missing, as after a power failure during its prepare. Roll back this branch, and those of the same transaction in other"
+                    + " resources");
             default -> throw new ToolException("Nothing was changed: the broker returned XA code " + code);
         }
     }

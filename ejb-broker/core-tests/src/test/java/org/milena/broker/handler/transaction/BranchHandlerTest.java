@@ -94,7 +94,7 @@ class BranchHandlerTest {
     @Test
     void onlyTheConnectorSeesIt() throws Exception {
         assertThat(versions("milena-connector").apiKeys().find(PrivateApiKey.XA_BRANCHES.id())).isNotNull()
-                .satisfies(api -> assertThat(api.maxVersion()).isZero());
+                .satisfies(api -> assertThat(api.maxVersion()).isOne());
         assertThat(versions("apache-kafka-java").apiKeys().find(PrivateApiKey.XA_BRANCHES.id())).isNull();
         assertThat(versions("librdkafka").apiKeys().find(PrivateApiKey.XA_BRANCHES.id())).isNull();
         assertThat(versions("milena-transactions").apiKeys().find(PrivateApiKey.XA_BRANCHES.id())).as("a tool").isNull();

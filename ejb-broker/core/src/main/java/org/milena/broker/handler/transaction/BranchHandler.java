@@ -116,7 +116,8 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
         if (action != Action.TAKE_NAME && action != Action.RECOVER) {
             names.used(resourceManager, process, context);
             replies.reply(context, request, named, i -> mayComplete(context, named.get(i))
-                    ? answer(action, named.get(i), BranchMessages.acknowledged(struct, i)) : CompletableFuture.completedFuture(XaAnswer.UNAVAILABLE),
+                    ? answer(action, named.get(i), BranchMessages.acknowledged(struct, i), BranchMessages.hasSingleBatches(struct))
+                    : CompletableFuture.completedFuture(XaAnswer.UNAVAILABLE),
                     answers -> BranchMessages.response(named, answers));
         } else {
             names.claim(resourceManager, process, context, taken -> answer(context, action, resourceManager, named, taken));
@@ -134,9 +135,9 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
         }
     }
 
-    private CompletableFuture<XaAnswer> answer(Action action, BranchRequest branch, Set<BranchContent> acknowledged) {
+    private CompletableFuture<XaAnswer> answer(Action action, BranchRequest branch, Set<BranchContent> acknowledged, boolean singleBatches) {
         return switch (action) {
-            case PREPARE -> branches.prepare(branch, acknowledged);
+            case PREPARE -> singleBatches ? branches.prepareSingleBatches(branch, acknowledged) : branches.prepare(branch, acknowledged);
             case COMMIT -> branches.decide(branch, true);
             case COMMIT_ONE_PHASE -> branches.commitInOnePhase(branch, acknowledged);
             case ROLLBACK -> branches.decide(branch, false);

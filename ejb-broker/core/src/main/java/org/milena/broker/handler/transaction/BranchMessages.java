@@ -18,9 +18,11 @@ import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_ID;
 import static org.milena.protocol.schema.XaBranchSchemas.QUALIFIER;
 import static org.milena.protocol.schema.XaBranchSchemas.RECORDS;
 import static org.milena.protocol.schema.XaBranchSchemas.REQUEST;
+import static org.milena.protocol.schema.XaBranchSchemas.REQUEST_V1;
 import static org.milena.protocol.schema.XaBranchSchemas.RESOURCE_MANAGER;
 import static org.milena.protocol.schema.XaBranchSchemas.RESPONSE;
 import static org.milena.protocol.schema.XaBranchSchemas.RESULTS;
+import static org.milena.protocol.schema.XaBranchSchemas.SINGLE_BATCHES;
 import static org.milena.protocol.schema.XaBranchSchemas.TOPIC;
 import static org.milena.protocol.schema.XaBranchSchemas.TOPIC_ID;
 import static org.milena.protocol.schema.XaBranchSchemas.TRANSACTIONAL_ID;
@@ -57,7 +59,18 @@ public final class BranchMessages {
 
     /** Of a process without a name. @param acknowledged of each branch */
     public static Struct request(Action action, String resourceManager, List<BranchRequest> branches, Set<BranchContent> acknowledged) {
-        Struct request = new Struct(REQUEST).set(ACTION.name, (byte) action.ordinal()).set(RESOURCE_MANAGER.name, resourceManager).set(PROCESS.name, "");
+        return request(new Struct(REQUEST), action, resourceManager, branches, acknowledged);
+    }
+
+    /** Prepares a branch that has written one batch to each of its partitions. */
+    public static Struct prepareSingleBatches(BranchRequest branch, Set<BranchContent> acknowledged) {
+        return request(new Struct(REQUEST_V1).set(SINGLE_BATCHES.name, true), Action.PREPARE, branch.resourceManager(), List.of(branch),
+                acknowledged);
+    }
+
+    private static Struct request(Struct request, Action action, String resourceManager, List<BranchRequest> branches,
+                                  Set<BranchContent> acknowledged) {
+        request.set(ACTION.name, (byte) action.ordinal()).set(RESOURCE_MANAGER.name, resourceManager).set(PROCESS.name, "");
         return request.set(BRANCHES.name, branches.stream().map(branch ->
                 fill(identify(request.instance(BRANCHES.name), branch), acknowledged)).toArray());
     }
@@ -75,6 +88,10 @@ public final class BranchMessages {
     static Action action(Struct request) {
         int number = (Byte) request.get(ACTION.name);
         return number < 0 || number >= Action.values().length ? null : Action.values()[number];
+    }
+
+    static boolean hasSingleBatches(Struct request) {
+        return request.hasField(SINGLE_BATCHES.name) && (Boolean) request.get(SINGLE_BATCHES.name);
     }
 
     static String resourceManager(Struct request) {

@@ -29,6 +29,7 @@ public final class TransactionApis {
                 .register(new DescribeTransactionsHandler(coordinator).api())
                 .register(new ListTransactionsHandler(coordinator).api())
                 .register(new BranchHandler(coordinator.branches(), names, metadata, metrics).api())
+                .register(RequestChainApi.api())
                 .register(new OperatorHandler(coordinator.branches(), clock, metrics).api());
     }
 }

@@ -204,6 +204,8 @@ public final class TransactionRequests implements TransactionOperations {
                         case OK -> BranchAnswer.DONE;
                         case HEURISTICALLY_COMMITTED -> BranchAnswer.COMMITTED_BEFORE;
                         case HEURISTICALLY_ROLLED_BACK -> BranchAnswer.ROLLED_BACK_BEFORE;
+                        case INCOMPLETE -> throw Errors.INVALID_TXN_STATE.exception("Records of the branch are missing, as after a power failure"
+                                + " during its prepare. Roll back this branch, and those of the same transaction in other resources");
                         default -> BranchAnswer.NOT_WAITING;
                     };
                 }).whenComplete((answer, error) -> onAction.run());

@@ -41,7 +41,7 @@ class BranchMessagesTest {
                 List.of(asked("id", 5, (short) 7, XID)), Set.of(new BranchContent.Records(topic, 2, 41), new BranchContent.Offset("g", t3, 9)))
                 .set("process", "p");
         assertThat(BranchMessages.request(XaBranchSchemas.Action.PREPARE, PROCESS, new BranchName("id", 5, (short) 7, XID), new BranchContents(
-                List.of(new BranchContents.Records(topic, 2, 41)), List.of(new BranchContents.Offset("g", t3, 9))))).isEqualTo(brokers);
+                List.of(new BranchContents.Records(topic, 2, 41)), List.of(new BranchContents.Offset("g", t3, 9)), false))).isEqualTo(brokers);
     }
 
     private static BranchRequest asked(String id, long producerId, short epoch, BranchXid xid) {

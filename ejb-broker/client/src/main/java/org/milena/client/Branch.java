@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -43,7 +44,10 @@ public final class Branch implements BatchOwner {
     private final long begunNanos = System.nanoTime();
     /** Written under {@link #sending}. */
     private volatile long throttledNanos;
-    /** Both are sent when the branch is prepared. Guarded by {@link #sending}. */
+    /** The requests with offsets or acknowledgements, including the deferred ones once the branch ends. Guarded by {@link #sending}. */
+    private int groupWrites;
+    /** These three are sent when the branch is prepared. Guarded by {@link #sending}. */
+    private final List<DeferredOffsets> deferredOffsets = new ArrayList<>(1);
     private final DeferredRecords deferred = new DeferredRecords();
     private final DeferredAcknowledgements acknowledgements = new DeferredAcknowledgements();
     /** Null once they have been told. Guarded by this. */
@@ -88,11 +92,11 @@ public final class Branch implements BatchOwner {
     private void append(List<DeferredRecords.Portion> portions) throws ClientException {
         for (DeferredRecords.Portion portion : portions) {
             try {
-                append(portion.sender(), portion.records());
-            } catch (IllegalArgumentException e) {
-                ClientException refused = ClientException.of(e.getMessage(), Errors.INVALID_RECORD);
-                doom(refused);
-                throw refused;
+                new DeferredDelivery(this, portion).send();
+                checkUsable();
+            } catch (ClientException e) {
+                doom(e);
+                throw e;
             }
         }
     }
@@ -102,14 +106,24 @@ public final class Branch implements BatchOwner {
         try {
             List<RecordMetadata> sent = new Delivery(sender, this, deadline).deliver(records);
             checkUsable(); // else it was acknowledged, and is lost with the branch
-            sent.forEach(record -> written.add(record.topic(), record.partition(), record.offset()));
+            onAppended(sent);
             return sent;
         } catch (ClientException e) {
             doom(e);
             throw e;
         } finally {
-            throttledNanos += deadline.throttledNanos();
+            onThrottled(deadline);
         }
+    }
+
+    /** Called under {@link #sending}. */
+    void onAppended(List<RecordMetadata> sent) {
+        sent.forEach(record -> written.add(record.topic(), record.partition(), record.offset()));
+    }
+
+    /** Called under {@link #sending}, with the deadline of a send that is over. */
+    void onThrottled(Deadline deadline) {
+        throttledNanos += deadline.throttledNanos();
     }
 
     /**
@@ -123,10 +137,36 @@ public final class Branch implements BatchOwner {
         try {
             new GroupCommit(cluster, this, member, committed).send(deadline());
             checkUsable();
-            offsets.computeIfAbsent(member.groupId(), group -> new HashMap<>()).putAll(committed);
+            expect(member, committed);
         } catch (ClientException e) {
             doom(e);
             throw e;
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    /** Like {@link #sendOffsets}, when the branch is prepared or committed in one phase. If the group refuses them then, the branch rolls back. */
+    public void sendOffsetsOnCommit(GroupMember member, Map<TopicIdPartition, GroupOffset> committed) throws ClientException {
+        begin();
+        try {
+            deferredOffsets.add(new DeferredOffsets(cluster, this, member, committed));
+            expect(member, committed);
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    private void expect(GroupMember member, Map<TopicIdPartition, GroupOffset> committed) {
+        offsets.computeIfAbsent(member.groupId(), group -> new HashMap<>()).putAll(committed);
+        groupWrites++;
+    }
+
+    /** Why the offsets of {@link #sendOffsetsOnCommit} could not be sent; or null. */
+    public ClientException offsetsFailure() {
+        sending.lock();
+        try {
+            return deferredOffsets.stream().map(DeferredOffsets::failure).filter(Objects::nonNull).findFirst().orElse(null);
         } finally {
             sending.unlock();
         }
@@ -220,7 +260,7 @@ public final class Branch implements BatchOwner {
     }
 
     /** The first reason counts. */
-    private void doom(ClientException why) {
+    void doom(ClientException why) {
         if (doom == null) {
             doom = why;
         }
@@ -271,20 +311,39 @@ public final class Branch implements BatchOwner {
         return !ended;
     }
 
-    /** Nothing is sent any more; waits for a send that is under way. */
-    void finish() {
+    /**
+     * Sends what is deferred, after a send that is under way. Nothing is sent afterwards.
+     *
+     * @return the broker's vote, if the last request has asked for it; otherwise null
+     */
+    BranchRequests.Result finish(ChainedVote vote) {
         sending.lock();
         try {
-            if (doom == null && !ended) {
-                acknowledgements.send(cluster, this);
-                append(deferred.takeAll());
-            }
+            return doom == null && !ended ? sendDeferred(vote) : null;
         } catch (ClientException e) {
             doom(e);
+            return null;
         } finally {
             ended = true;
             sending.unlock();
         }
+    }
+
+    private BranchRequests.Result sendDeferred(ChainedVote vote) throws ClientException {
+        List<DeferredWrite> writes = new ArrayList<>(acknowledgements.writes(cluster, this));
+        groupWrites += writes.size();
+        writes.addAll(deferredOffsets);
+        List<DeferredRecords.Portion> portions = deferred.takeAll();
+        boolean fitsChain = writes.size() <= 1 && portions.size() <= 1;
+        portions.forEach(portion -> writes.add(new DeferredDelivery(this, portion)));
+        if (fitsChain && !writes.isEmpty()) {
+            return vote.send(writes);
+        }
+        for (DeferredWrite write : writes) {
+            write.send();
+            checkUsable();
+        }
+        return null;
     }
 
     /** Nothing is sent any more; a send that is under way fails, by itself or for the broker's fencing. */
@@ -310,12 +369,22 @@ public final class Branch implements BatchOwner {
 
     /** What is to be there when the broker votes. Once it is finished. */
     BranchContents contents() {
+        return contentsAfter(List.of());
+    }
+
+    /** The same, if these writes succeed. */
+    BranchContents contentsAfter(List<DeferredWrite> pending) {
         sending.lock();
         try {
+            if (identity == null) {
+                return BranchContents.NONE;
+            }
+            ProducerIdentity expected = identity.copy();
+            pending.forEach(write -> write.advance(expected));
             Stream<BranchContents.Offset> committed = offsets.entrySet().stream().flatMap(group -> group.getValue().entrySet().stream()
                     .map(each -> new BranchContents.Offset(group.getKey(), each.getKey().topicPartition(), each.getValue().offset())));
-            return identity == null ? BranchContents.NONE : new BranchContents(identity.sent(),
-                    Stream.concat(committed, acknowledgements.contents().stream()).toList());
+            return new BranchContents(expected.sent(), Stream.concat(committed, acknowledgements.contents().stream()).toList(),
+                    expected.hasSingleBatches() && groupWrites <= 1);
         } finally {
             sending.unlock();
         }

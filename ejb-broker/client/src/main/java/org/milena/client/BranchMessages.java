@@ -17,8 +17,10 @@ import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_ID;
 import static org.milena.protocol.schema.XaBranchSchemas.QUALIFIER;
 import static org.milena.protocol.schema.XaBranchSchemas.RECORDS;
 import static org.milena.protocol.schema.XaBranchSchemas.REQUEST;
+import static org.milena.protocol.schema.XaBranchSchemas.REQUEST_V1;
 import static org.milena.protocol.schema.XaBranchSchemas.RESOURCE_MANAGER;
 import static org.milena.protocol.schema.XaBranchSchemas.RESULTS;
+import static org.milena.protocol.schema.XaBranchSchemas.SINGLE_BATCHES;
 import static org.milena.protocol.schema.XaBranchSchemas.TOPIC;
 import static org.milena.protocol.schema.XaBranchSchemas.TOPIC_ID;
 import static org.milena.protocol.schema.XaBranchSchemas.TRANSACTIONAL_ID;
@@ -54,17 +56,21 @@ final class BranchMessages {
 
     /** About no branch, or one of which nothing need be there. */
     static Struct request(Action action, ServerProcess process, BranchName... branch) {
-        return request(action, process, List.of(branch), BranchContents.NONE);
+        return request(new Struct(REQUEST), action, process, List.of(branch), BranchContents.NONE);
     }
 
     /** @param acknowledged all that the branch is to hold, for prepare and commit in one phase */
     static Struct request(Action action, ServerProcess process, BranchName branch, BranchContents acknowledged) {
-        return request(action, process, List.of(branch), acknowledged);
+        return request(new Struct(REQUEST), action, process, List.of(branch), acknowledged);
     }
 
-    private static Struct request(Action action, ServerProcess process, List<BranchName> branches, BranchContents acknowledged) {
-        Struct request = new Struct(REQUEST).set(ACTION.name, (byte) action.ordinal()).set(RESOURCE_MANAGER.name, process.server())
-                .set(PROCESS.name, process.process());
+    /** A prepare in version 1, which lets the broker flush the vote beside the records. */
+    static Struct prepareSingleBatches(ServerProcess process, BranchName branch, BranchContents acknowledged) {
+        return request(new Struct(REQUEST_V1).set(SINGLE_BATCHES.name, true), Action.PREPARE, process, List.of(branch), acknowledged);
+    }
+
+    private static Struct request(Struct request, Action action, ServerProcess process, List<BranchName> branches, BranchContents acknowledged) {
+        request.set(ACTION.name, (byte) action.ordinal()).set(RESOURCE_MANAGER.name, process.server()).set(PROCESS.name, process.process());
         request.set(BRANCHES.name, branches.stream().map(branch -> fill(request.instance(BRANCHES.name).set(TRANSACTIONAL_ID.name, branch.transactionalId())
                 .set(PRODUCER_ID.name, branch.producerId()).set(PRODUCER_EPOCH.name, branch.producerEpoch())
                 .set(FORMAT_ID.name, branch.xid().getFormatId()).set(GLOBAL_ID.name, ByteBuffer.wrap(branch.xid().getGlobalTransactionId()))

@@ -18,6 +18,8 @@ final class BranchRequests {
     /** A process that was killed just now may seem to have the name still. */
     static final long NAME_MS = 2_000;
 
+    private static final short SINGLE_BATCHES_VERSION = 1;
+
     private static final System.Logger LOG = System.getLogger(BranchRequests.class.getName());
 
     private final Cluster cluster;
@@ -54,10 +56,9 @@ final class BranchRequests {
 
     /** The same, of a branch that is to hold all this: for prepare and commit in one phase. */
     Result ask(Action action, BranchName branch, BranchContents acknowledged) {
-        Struct request = BranchMessages.request(action, process, branch, acknowledged);
         Deadline patience = Deadline.after(cluster.config().deliveryTimeoutMs());
         try {
-            Attempt attempt = deadline -> askCoordinator(branch.transactionalId(), request, acknowledged, deadline);
+            Attempt attempt = deadline -> askCoordinator(action, branch, acknowledged, deadline);
             int code = code(Uninterrupted.ask(patience, () -> repeat(patience, attempt)));
             accessFailures.ended();
             return new Result(code, null);
@@ -73,23 +74,43 @@ final class BranchRequests {
 
     /** The same, but only once. @throws ClientException nobody can say now */
     int askOnce(Action action, BranchName branch, Deadline deadline) throws ClientException {
-        return code(askCoordinator(branch.transactionalId(), BranchMessages.request(action, process, branch), BranchContents.NONE, deadline));
+        return code(askCoordinator(action, branch, BranchContents.NONE, deadline));
     }
 
     private static int code(BranchMessages.Response response) {
         return response.code() != XAResource.XA_OK ? response.code() : response.branches().get(0).code();
     }
 
-    private BranchMessages.Response askCoordinator(String transactionalId, Struct request, BranchContents contents, Deadline deadline)
+    /** The request of {@link #ask}, for a chain. */
+    BrokerConnection.Call<BranchMessages.Response> call(BrokerConnection broker, Action action, BranchName branch, BranchContents contents) {
+        return broker.call(PrivateApiKey.XA_BRANCHES, request(broker, action, branch, contents), BranchMessages::response);
+    }
+
+    /** The result of that call; null if the caller has to {@link #ask} again. */
+    Result result(BranchMessages.Response response) {
+        if (code(response) == XAException.XAER_RMFAIL) {
+            return null;
+        }
+        accessFailures.ended();
+        return new Result(code(response), null);
+    }
+
+    private Struct request(BrokerConnection broker, Action action, BranchName branch, BranchContents contents) {
+        return action == Action.PREPARE && contents.singleBatches() && broker.serves(PrivateApiKey.XA_BRANCHES, SINGLE_BATCHES_VERSION)
+                ? BranchMessages.prepareSingleBatches(process, branch, contents) : BranchMessages.request(action, process, branch, contents);
+    }
+
+    private BranchMessages.Response askCoordinator(Action action, BranchName branch, BranchContents contents, Deadline deadline)
             throws ClientException {
         try {
-            BranchMessages.Response response = send(cluster.transactionCoordinator(transactionalId, deadline), request, deadline);
+            BrokerConnection broker = cluster.transactionCoordinator(branch.transactionalId(), deadline);
+            BranchMessages.Response response = send(broker, request(broker, action, branch, contents), deadline);
             if (response.code() == XAException.XAER_RMFAIL) {
                 new BranchRights(cluster).checkVote(contents, deadline);
             }
             return check(response);
         } catch (ClientException e) {
-            cluster.forgetTransactionalId(transactionalId); // it may have moved
+            cluster.forgetTransactionalId(branch.transactionalId()); // it may have moved
             throw e;
         }
     }

@@ -191,10 +191,24 @@ final class BrokerConnection implements AutoCloseable {
 
     /** Sends; {@link Answer#await} waits. */
     Answer<ApiMessage> send(ApiKeys key, short version, ApiMessage request) {
+        return send(call(key, version, request));
+    }
+
+    /** Sends a private request, in the version of its schema. */
+    <T> Answer<T> send(PrivateApiKey api, Struct request, Function<Struct, T> response) {
+        return send(call(api, request, response));
+    }
+
+    <T> Answer<T> send(Call<T> call) {
+        return new Answer<>(call, sent(call.frame));
+    }
+
+    /** Encodes a request for this connection, without sending it. */
+    Call<ApiMessage> call(ApiKeys key, short version, ApiMessage request) {
         RequestHeaderData header = header(key.id, version);
         ByteBuffer frame = RequestUtils.serialize(header, key.requestHeaderVersion(version), request, version);
-        return new Answer<>(key.name(), key.responseHeaderVersion(version), header.correlationId(),
-                sent(frame), bytes -> {
+        return new Call<>(key.name(), key.responseHeaderVersion(version), header.correlationId(),
+                frame, bytes -> {
                     ApiMessage response = ApiMessageType.fromApiKey(key.id).newResponse();
                     response.read(new ByteBufferAccessor(bytes), version);
                     int throttleMs = ThrottleTime.millis(key, response);
@@ -205,13 +219,12 @@ final class BrokerConnection implements AutoCloseable {
                 });
     }
 
-    /** Sends a private request, in the version of its schema. */
-    <T> Answer<T> send(PrivateApiKey api, Struct request, Function<Struct, T> response) {
+    <T> Call<T> call(PrivateApiKey api, Struct request, Function<Struct, T> response) {
         short version = api.versionOf(request);
         RequestHeaderData header = header(api.id(), version);
         ByteBuffer frame = RequestUtils.serialize(header, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request), version);
-        return new Answer<>(api.apiName(), PrivateApiKey.RESPONSE_HEADER_VERSION, header.correlationId(),
-                sent(frame), bytes -> response.apply(api.responseSchema(version).read(bytes)));
+        return new Call<>(api.apiName(), PrivateApiKey.RESPONSE_HEADER_VERSION, header.correlationId(),
+                frame, bytes -> response.apply(api.responseSchema(version).read(bytes)));
     }
 
     private CompletableFuture<ByteBuffer> sent(ByteBuffer frame) {
@@ -240,22 +253,30 @@ final class BrokerConnection implements AutoCloseable {
         transport.close();
     }
 
+    /** An encoded request, and how to read its response. */
+    record Call<T>(String key, short headerVersion, int id, ByteBuffer frame, Function<ByteBuffer, T> body) {
+
+        T read(ByteBuffer bytes) {
+            int answered = new ResponseHeaderData(new ByteBufferAccessor(bytes), headerVersion).correlationId();
+            if (answered != id) {
+                throw new IllegalStateException("the response has correlation id " + answered + ", expected " + id);
+            }
+            return body.apply(bytes);
+        }
+    }
+
     /** An answer under way. */
     final class Answer<T> {
 
         private final String key;
-        private final short headerVersion;
-        private final int id;
+        private final Call<T> call;
         private final long sentNanos = System.nanoTime();
         private final CompletableFuture<ByteBuffer> frame;
-        private final Function<ByteBuffer, T> body;
 
-        private Answer(String key, short headerVersion, int id, CompletableFuture<ByteBuffer> frame, Function<ByteBuffer, T> body) {
-            this.key = key;
-            this.headerVersion = headerVersion;
-            this.id = id;
+        private Answer(Call<T> call, CompletableFuture<ByteBuffer> frame) {
+            this.key = call.key;
+            this.call = call;
             this.frame = frame;
-            this.body = body;
         }
 
         /**
@@ -266,7 +287,7 @@ final class BrokerConnection implements AutoCloseable {
          */
         T await(Deadline deadline) throws ClientException {
             try {
-                return read(awaitFrame(deadline));
+                return call.read(awaitFrame(deadline));
             } catch (InterruptedException e) {
                 throw ClientException.interrupted(e);
             } catch (ExecutionException e) {
@@ -308,14 +329,6 @@ final class BrokerConnection implements AutoCloseable {
         /** Whether {@link #await} need not wait. */
         boolean isThere() {
             return frame.isDone() || nanosUntilTimeout(sentNanos) == 0;
-        }
-
-        private T read(ByteBuffer bytes) {
-            int answered = new ResponseHeaderData(new ByteBufferAccessor(bytes), headerVersion).correlationId();
-            if (answered != id) {
-                throw new IllegalStateException("the response has correlation id " + answered + ", expected " + id);
-            }
-            return body.apply(bytes);
         }
     }
 }

@@ -261,6 +261,14 @@ public final class Cluster implements AutoCloseable {
         return coordinator(new Coordinated(CoordinatorType.TRANSACTION, transactionalId), deadline);
     }
 
+    int transactionCoordinatorId(String transactionalId, Deadline deadline) throws ClientException {
+        return locate(new Coordinated(CoordinatorType.TRANSACTION, transactionalId), deadline).nodeId();
+    }
+
+    int groupCoordinatorId(String groupId, Deadline deadline) throws ClientException {
+        return locate(new Coordinated(CoordinatorType.GROUP, groupId), deadline).nodeId();
+    }
+
     /** The coordinator of a group, as last heard; asks when it is not known. */
     BrokerConnection groupCoordinator(String groupId, Deadline deadline) throws ClientException {
         return coordinator(new Coordinated(CoordinatorType.GROUP, groupId), deadline);

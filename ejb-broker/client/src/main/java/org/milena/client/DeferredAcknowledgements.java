@@ -23,13 +23,16 @@ final class DeferredAcknowledgements {
         backoffMs = Math.max(backoffMs, pauseMs);
     }
 
-    void send(Cluster cluster, Branch branch) throws ClientException {
+    /** Called once, when the branch ends. */
+    List<TxnAcknowledgement> writes(Cluster cluster, Branch branch) {
+        List<TxnAcknowledgement> writes = new ArrayList<>(locks.size());
         for (List<RecordLock> each : locks.values()) {
             each.sort(Comparator.comparingLong(RecordLock::firstOffset));
             TxnAcknowledgement acknowledgement = new TxnAcknowledgement(cluster, branch, each, backoffMs);
-            acknowledgement.send(Deadline.after(cluster.config().deliveryTimeoutMs()));
+            writes.add(acknowledgement);
             contents.add(acknowledgement.content());
         }
+        return writes;
     }
 
     /** What the broker must have of the acknowledgements when it votes. */

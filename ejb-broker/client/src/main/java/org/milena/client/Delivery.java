@@ -31,6 +31,9 @@ final class Delivery {
     static final Set<Errors> RECORD_ERRORS = Collections.unmodifiableSet(EnumSet.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE,
             Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP));
 
+    /** A chain copies its records once more, and must stay below the broker's {@code socket.request.max.bytes}. */
+    private static final int MAX_CHAINED_BYTES = 256 << 10;
+
     /** What became of one record: exactly one of the two is null. */
     record Outcome(RecordMetadata metadata, ClientException failure) {
     }
@@ -64,12 +67,47 @@ final class Delivery {
     }
 
     List<RecordMetadata> deliver(List<OutboundRecord> records) throws ClientException {
-        results = new RecordMetadata[records.size()];
-        arrange(records);
+        return arrange(records).complete();
+    }
+
+    /** Sends the {@linkplain #arrange arranged} batches that are not acknowledged yet. */
+    List<RecordMetadata> complete() throws ClientException {
         deliverOrRefuseAll();
         if (refused != null) {
-            throw failure(records.size());
+            throw failure(results.length);
         }
+        return Arrays.asList(results);
+    }
+
+    /** Whether one small request to this leader carries all arranged batches. */
+    boolean fitsRequestTo(int nodeId) throws ClientException {
+        long bytes = 0;
+        for (Deque<Batch> batches : waiting.values()) {
+            if (batches.size() > 1 || leader(batches.getFirst(), cluster.topic(batches.getFirst().topic(), deadline)) != nodeId) {
+                return false;
+            }
+            bytes += batches.getFirst().bytes();
+        }
+        return bytes <= Math.min(MAX_CHAINED_BYTES, cluster.config().maxRequestBytes());
+    }
+
+    /** Adds the first attempt of batches that {@linkplain #fitsRequestTo fit one request}. */
+    void addTo(RequestChain chain) throws ClientException {
+        List<Batch> batches = waiting.values().stream().map(Deque::getFirst).toList();
+        for (Batch batch : batches) {
+            prepare(batch);
+        }
+        ProduceCall.addTo(chain, cluster.config(), producer.transactionalId(), batches, this::answered, this::failed);
+    }
+
+    /** Counts the batches of that attempt in a copy of the producer. */
+    void advance(ProducerIdentity expected) {
+        waiting.values().stream().map(Deque::getFirst).forEach(batch -> expected.advance(batch.topicId(), batch.partition(), batch.count()));
+    }
+
+    /** That attempt has succeeded. If its response was lost, the offsets are -1. */
+    List<RecordMetadata> assumeAcknowledged() {
+        List.copyOf(waiting.values()).forEach(batches -> acknowledged(batches.getFirst(), -1, -1));
         return Arrays.asList(results);
     }
 
@@ -136,12 +174,14 @@ final class Delivery {
     }
 
     /** Chooses partitions and fills batches, before anything is sent. */
-    private void arrange(List<OutboundRecord> records) throws ClientException {
+    Delivery arrange(List<OutboundRecord> records) throws ClientException {
+        results = new RecordMetadata[records.size()];
         long now = System.currentTimeMillis();
         for (int i = 0; i < records.size(); i++) {
             OutboundRecord record = records.get(i);
             add(record, checkedSize(cluster, record, now), cluster.topic(record.topic(), deadline), i);
         }
+        return this;
     }
 
     /** Throws what a delivery of the record would throw before its first Produce request. */
@@ -200,7 +240,7 @@ final class Delivery {
     /** @return the leader that the batch goes to now */
     private int prepare(Batch batch) throws ClientException {
         Topic topic = cluster.topic(batch.topic(), deadline);
-        int leader = batch.partition() < topic.partitions() ? topic.leaders()[batch.partition()] : -1;
+        int leader = leader(batch, topic);
         if (leader < 0) {
             throw ClientException.of(batch.topic() + "-" + batch.partition() + " has no leader now", Errors.LEADER_NOT_AVAILABLE);
         }
@@ -208,6 +248,10 @@ final class Delivery {
             batch.encode(producer.identity(deadline), producer.transactionalId() != null, topic, compression, System.currentTimeMillis());
         }
         return leader;
+    }
+
+    private static int leader(Batch batch, Topic topic) {
+        return batch.partition() < topic.partitions() ? topic.leaders()[batch.partition()] : -1;
     }
 
     private void answered(Batch batch, PartitionProduceResponse answer) {

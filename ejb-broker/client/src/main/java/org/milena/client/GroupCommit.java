@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Offsets of a group as a part of a transaction, which begins with them if it has not begun (KIP-890). To repeat it changes nothing. */
@@ -25,6 +26,8 @@ final class GroupCommit {
     private final BatchOwner owner;
     private final GroupMember member;
     private final Map<TopicIdPartition, GroupOffset> offsets;
+    /** The response in a chain, until {@link #send} has taken it. */
+    private ApiMessage chained;
 
     GroupCommit(Cluster cluster, BatchOwner owner, GroupMember member, Map<TopicIdPartition, GroupOffset> offsets) {
         this.cluster = cluster;
@@ -33,16 +36,33 @@ final class GroupCommit {
         this.offsets = offsets;
     }
 
+    /** Adds the first attempt of {@link #send}. */
+    void addTo(RequestChain chain, Deadline deadline) throws ClientException {
+        chain.add(call(chain.broker(), owner.identity(deadline)), response -> chained = response);
+    }
+
+    private BrokerConnection.Call<ApiMessage> call(BrokerConnection broker, ProducerIdentity identity) throws ClientException {
+        return broker.call(ApiKeys.TXN_OFFSET_COMMIT, broker.version(ApiKeys.TXN_OFFSET_COMMIT, OLDEST, LATEST), request(identity));
+    }
+
+    private ApiMessage attempt(Deadline deadline) throws ClientException {
+        ApiMessage received = chained;
+        chained = null;
+        if (received != null) {
+            return received;
+        }
+        ProducerIdentity identity = owner.identity(deadline);
+        BrokerConnection broker = cluster.groupCoordinator(member.groupId(), deadline);
+        return broker.send(call(broker, identity)).await(deadline);
+    }
+
     /** @throws ClientException the transaction does not hold all of them */
     void send(Deadline deadline) throws ClientException {
         boolean unanswered = false;
         ClientException failure = null;
         for (int attempt = 0; !deadline.over(); attempt++) {
             try {
-                ProducerIdentity identity = owner.identity(deadline);
-                BrokerConnection broker = cluster.groupCoordinator(member.groupId(), deadline);
-                check((TxnOffsetCommitResponseData) broker.send(ApiKeys.TXN_OFFSET_COMMIT, broker.version(ApiKeys.TXN_OFFSET_COMMIT, OLDEST, LATEST),
-                        request(identity)).await(deadline));
+                check((TxnOffsetCommitResponseData) attempt(deadline));
                 return;
             } catch (ClientException e) {
                 unanswered |= e.outcomeUnknown();

@@ -53,11 +53,19 @@ final class ProduceCall {
             calls.get(calls.size() - 1).batches.add(batch);
             room -= batch.bytes();
         }
-        calls.forEach(call -> call.send(broker, transactionalId, config.requestTimeoutMs()));
+        calls.forEach(call -> call.answer = broker.send(call.encode(broker, transactionalId, config.requestTimeoutMs())));
         return calls;
     }
 
-    private void send(BrokerConnection broker, String transactionalId, int timeoutMs) {
+    /** Adds the batches as one request. If the broker serves it, each batch is handed to one of the two. */
+    static void addTo(RequestChain chain, ClientConfig config, String transactionalId, List<Batch> batches,
+                      BiConsumer<Batch, PartitionProduceResponse> answered, BiConsumer<Batch, ClientException> failed) throws ClientException {
+        ProduceCall call = new ProduceCall(chain.broker().version(ApiKeys.PRODUCE, 12, TOPIC_IDS), false);
+        call.batches.addAll(batches);
+        chain.add(call.encode(chain.broker(), transactionalId, config.requestTimeoutMs()), response -> call.handOut(response, answered, failed));
+    }
+
+    private BrokerConnection.Call<ApiMessage> encode(BrokerConnection broker, String transactionalId, int timeoutMs) {
         Map<String, TopicProduceData> byTopic = new LinkedHashMap<>();
         for (Batch batch : batches) {
             batch.attempted();
@@ -70,31 +78,30 @@ final class ProduceCall {
         if (durable) {
             request.unknownTaggedFields().add(new RawTaggedField(PrivateProduceFields.DURABLE_TAG, new byte[0]));
         }
-        answer = broker.send(ApiKeys.PRODUCE, version, request);
+        return broker.call(ApiKeys.PRODUCE, version, request);
     }
 
     /** Waits, and hands each batch to one of the two. */
     void await(Deadline deadline, BiConsumer<Batch, PartitionProduceResponse> answered, BiConsumer<Batch, ClientException> failed) {
-        List<Batch> missing = new ArrayList<>(batches);
-        ClientException failure = null;
         try {
-            ProduceResponseData response = (ProduceResponseData) answer.await(deadline);
-            for (TopicProduceResponse topic : response.responses()) {
-                for (PartitionProduceResponse partition : topic.partitionResponses()) {
-                    Batch batch = find(topic, partition.index());
-                    if (batch != null && missing.remove(batch)) {
-                        answered.accept(batch, partition);
-                    }
+            handOut(answer.await(deadline), answered, failed);
+        } catch (ClientException e) {
+            batches.forEach(batch -> failed.accept(batch, e));
+        }
+    }
+
+    private void handOut(ApiMessage response, BiConsumer<Batch, PartitionProduceResponse> answered, BiConsumer<Batch, ClientException> failed) {
+        List<Batch> missing = new ArrayList<>(batches);
+        for (TopicProduceResponse topic : ((ProduceResponseData) response).responses()) {
+            for (PartitionProduceResponse partition : topic.partitionResponses()) {
+                Batch batch = find(topic, partition.index());
+                if (batch != null && missing.remove(batch)) {
+                    answered.accept(batch, partition);
                 }
             }
-            if (!missing.isEmpty()) { // a stack trace costs much in a server, whose stacks are deep
-                failure = ClientException.unanswered("The Produce response does not include the partition", null);
-            }
-        } catch (ClientException e) {
-            failure = e;
         }
         for (Batch batch : missing) {
-            failed.accept(batch, failure);
+            failed.accept(batch, ClientException.unanswered("The Produce response does not include the partition", null));
         }
     }
 

@@ -15,6 +15,7 @@ final class ProducerIdentity {
     private final long id;
     private final short epoch;
     private final Map<Place, Integer> next = new HashMap<>();
+    private long batches;
 
     ProducerIdentity(long id, short epoch) {
         this.id = id;
@@ -39,8 +40,21 @@ final class ProducerIdentity {
                 (each.getValue() - 1) & Integer.MAX_VALUE)).toList();
     }
 
+    /** Whether no partition has got a second batch. */
+    boolean hasSingleBatches() {
+        return batches == next.size();
+    }
+
+    ProducerIdentity copy() {
+        ProducerIdentity copy = new ProducerIdentity(id, epoch);
+        copy.next.putAll(next);
+        copy.batches = batches;
+        return copy;
+    }
+
     /** So many records are in the log; after the largest number comes 0. */
     void advance(Uuid topic, int partition, int records) {
+        batches++;
         next.merge(new Place(topic, partition), records, (from, by) -> (int) (((long) from + by) & Integer.MAX_VALUE));
     }
 }

@@ -114,7 +114,8 @@ public final class ResourceManager {
         if (entry == null) {
             throw failure(XAException.XAER_NOTA, "There is no branch " + BranchXid.of(xid), null);
         }
-        if (isOver(cluster, entry)) {
+        BranchRequests.Result vote = vote(cluster, entry, Action.PREPARE);
+        if (vote == null) {
             if (!entry.branch.isWatched()) {
                 return XAResource.XA_RDONLY;
             }
@@ -122,13 +123,15 @@ public final class ResourceManager {
             branches.put(entry.branch.xid(), entry);
             return XAResource.XA_OK;
         }
-        entry.prepareAsked = true;
-        BranchRequests.Result vote = requests(cluster).ask(Action.PREPARE, entry.branch.name(), entry.branch.contents());
         switch (vote.code()) {
             case XAResource.XA_OK:
                 return XAResource.XA_OK;
             case XAException.XA_RBROLLBACK, XAException.XAER_NOTA: // the broker has rolled it back
                 throw rolledBack(entry);
+            case XAException.XAER_PROTO: // only this caller knows that the transaction manager has not received an earlier vote
+                rollback(cluster, xid);
+                throw failure(XAException.XA_RBROLLBACK, "Branch " + entry.branch.xid() + " is rolled back, because the broker lacks a part of it",
+                        null);
             default:
                 throw failure(vote.code(), "Branch " + entry.branch.xid() + " could not be prepared", vote.accessFailure());
         }
@@ -214,11 +217,11 @@ public final class ResourceManager {
     }
 
     private void commitInOnePhase(Cluster cluster, Entry entry) throws XAException {
-        if (isOver(cluster, entry)) {
+        BranchRequests.Result result = vote(cluster, entry, Action.COMMIT_ONE_PHASE);
+        if (result == null) {
             entry.branch.tellWatchers(true);
             return;
         }
-        BranchRequests.Result result = requests(cluster).ask(Action.COMMIT_ONE_PHASE, entry.branch.name(), entry.branch.contents());
         entry.branch.tellWatchers(result.code() == XAResource.XA_OK);
         switch (result.code()) {
             case XAResource.XA_OK -> end(entry);
@@ -382,20 +385,24 @@ public final class ResourceManager {
         return new BranchRequests(cluster, process, accessFailures);
     }
 
-    /** True: nothing was sent in it, and there is nothing to vote on. @throws XAException it was doomed, and is rolled back now */
-    private boolean isOver(Cluster cluster, Entry entry) throws XAException {
+    /** Null: nothing was sent in it, and there is nothing to vote on. @throws XAException it was doomed, and is rolled back now */
+    private BranchRequests.Result vote(Cluster cluster, Entry entry, Action action) throws XAException {
         Branch branch = entry.branch;
-        branch.finish();
+        BranchRequests requests = requests(cluster);
+        BranchRequests.Result chained = branch.finish(new ChainedVote(cluster, requests, branch, action));
         ClientException doom = branch.doomed();
-        if (doom != null) {
+        if (chained == null && doom != null) {
             rollback(cluster, branch.xid());
             throw failure(XAException.XA_RBROLLBACK, "Rolled back: " + doom.getMessage(), doom);
         }
         if (branch.name() == null) {
             branches.remove(branch.xid());
-            return true;
+            return null;
         }
-        return false;
+        if (action == Action.PREPARE) {
+            entry.prepareAsked = true;
+        }
+        return chained != null ? chained : requests.ask(action, branch.name(), branch.contents());
     }
 
     private void end(Entry entry) {
@@ -407,7 +414,7 @@ public final class ResourceManager {
     private XAException rolledBack(Entry entry) {
         branches.remove(entry.branch.xid());
         entry.branch.tellWatchers(false);
-        return failure(XAException.XA_RBROLLBACK, "The broker has rolled back branch " + entry.branch.xid(), null);
+        return failure(XAException.XA_RBROLLBACK, "The broker has rolled back branch " + entry.branch.xid(), entry.branch.doomed());
     }
 
     /** @throws XAException XAER_NOTA: the broker does not list it; XAER_RMFAIL: nobody can tell now */

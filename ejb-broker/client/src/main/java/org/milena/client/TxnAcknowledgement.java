@@ -29,7 +29,7 @@ import org.milena.protocol.PrivateApiKey;
  * It is not redirected to a new leader, which would not know them. When the transaction has ended, the caller releases each lock or reports it as
  * {@link RecordLock#committed}.
  */
-final class TxnAcknowledgement {
+final class TxnAcknowledgement implements DeferredWrite {
 
     private final Cluster cluster;
     private final BatchOwner owner;
@@ -38,6 +38,8 @@ final class TxnAcknowledgement {
     private final TopicIdPartition partition;
     private final int backoffMs;
     private final boolean awaitsRelease;
+    /** The response in a chain, until {@link #send} has taken it. */
+    private Struct chained;
 
     /** @param locks of one partition, in offset order */
     TxnAcknowledgement(Cluster cluster, BatchOwner owner, List<RecordLock> locks, int backoffMs) {
@@ -53,6 +55,31 @@ final class TxnAcknowledgement {
     /** What the broker must have when it votes. One offset stands for all, since the request is atomic. */
     BranchContents.Offset content() {
         return new BranchContents.Offset(holder.groupId(), partition.topicPartition(), locks.get(0).firstOffset());
+    }
+
+    @Override
+    public boolean fitsRequestTo(Cluster client, int nodeId) {
+        return client == cluster && holder.broker() == nodeId;
+    }
+
+    @Override
+    public void addTo(RequestChain chain) throws ClientException {
+        checkHeld();
+        chain.add(call(chain.broker(), owner.identity(deadline())), response -> chained = response);
+    }
+
+    @Override
+    public void send() throws ClientException {
+        send(deadline());
+    }
+
+    private Deadline deadline() {
+        return Deadline.after(cluster.config().deliveryTimeoutMs());
+    }
+
+    @Override
+    public void onConfirmedByVote() {
+        locks.forEach(lock -> lock.addedToTransaction(awaitsRelease));
     }
 
     /** @throws ClientException if the transaction may not contain the acknowledgement, and must be rolled back */
@@ -74,19 +101,36 @@ final class TxnAcknowledgement {
         throw ClientException.timedOut("The acknowledgement of " + locks.get(0) + " did not succeed", deadline, failure, false);
     }
 
-    private void sendOnce(Deadline deadline) throws ClientException {
+    private void checkHeld() throws ClientException {
         for (RecordLock lock : locks) {
             if (!lock.isHeld()) {
                 throw ClientException.of("Share group " + holder.groupId() + " has lost the lock on " + lock, Errors.INVALID_RECORD_STATE);
             }
         }
-        ProducerIdentity identity = owner.identity(deadline);
-        BrokerConnection broker = cluster.node(holder.broker(), deadline);
+    }
+
+    private BrokerConnection.Call<Struct> call(BrokerConnection broker, ProducerIdentity identity) throws ClientException {
         if (!broker.serves(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE)) {
             throw ClientException.of(broker.endpoint() + " cannot acknowledge records in a transaction", Errors.UNSUPPORTED_VERSION);
         }
         locks.forEach(lock -> lock.sentToTransaction(identity.id()));
-        Struct response = broker.send(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, request(identity), struct -> struct).await(deadline);
+        return broker.call(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, request(identity), struct -> struct);
+    }
+
+    private Struct attempt(Deadline deadline) throws ClientException {
+        Struct received = chained;
+        chained = null;
+        if (received != null) {
+            return received;
+        }
+        checkHeld();
+        ProducerIdentity identity = owner.identity(deadline);
+        BrokerConnection broker = cluster.node(holder.broker(), deadline);
+        return broker.send(call(broker, identity)).await(deadline);
+    }
+
+    private void sendOnce(Deadline deadline) throws ClientException {
+        Struct response = attempt(deadline);
         Errors error = Errors.forCode(response.getShort(ERROR.name));
         if (error != Errors.NONE) {
             String message = response.getString(MESSAGE.name);

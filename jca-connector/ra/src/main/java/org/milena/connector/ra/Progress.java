@@ -22,7 +22,7 @@ sealed interface Progress {
 
         @Override
         public void addTo(Branch branch) throws ClientException {
-            branch.sendOffsets(feed.member(), Map.of(feed.topicPartition(), next));
+            branch.sendOffsetsOnCommit(feed.member(), Map.of(feed.topicPartition(), next));
         }
 
         @Override

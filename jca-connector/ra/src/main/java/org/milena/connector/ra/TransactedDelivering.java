@@ -20,7 +20,7 @@ import org.milena.client.SplitTransaction;
 
 /**
  * In a transaction of the server: the bean's work and the group's offset are committed or rolled back together. The group checks the member
- * when the offset is sent, before the transaction is prepared; nothing can refuse it after that.
+ * when the offset is sent, just before the vote; nothing can refuse it after that.
  */
 final class TransactedDelivering implements Delivering {
 
@@ -90,7 +90,7 @@ final class TransactedDelivering implements Delivering {
                 return new Outcome(Outcome.Kind.DONE, cause);
             }
         }
-        Outcome outcome = outcome(branch, thrown, refused, commitFailure(atEnd));
+        Outcome outcome = outcome(branch, thrown, refused != null ? refused : branch.offsetsFailure(), commitFailure(atEnd));
         boolean failed = outcome.kind() == Outcome.Kind.FAILED || outcome.kind() == Outcome.Kind.UNKNOWN;
         if (failed && (resource.timedOut() || payara != null && payara.timedOut())) {
             long deliveryMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);

@@ -44,7 +44,7 @@ final class ChainedVote {
         try {
             chain.send(deadline);
         } catch (ClientException e) {
-            return afterLostResponse(contents);
+            return afterLostResponse(contents, e);
         } finally {
             branch.onThrottled(deadline);
         }
@@ -109,7 +109,7 @@ final class ChainedVote {
     }
 
     /** The broker may have voted, and would then refuse a repeated write. So the vote is asked for first: it checks that nothing is missing. */
-    private BranchRequests.Result afterLostResponse(BranchContents contents) {
+    private BranchRequests.Result afterLostResponse(BranchContents contents, ClientException lost) {
         BranchRequests.Result vote = requests.ask(action, branch.name(), contents);
         if (vote.code() == XAException.XAER_NOTA) { // the transaction has not begun, but the chain may still arrive
             try {
@@ -120,6 +120,8 @@ final class ChainedVote {
         }
         if (vote.code() == XAResource.XA_OK) {
             chained.forEach(DeferredWrite::onConfirmedByVote);
+        } else {
+            branch.doom(lost); // a later vote would not ask for the chained records
         }
         return vote;
     }

@@ -2,6 +2,7 @@ package org.milena.jdbc;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,8 @@ final class BranchSearch {
     private static final Logger LOG = System.getLogger(BranchSearch.class.getName());
 
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** How long a data source without a known prepare may lead to a standby by accident. After that, it counts as meant for reading. */
+    private static final long STANDBY_WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** A database that has not listed its branches yet. */
     private record Request(Database database, Progress progress) {
@@ -30,6 +33,8 @@ final class BranchSearch {
 
     private final Guard guard;
     private final Xid xid;
+    /** Used only by the search's thread. */
+    private final List<Database> answered = new ArrayList<>();
     private final Map<Login, Request> unanswered = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
 
@@ -44,7 +49,7 @@ final class BranchSearch {
     }
 
     void start() {
-        Completion.inBackground(this::search).whenComplete((nothing, error) -> {
+        Completion.inBackground("milena-xa-completion", this::search).whenComplete((nothing, error) -> {
             if (error != null) {
                 LOG.log(Level.WARNING, "The search for the branches of transaction " + Xa.text(xid) + " has failed, so its records may be delivered"
                         + " before its rows are committed. The server's recovery commits them", error);
@@ -57,6 +62,7 @@ final class BranchSearch {
         return unanswered.values().stream().flatMap(request -> request.progress().describe(xid, request.database()).stream()).toList();
     }
 
+    /** Each login is asked, because PostgreSQL's driver lists only the branches of its own roles. */
     private Void search() {
         Set<Login> finished = new HashSet<>();
         while (true) {
@@ -69,6 +75,8 @@ final class BranchSearch {
                 }
             }
             if (unanswered.isEmpty()) {
+                answered.stream().filter(database -> !guard.hasBranchIn(database, xid))
+                        .forEach(database -> database.history().notFound(database, xid));
                 return guard.commitKnown(xid).join();
             }
             LockSupport.parkNanos(PAUSE_NANOS);
@@ -85,19 +93,30 @@ final class BranchSearch {
                     guard.keep(new PreparedBranch(database, prepared, null, null)).commit();
                 }
             }
+            answered.add(database);
             return true;
         } catch (XAException e) {
             request.progress().failed(e);
-            if (!guard.databases().failed(database, e)) {
-                LOG.log(Level.WARNING, "Transaction " + Xa.text(xid) + " is committed without waiting for " + database.name() + ", whose data source"
-                        + " is refused or no longer in use. If the transaction has rows there, correct that data source: " + Xa.reason(e));
+            if (isForReading(request, e)) {
+                LOG.log(Level.WARNING, "Transaction " + Xa.text(xid) + " is committed without waiting any longer for " + database.name() + ", which"
+                        + " is a standby. If that is intended, set readOnly=true, so that recovery does not wait for it");
+                return true;
+            }
+            if (!guard.databases().isInUse(database)) {
+                LOG.log(Level.WARNING, "Transaction " + Xa.text(xid) + " does not wait for a data source of " + database.name() + " that is no"
+                        + " longer in use. If the transaction has rows there, deploy that data source again: " + Xa.reason(e));
                 return true;
             }
             if (isFirst) {
                 LOG.log(Level.WARNING, "The commit of transaction " + Xa.text(xid) + " waits for " + database.name() + ", which may have one of its"
-                        + " branches. Make that database available, or remove its data source: " + Xa.reason(e));
+                        + " branches. Make that database available, or correct or remove its data source: " + Xa.reason(e));
             }
             return false;
         }
+    }
+
+    private static boolean isForReading(Request request, XAException failure) {
+        return failure.getCause() instanceof StandbyException && !request.database().history().isWritten()
+                && request.progress().elapsedNanos() > STANDBY_WAIT_NANOS;
     }
 }

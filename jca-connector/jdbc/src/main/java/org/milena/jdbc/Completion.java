@@ -68,10 +68,10 @@ final class Completion {
     }
 
     /** Runs a task on a daemon thread of its own. */
-    static <T> CompletableFuture<T> inBackground(Supplier<T> task) {
+    static <T> CompletableFuture<T> inBackground(String name, Supplier<T> task) {
         try {
             return CompletableFuture.supplyAsync(task, runnable -> {
-                Thread thread = new Thread(null, runnable, "milena-xa-completion", 0, false);
+                Thread thread = new Thread(null, runnable, name, 0, false);
                 thread.setContextClassLoader(Completion.class.getClassLoader());
                 thread.setDaemon(true);
                 thread.start();
@@ -85,7 +85,7 @@ final class Completion {
         if (failure != null) {
             failed(failure);
         }
-        return inBackground(this::repeat);
+        return inBackground("milena-xa-completion", this::repeat);
     }
 
     private Status repeat() {
@@ -107,12 +107,15 @@ final class Completion {
         TransactionId prepared = session.findPrepared(xid, id);
         if (prepared != null) {
             id = prepared;
-            session.commit(xid, prepared);
+            database.history().committed(database, xid, session.commit(xid, prepared));
             return Status.COMMITTED;
         }
         Status status = id == null ? Status.NOT_FOUND : session.status(id);
         if (status == Status.COMMITTED || status == Status.NOT_FOUND) {
             session.awaitReplication();
+        }
+        if (status == Status.COMMITTED) {
+            database.history().committed(database, xid, session.adopt(id));
         }
         return status;
     }

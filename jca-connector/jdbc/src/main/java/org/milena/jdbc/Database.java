@@ -33,11 +33,18 @@ record Database(String name, Login login, boolean mayWrite, Connector connector)
         return String.valueOf(url).replaceFirst("\\?.*", "").replaceFirst("^.*(//|@)", "");
     }
 
+    CommitHistory history() {
+        return Guard.INSTANCE.historyOf(this);
+    }
+
     /** Opens a session for the guard's own statements, none of which waits for a response without a limit. */
     Session connectForGuard() throws SQLException {
         Session session = connector.connect();
         try {
             session.jdbc().setNetworkTimeout(Runnable::run, Session.RESPONSE_TIMEOUT_MS);
+            if (session.server().isStandby() && history().isWritten()) {
+                throw new StandbyException();
+            }
             session.dedicateToGuard();
             return session;
         } catch (SQLException e) {
@@ -49,6 +56,7 @@ record Database(String name, Login login, boolean mayWrite, Connector connector)
     /** Lists the prepared branches on a new connection. A branch that is missing counts as complete, so no failover may bring it back. */
     Xid[] preparedBranches() throws XAException {
         try (Session session = connectForGuard()) {
+            history().check(this, session);
             Xid[] prepared = session.preparedBranches();
             session.awaitReplication();
             return prepared;

@@ -2,10 +2,7 @@ package org.milena.jdbc;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -53,7 +50,7 @@ final class DecisionWriter {
 
     static Connection wrap(Opener opener, LogFence fence) throws SQLException {
         DecisionWriter writer = new DecisionWriter(opener, fence);
-        return proxy(Connection.class, (proxy, method, arguments) -> writer.call(method, arguments));
+        return (Connection) Proxies.create((proxy, method, arguments) -> writer.call(method, arguments), Connection.class);
     }
 
     private Object call(Method method, Object[] arguments) throws Throwable {
@@ -68,7 +65,7 @@ final class DecisionWriter {
         if (name.equals("prepareStatement")) {
             fence.before((String) arguments[0], opener);
         }
-        Object result = invoke(connection, method, arguments);
+        Object result = Proxies.invoke(connection, method, arguments);
         if (name.equals("prepareStatement") && ((String) arguments[0]).startsWith("INSERT ")) {
             return noting((PreparedStatement) result, new Insert((String) arguments[0], new HashMap<>()));
         }
@@ -76,15 +73,15 @@ final class DecisionWriter {
     }
 
     private PreparedStatement noting(PreparedStatement statement, Insert insert) {
-        return proxy(PreparedStatement.class, (proxy, method, arguments) -> {
-            Object result = invoke(statement, method, arguments);
+        return (PreparedStatement) Proxies.create((proxy, method, arguments) -> {
+            Object result = Proxies.invoke(statement, method, arguments);
             if (method.getName().startsWith("set") && method.getParameterCount() == 2) {
                 insert.parameters().put((Integer) arguments[0], arguments[1]);
             } else if (method.getName().equals("executeUpdate") && !connection.getAutoCommit()) {
                 uncommitted = insert;
             }
             return result;
-        });
+        }, PreparedStatement.class);
     }
 
     private void commit() throws SQLException {
@@ -96,7 +93,7 @@ final class DecisionWriter {
             if (decision != null) {
                 Replication.checkConfirmed(connection.getWarnings());
             }
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             if (decision == null) {
                 throw e;
             }
@@ -129,22 +126,9 @@ final class DecisionWriter {
             statement.executeUpdate();
             Replication.checkConfirmed(statement.getWarnings());
             return true;
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             LOG.log(Level.DEBUG, "The transaction log is still unavailable", e);
             return false;
-        }
-    }
-
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(DecisionWriter.class.getClassLoader(), new Class<?>[] {type},
-                (proxy, method, arguments) -> method.getName().equals("equals") ? proxy == arguments[0] : handler.invoke(proxy, method, arguments)));
-    }
-
-    private static Object invoke(Object target, Method method, Object[] arguments) throws Throwable {
-        try {
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
         }
     }
 }

@@ -23,6 +23,6 @@ public class FailoverPostgreSqlDataSource extends PGSimpleDataSource {
             return PrimaryWatch.connect(this, user, password);
         }
         Connection connection = super.getConnection(user, password);
-        return Replication.acceptsStandby(this) ? connection : Replication.requirePrimary(connection);
+        return Replication.isForReading(this) ? connection : StandbyConnection.wrapIfStandby(connection);
     }
 }

@@ -38,6 +38,9 @@ final class Guard implements BiFunction<Xid, Boolean, CompletableFuture<Void>>, 
     /** The lists are immutable. */
     private final Map<GlobalId, List<PreparedBranch>> transactions = new ConcurrentHashMap<>();
     private final Map<GlobalId, BranchSearch> searches = new ConcurrentHashMap<>();
+    private final LossReports losses = new LossReports();
+    /** By URL. */
+    private final Map<String, CommitHistory> histories = new ConcurrentHashMap<>();
     /** Oldest first. Guarded by itself. */
     private final Set<PreparedBranch> unclaimed = new LinkedHashSet<>();
 
@@ -46,6 +49,12 @@ final class Guard implements BiFunction<Xid, Boolean, CompletableFuture<Void>>, 
 
     KnownDatabases databases() {
         return databases;
+    }
+
+    CommitHistory historyOf(Database database) {
+        String url = String.valueOf(database.login().url());
+        CommitHistory known = histories.get(url);
+        return known != null ? known : histories.computeIfAbsent(url, absent -> new CommitHistory(url, losses));
     }
 
     /**
@@ -85,10 +94,10 @@ final class Guard implements BiFunction<Xid, Boolean, CompletableFuture<Void>>, 
         return search.done();
     }
 
-    /** Returns the commits that have failed or are slow, each with its {@code xid}, {@code database}, {@code since} and {@code cause}. */
+    /** Returns the commits that have failed, are slow or may be lost, with their {@code xid}, {@code database}, {@code since} and {@code cause}. */
     @Override
     public List<Map<String, String>> get() {
-        List<Map<String, String>> pending = new ArrayList<>();
+        List<Map<String, String>> pending = new ArrayList<>(losses.list());
         branches().forEach(branch -> branch.describeIfPending().ifPresent(pending::add));
         searches.values().forEach(search -> pending.addAll(search.describe()));
         return pending;
@@ -145,6 +154,11 @@ final class Guard implements BiFunction<Xid, Boolean, CompletableFuture<Void>>, 
     List<Xid> unfinishedIn(Database database) {
         return branches().filter(branch -> branch.database().name().equals(database.name()))
                 .filter(branch -> branch.isPending() || branch.hasHeuristicOutcome()).map(PreparedBranch::xid).toList();
+    }
+
+    /** Whether a branch of the transaction is kept for this database. */
+    boolean hasBranchIn(Database database, Xid xid) {
+        return branchesOf(xid).stream().anyMatch(branch -> branch.database().name().equals(database.name()));
     }
 
     private List<PreparedBranch> branchesOf(Xid xid) {

@@ -28,11 +28,12 @@ final class GuardedConnection implements XAConnection {
         KnownDatabases known = Guard.INSTANCE.databases();
         known.requested(database);
         try {
-            GuardedConnection connection = new GuardedConnection(database, database.connector().connect());
+            Session session = database.connector().connect();
+            GuardedConnection connection = new GuardedConnection(database, session);
             known.opened(database, connection);
+            database.history().connected(database, session.server());
             return connection;
         } catch (SQLException e) {
-            known.failed(database, e);
             if (Payara.isOpeningRecoveryConnections()) {
                 return new DeferredConnection(database, e);
             }

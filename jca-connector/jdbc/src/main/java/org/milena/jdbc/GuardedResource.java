@@ -88,6 +88,7 @@ final class GuardedResource implements XAResource {
         try {
             session.checkCommittable();
             id = session.beforePrepare();
+            database.history().preparing();
             latest = new Branch(xid, Phase.PREPARING, id, null);
             session.runReplicated(() -> driver.prepare(xid));
             latest = new Branch(xid, Phase.PREPARED, id, Guard.INSTANCE.keep(new PreparedBranch(database, xid, id, session)));

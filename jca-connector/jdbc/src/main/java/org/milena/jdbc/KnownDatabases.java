@@ -1,6 +1,5 @@
 package org.milena.jdbc;
 
-import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -22,10 +21,6 @@ final class KnownDatabases {
     /** Longer than two periods of WildFly's recovery, each of which requests a connection. */
     static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    private static final String INVALID_AUTHORIZATION_CLASS = "28";
-    /** No such database in PostgreSQL, no right to connect to it, and either in MariaDB. */
-    private static final Set<String> REFUSED_DATABASE = Set.of("3D000", "42501", "42000");
-
     /** How the server uses one login. */
     private static final class Use {
 
@@ -44,6 +39,7 @@ final class KnownDatabases {
     }
 
     synchronized void requested(Database database) {
+        uses.values().removeIf(this::isAbandoned);
         Use use = useOf(database);
         use.isRequested = true;
         use.requestedNanos = nanoClock.getAsLong();
@@ -68,34 +64,24 @@ final class KnownDatabases {
         return use;
     }
 
-    /** Notes a failed connection, and returns whether a later one may succeed for a data source that is still deployed. */
-    synchronized boolean failed(Database database, Throwable failure) {
+    /** Returns whether the data source is still deployed, and otherwise forgets it. One whose login is refused may be corrected. */
+    synchronized boolean isInUse(Database database) {
         Use use = uses.get(database.login());
-        if (use == null) {
-            return false;
-        }
-        if (!use.connections.isEmpty()) {
-            return !isRefusal(failure);
-        }
-        boolean isRetried = use.isRequested && nanoClock.getAsLong() - use.requestedNanos < RETRY_NANOS;
-        if (isRefusal(failure) || !isRetried) {
+        if (use != null && use.connections.isEmpty() && !isRetried(use)) {
             uses.remove(database.login());
-            return false;
         }
-        return true;
+        return uses.containsKey(database.login());
+    }
+
+    private boolean isRetried(Use use) {
+        return use.isRequested && nanoClock.getAsLong() - use.requestedNanos < RETRY_NANOS;
+    }
+
+    private boolean isAbandoned(Use use) {
+        return use.isRequested && use.connections.isEmpty() && !isRetried(use);
     }
 
     synchronized List<Database> writable() {
         return uses.values().stream().map(use -> use.database).filter(Database::mayWrite).toList();
-    }
-
-    private static boolean isRefusal(Throwable failure) {
-        for (Throwable each = failure; each != null; each = each.getCause()) {
-            String state = each instanceof SQLException sql ? String.valueOf(sql.getSQLState()) : "";
-            if (state.startsWith(INVALID_AUTHORIZATION_CLASS) || REFUSED_DATABASE.contains(state)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

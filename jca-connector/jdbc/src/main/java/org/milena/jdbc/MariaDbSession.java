@@ -4,7 +4,9 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.UUID;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
@@ -19,13 +21,32 @@ import javax.transaction.xa.Xid;
  */
 final class MariaDbSession implements Session {
 
-    /** @param lock null for a session of another process */
-    private record Id(String lock, long server) implements TransactionId {
+    /** Newer servers name the values. */
+    private static final String IS_READ_ONLY = "CONCAT(@@read_only) NOT IN ('0', 'OFF')";
+    private static final String DESCRIBE = "SELECT @@server_id, " + IS_READ_ONLY + ", @@gtid_slave_pos <> '', GET_LOCK(?, 0)";
+    /** A compound statement returns the commit's GTID in the same round trip. */
+    private static final String COMMIT =
+            "BEGIN NOT ATOMIC XA COMMIT X'%s',X'%s',%s; SELECT @@server_id, IF(@@log_bin AND @@sql_log_bin, @@last_gtid, NULL); END";
+
+    /**
+     * @param lock null for a session of another process
+     * @param gtid of the commit; null if it is unknown, and empty if the session has written nothing
+     */
+    private record Id(String lock, String server, String gtid) implements TransactionId {
+    }
+
+    private record Gtid(String domain, String server, long sequence) {
+
+        static Gtid parse(String text) {
+            String[] parts = text.strip().split("-");
+            return new Gtid(parts[0], parts[1], Long.parseUnsignedLong(parts[2]));
+        }
     }
 
     private final XAConnection pooled;
     private final Connection jdbc;
     private final XAResource resource;
+    private final Server server;
     private final Id own;
 
     private MariaDbSession(XAConnection pooled) throws SQLException {
@@ -35,7 +56,14 @@ final class MariaDbSession implements Session {
         String lock = "milena-" + UUID.randomUUID();
         int configuredMs = jdbc.getNetworkTimeout();
         jdbc.setNetworkTimeout(Runnable::run, RESPONSE_TIMEOUT_MS);
-        this.own = new Id(lock, query("SELECT @@server_id, GET_LOCK(?, 0)", lock));
+        try (PreparedStatement query = jdbc.prepareStatement(DESCRIBE)) {
+            query.setString(1, lock);
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                this.server = new Server(row.getString(1), row.getString(1), row.getBoolean(2), row.getBoolean(3), false);
+            }
+        }
+        this.own = new Id(lock, server.id(), null);
         jdbc.setNetworkTimeout(Runnable::run, configuredMs);
     }
 
@@ -65,8 +93,14 @@ final class MariaDbSession implements Session {
     }
 
     @Override
-    public void dedicateToGuard() {
-        // Any session can list and complete all branches.
+    public Server server() {
+        return server;
+    }
+
+    /** Without auto-commit, MariaDB refuses to complete the branch of another session. */
+    @Override
+    public void dedicateToGuard() throws SQLException {
+        jdbc.setAutoCommit(true);
     }
 
     @Override
@@ -79,9 +113,12 @@ final class MariaDbSession implements Session {
         // A failed statement leaves the transaction intact, and MariaDB refuses to prepare one that a deadlock has rolled back.
     }
 
+    /** A switchover makes the former primary read-only, and leaves its sessions open. */
     @Override
-    public boolean hasFailedOnReadOnlyServer() {
-        return false;
+    public boolean hasFailedOnReadOnlyServer() throws SQLException {
+        try (Statement statement = jdbc.createStatement(); ResultSet row = statement.executeQuery("SELECT " + IS_READ_ONLY)) {
+            return row.next() && row.getBoolean(1);
+        }
     }
 
     @Override
@@ -96,9 +133,14 @@ final class MariaDbSession implements Session {
     }
 
     @Override
-    public void commit(Xid xid, TransactionId id) throws SQLException, XAException {
+    public TransactionId commit(Xid xid, TransactionId id) throws SQLException {
         requireDetached((Id) id);
-        resource.commit(xid, false);
+        HexFormat hex = HexFormat.of();
+        String command = COMMIT.formatted(hex.formatHex(xid.getGlobalTransactionId()), hex.formatHex(xid.getBranchQualifier()), xid.getFormatId());
+        try (Statement statement = jdbc.createStatement(); ResultSet row = statement.executeQuery(command)) {
+            row.next();
+            return new Id(null, row.getString(1), row.getString(2));
+        }
     }
 
     @Override
@@ -136,7 +178,7 @@ final class MariaDbSession implements Session {
         if (Arrays.stream(preparedBranches()).noneMatch(prepared -> Xa.same(prepared, xid))) {
             return null;
         }
-        return new Id(known instanceof Id id ? id.lock() : null, own.server());
+        return new Id(known instanceof Id id ? id.lock() : null, server.id(), null);
     }
 
     /** A branch cannot be started while any session has one with the same Xid. */
@@ -160,8 +202,32 @@ final class MariaDbSession implements Session {
 
     /** On the server that had the branch, the attempt that got no response has committed it. A former replica may never have had it. */
     @Override
-    public Status status(TransactionId id) {
-        return ((Id) id).server() == own.server() ? Status.COMMITTED : Status.UNKNOWN;
+    public Status status(TransactionId known) throws SQLException {
+        Id id = (Id) known;
+        if (id.server().equals(server.id())) {
+            return Status.COMMITTED;
+        }
+        return id.gtid() != null && hasReplicated(id) ? Status.COMMITTED : Status.UNKNOWN;
+    }
+
+    /** A promoted replica assigns the sequence numbers again, so only those count that a server with the commit has assigned. */
+    private boolean hasReplicated(Id id) throws SQLException {
+        if (id.gtid().isEmpty()) {
+            return true;
+        }
+        Gtid commit = Gtid.parse(id.gtid());
+        try (Statement statement = jdbc.createStatement();
+             ResultSet row = statement.executeQuery("SELECT CONCAT(@@gtid_slave_pos, ',', @@gtid_binlog_state)")) {
+            row.next();
+            return Arrays.stream(row.getString(1).split(",")).filter(text -> !text.isBlank()).map(Gtid::parse)
+                    .filter(last -> last.server().equals(commit.server()) || last.server().equals(id.server()))
+                    .anyMatch(last -> last.domain().equals(commit.domain()) && Long.compareUnsigned(last.sequence(), commit.sequence()) >= 0);
+        }
+    }
+
+    @Override
+    public TransactionId adopt(TransactionId id) {
+        return new Id(null, server.id(), ((Id) id).gtid());
     }
 
     @Override

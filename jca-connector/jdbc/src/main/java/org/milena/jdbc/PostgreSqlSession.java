@@ -19,8 +19,8 @@ import org.postgresql.core.TransactionState;
 import org.postgresql.xa.PGXAConnection;
 
 /**
- * A session of PostgreSQL. Its transaction ids show what became of a branch whose response was lost. A promoted standby assigns the ids again that
- * it has not received, so an id is valid only together with its position in the write-ahead log.
+ * A session of PostgreSQL. Its transaction ids show what became of a branch whose response was lost. A promoted standby or a restored copy assigns
+ * the ids again that it has not received, so an id is valid only together with its position in the write-ahead log.
  */
 final class PostgreSqlSession implements Session {
 
@@ -37,25 +37,44 @@ final class PostgreSqlSession implements Session {
     /** Two columns: the timeline, with which the name of a log file begins, and the log's end. */
     private static final String LOG_POSITION = "pg_catalog.left(pg_catalog.pg_walfile_name(pg_catalog.pg_current_wal_insert_lsn()), 8),"
             + " pg_catalog.pg_current_wal_insert_lsn()::text";
-    /** For a server that does not show its log. Each of its starts counts as a new timeline. */
-    private static final String START_AS_POSITION = "pg_catalog.date_part('epoch', pg_catalog.pg_postmaster_start_time())::text, NULL";
+    /** For a server that does not show its log. */
+    private static final String NO_POSITION = "NULL, NULL";
+    private static final String FIRST_TIMELINE = "00000001";
+    private static final String DESCRIBE = "SELECT current_user,"
+            + " pg_catalog.to_char(pg_catalog.pg_postmaster_start_time() AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS'),"
+            + " pg_catalog.pg_is_in_recovery(), pg_catalog.current_setting('synchronous_standby_names') <> '', " + Replication.RAISE_SETTINGS;
+    /** A standby has no position yet, but its sessions outlive a promotion. */
+    private static final String MAY_SHOW_LOG = "SELECT pg_catalog.has_function_privilege('pg_catalog.pg_walfile_name(pg_lsn)', 'EXECUTE')"
+            + " AND pg_catalog.has_function_privilege('pg_catalog.pg_current_wal_insert_lsn()', 'EXECUTE')";
     private static final String IDENTIFY = "SELECT pg_catalog.txid_current(), pg_catalog.pg_backend_pid(), current_user, ";
     private static final String IDENTIFY_BY_LOG = IDENTIFY + LOG_POSITION + ", " + Replication.RAISE_SETTINGS;
-    private static final String IDENTIFY_BY_START = IDENTIFY + START_AS_POSITION + ", " + Replication.RAISE_SETTINGS;
+    private static final String IDENTIFY_WITHOUT_LOG = IDENTIFY + NO_POSITION + ", " + Replication.RAISE_SETTINGS;
 
     /**
      * @param process 0 if it is unknown
      * @param owner   the role that has prepared the branch, which alone may complete it
      * @param lsn     a position in the timeline after the transaction's writes, or null if the server does not show its log
      */
-    private record Id(long transaction, int process, String owner, String timeline, String lsn) implements TransactionId {
+    private record Id(long transaction, int process, String owner, String server, String timeline, String lsn) implements TransactionId {
+    }
+
+    /**
+     * Where the log begins that this server has written since its start or promotion.
+     *
+     * @param position may be too high if the server has started without a replay, and has made a checkpoint since
+     * @param isFork   whether a promotion has ended the replay. A restart clears the position that a standby has received
+     */
+    private record LogStart(long position, boolean isFork) {
     }
 
     private final BaseConnection jdbc;
     private final PGXAConnection pooled;
     /** The role that the session has unless an application has changed it. */
     private volatile String role;
+    private volatile Server server;
     private volatile boolean showsLog;
+    /** Null until it is needed. */
+    private volatile LogStart logStart;
     /** 0 in a session of an application, which has only the network timeout. */
     private volatile int queryTimeoutSeconds;
     /** Older drivers begin the transaction with its first statement. */
@@ -79,16 +98,33 @@ final class PostgreSqlSession implements Session {
     }
 
     private void initialize() throws SQLException {
-        role = query("SELECT current_user, " + Replication.RAISE_SETTINGS);
+        try (ResultSet row = jdbc.execSQLQuery(DESCRIBE)) {
+            row.next();
+            role = row.getString(1);
+            boolean isStandby = row.getBoolean(3);
+            String timeline = isStandby ? null : queryIfAllowed("SELECT " + LOG_POSITION);
+            showsLog = isStandby ? "t".equals(query(MAY_SHOW_LOG)) : timeline != null;
+            boolean wasPromoted = timeline != null && !timeline.equals(FIRST_TIMELINE);
+            server = new Server(row.getString(2), timeline, isStandby, wasPromoted, row.getBoolean(4));
+        }
+    }
+
+    /** Returns null if the server refuses the query, as a managed service may. */
+    private String queryIfAllowed(String sql) throws SQLException {
         try {
-            query("SELECT " + LOG_POSITION);
-            showsLog = true;
+            return query(sql);
         } catch (SQLException e) {
             if (jdbc.isClosed()) {
                 throw e;
             }
-            LOG.log(Level.DEBUG, "The server does not show its write-ahead log, so a restart cannot be told from a failover", e);
+            LOG.log(Level.DEBUG, "The server does not show its write-ahead log, so a restart cannot be told from a failover or restore", e);
+            return null;
         }
+    }
+
+    @Override
+    public Server server() {
+        return server;
     }
 
     @Override
@@ -109,9 +145,11 @@ final class PostgreSqlSession implements Session {
     /** A standby lists no branches, from which a transaction manager would conclude that they are complete. */
     @Override
     public void dedicateToGuard() throws SQLException {
+        if (server.isStandby()) {
+            throw new StandbyException();
+        }
         try (Statement statement = jdbc.createStatement()) {
             statement.execute("SET statement_timeout = 0; SET ROLE NONE; SET search_path = pg_catalog; SET default_transaction_read_only = off");
-            Replication.checkPrimary(statement);
         }
         role = query("SELECT current_user");
         queryTimeoutSeconds = Replication.WAIT_SECONDS;
@@ -146,9 +184,10 @@ final class PostgreSqlSession implements Session {
     /** The settings are raised again, because the application may have lowered them. The server plans the statement once for each session. */
     @Override
     public TransactionId beforePrepare() throws SQLException {
-        try (PreparedStatement query = jdbc.prepareStatement(showsLog ? IDENTIFY_BY_LOG : IDENTIFY_BY_START); ResultSet row = query.executeQuery()) {
+        try (PreparedStatement query = jdbc.prepareStatement(showsLog ? IDENTIFY_BY_LOG : IDENTIFY_WITHOUT_LOG);
+             ResultSet row = query.executeQuery()) {
             row.next();
-            return new Id(row.getLong(1), row.getInt(2), row.getString(3), row.getString(4), row.getString(5));
+            return new Id(row.getLong(1), row.getInt(2), row.getString(3), server.id(), row.getString(4), row.getString(5));
         }
     }
 
@@ -160,9 +199,10 @@ final class PostgreSqlSession implements Session {
     }
 
     @Override
-    public void commit(Xid xid, TransactionId id) throws SQLException {
+    public TransactionId commit(Xid xid, TransactionId id) throws SQLException {
         try {
             completeAsOwner("COMMIT PREPARED '" + gid(xid) + "'", (Id) id);
+            return id;
         } catch (SQLException e) {
             if (BUSY.equals(e.getSQLState())) {
                 throw new SQLException("An earlier commit of the branch is still running, and probably waits for the synchronous standby", BUSY, e);
@@ -240,12 +280,12 @@ final class PostgreSqlSession implements Session {
                 if (!row.next()) {
                     return null;
                 }
-                if (known instanceof Id id && id.timeline().equals(row.getString(4))) {
+                if (known != null && known.server().equals(server.id())) {
                     return known;
                 }
                 long next = row.getLong(2);
                 int distance = (int) (row.getLong(1) - next);
-                return new Id(next + distance, 0, row.getString(3), row.getString(4), row.getString(5));
+                return new Id(next + distance, 0, row.getString(3), server.id(), row.getString(4), row.getString(5));
             }
         }
     }
@@ -267,27 +307,55 @@ final class PostgreSqlSession implements Session {
     }
 
     @Override
-    public Status status(TransactionId known) throws SQLException {
-        Id id = (Id) known;
-        String timeline = query("SELECT " + position());
-        boolean isSameTimeline = timeline.equals(id.timeline());
-        Status status = statusOf(id.transaction());
-        if (isSameTimeline || status == Status.LOST) {
+    public Status status(TransactionId id) throws SQLException {
+        return validate((Id) id, statusOf(((Id) id).transaction(), Status.UNKNOWN));
+    }
+
+    /** A doubt does not count where a failover loses nothing, nor where every restart would raise it. */
+    @Override
+    public boolean hasCommit(TransactionId id) throws SQLException {
+        if (statusOf(((Id) id).transaction(), Status.COMMITTED) != Status.COMMITTED) {
+            return false;
+        }
+        Status status = validate((Id) id, Status.COMMITTED);
+        return status == Status.UNKNOWN ? server.isSynchronous() || !showsLog : status == Status.COMMITTED;
+    }
+
+    /** Corrects the status of an id that this server may have assigned to another transaction. */
+    private Status validate(Id id, Status status) throws SQLException {
+        if (id.server().equals(server.id()) || status == Status.LOST) {
+            return status;
+        }
+        if (id.lsn() == null || !showsLog) {
+            return status == Status.ROLLED_BACK ? Status.LOST : Status.UNKNOWN;
+        }
+        if (Long.compareUnsigned(logStart().position(), parseLsn(id.lsn())) <= 0) {
+            return Status.LOST;
+        }
+        if (id.timeline().equals(server.timeline())) {
             return status;
         }
         if (status == Status.ROLLED_BACK) {
             return Status.LOST;
         }
-        return wasPromotedAfter(id, timeline) ? status : Status.UNKNOWN;
+        boolean isNextTimeline = Long.parseLong(server.timeline(), 16) == Long.parseLong(id.timeline(), 16) + 1;
+        return isNextTimeline && logStart().isFork() ? status : Status.UNKNOWN;
     }
 
-    private Status statusOf(long transaction) throws SQLException {
+    @Override
+    public TransactionId adopt(TransactionId known) {
+        Id id = (Id) known;
+        return new Id(id.transaction(), 0, id.owner(), server.id(), server.timeline(), showsLog ? id.lsn() : null);
+    }
+
+    /** @param expired the result for an id that is so old that the server has discarded its status */
+    private Status statusOf(long transaction, Status expired) throws SQLException {
         try {
             return switch (String.valueOf(query("SELECT txid_status(" + transaction + ")"))) {
                 case "committed" -> Status.COMMITTED;
                 case "aborted" -> Status.ROLLED_BACK;
                 case "in progress" -> Status.IN_PROGRESS;
-                default -> Status.UNKNOWN;
+                default -> expired;
             };
         } catch (SQLException e) {
             if (INVALID_PARAMETER.equals(e.getSQLState())) {
@@ -297,21 +365,20 @@ final class PostgreSqlSession implements Session {
         }
     }
 
-    /**
-     * Whether this server's timeline has forked from the transaction's after its writes, so that its id was not assigned again. The end of the
-     * replay is that fork only until the promoted server restarts, which also clears the position that it has received.
-     */
-    private boolean wasPromotedAfter(Id id, String timeline) throws SQLException {
-        if (id.lsn() == null || !showsLog || Long.parseLong(timeline, 16) != Long.parseLong(id.timeline(), 16) + 1) {
-            return false;
+    /** A server that has replayed nothing begins with the checkpoint of its shutdown. */
+    private LogStart logStart() throws SQLException {
+        if (logStart == null) {
+            String replayed = query("SELECT pg_last_wal_replay_lsn()");
+            String position = replayed != null ? replayed : queryIfAllowed("SELECT checkpoint_lsn FROM pg_control_checkpoint()");
+            boolean isFork = replayed != null && query("SELECT pg_last_wal_receive_lsn()") != null;
+            logStart = new LogStart(parseLsn(position != null ? position : query("SELECT pg_current_wal_insert_lsn()")), isFork);
         }
-        try (PreparedStatement query = jdbc.prepareStatement(
-                "SELECT pg_last_wal_receive_lsn() IS NOT NULL AND pg_last_wal_replay_lsn() >= ?::pg_lsn")) {
-            query.setString(1, id.lsn());
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() && row.getBoolean(1);
-            }
-        }
+        return logStart;
+    }
+
+    private static long parseLsn(String lsn) {
+        int slash = lsn.indexOf('/');
+        return Long.parseLong(lsn.substring(0, slash), 16) << Integer.SIZE | Long.parseLong(lsn.substring(slash + 1), 16);
     }
 
     @Override
@@ -320,7 +387,7 @@ final class PostgreSqlSession implements Session {
     }
 
     private String position() {
-        return showsLog ? LOG_POSITION : START_AS_POSITION;
+        return showsLog ? LOG_POSITION : NO_POSITION;
     }
 
     /** Returns the first column. Unlike a statement, this begins no transaction on a connection without auto-commit. */

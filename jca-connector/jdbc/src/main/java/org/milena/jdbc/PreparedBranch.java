@@ -60,7 +60,7 @@ final class PreparedBranch {
             return;
         }
         try {
-            own.runWithTimeout(() -> own.commit(xid, id));
+            own.runWithTimeout(() -> database.history().committed(database, xid, own.commit(xid, id)));
             outcome.complete(Status.COMMITTED);
         } catch (SQLException | XAException | RuntimeException e) {
             repeat(e);

@@ -29,7 +29,11 @@ final class Progress {
         if (failure == null && elapsedNanos() < SLOW_NANOS) {
             return Optional.empty();
         }
-        return Optional.of(Map.of("xid", Xa.text(xid), "database", database.name(), "since", Long.toString(sinceMs),
-                "cause", failure != null ? failure : "The database has not responded yet, and may be waiting for its synchronous standby"));
+        String reason = failure != null ? failure : "The database has not responded yet, and may be waiting for its synchronous standby";
+        return Optional.of(entry(Xa.text(xid), database, sinceMs, reason));
+    }
+
+    static Map<String, String> entry(String xid, Database database, long sinceMs, String cause) {
+        return Map.of("xid", xid, "database", database.name(), "since", Long.toString(sinceMs), "cause", cause);
     }
 }

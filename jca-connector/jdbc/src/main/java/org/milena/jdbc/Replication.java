@@ -32,7 +32,6 @@ final class Replication {
      */
     static final int WAIT_SECONDS = 20;
 
-    private static final String CANNOT_CONNECT_NOW = "57P03";
     private static final Set<String> STANDBY_TARGETS = Set.of("secondary", "slave", "preferSecondary", "preferSlave");
 
     private Replication() {
@@ -43,31 +42,8 @@ final class Replication {
         return source.getReadOnly() || STANDBY_TARGETS.contains(source.getTargetServerType());
     }
 
-    /** Whether the data source's properties allow the driver to choose a standby. */
-    static boolean acceptsStandby(BaseDataSource source) {
-        boolean balances = source.getLoadBalanceHosts() && source.getServerNames().length > 1;
-        return isForReading(source) || balances || "preferPrimary".equals(source.getTargetServerType());
-    }
-
-    /** Returns a new connection if it leads to a primary, and otherwise closes it. A pool would keep it, because it is valid. */
-    static Connection requirePrimary(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            int configuredMs = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(Runnable::run, Session.RESPONSE_TIMEOUT_MS);
-            checkPrimary(statement);
-            connection.setNetworkTimeout(Runnable::run, configuredMs);
-            return connection;
-        } catch (SQLException e) {
-            connection.close();
-            throw e;
-        }
-    }
-
-    static void checkPrimary(Statement statement) throws SQLException {
-        if (isTrue(statement, "SELECT pg_catalog.pg_is_in_recovery()")) {
-            throw new SQLException("The server is a standby, and the data source needs the primary. If it is meant to read from a standby, set"
-                    + " readOnly=true or targetServerType=preferSecondary", CANNOT_CONNECT_NOW);
-        }
+    static boolean isStandby(Statement statement) throws SQLException {
+        return isTrue(statement, "SELECT pg_catalog.pg_is_in_recovery()");
     }
 
     /** The server's routine identifies the warning. Its text is translated, and its SQLState is that of any warning. */

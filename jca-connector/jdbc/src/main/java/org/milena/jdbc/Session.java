@@ -16,6 +16,9 @@ interface Session extends AutoCloseable {
 
     /** What identifies a branch's transaction, and the session that runs it, to other sessions of the same database. */
     interface TransactionId {
+
+        /** The {@link Server#id} of the server that has run the transaction, or has confirmed it since. */
+        String server();
     }
 
     /** What became of a branch that was to be committed. */
@@ -51,6 +54,9 @@ interface Session extends AutoCloseable {
     /** The driver's resource. */
     XAResource resource();
 
+    /** The server as it was when this session was opened. */
+    Server server();
+
     /**
      * Makes a new session independent of its role's settings. No application may use it afterwards.
      *
@@ -64,7 +70,7 @@ interface Session extends AutoCloseable {
     /** @throws SQLException if the open transaction has lost its work, although the driver would commit it */
     void checkCommittable() throws SQLException;
 
-    /** Whether the open transaction has failed on a server that accepts no writes, so that a new connection may do better. */
+    /** Whether the open transaction, which is to be rolled back, may have failed on a server that accepts no writes. */
     boolean hasFailedOnReadOnlyServer() throws SQLException;
 
     /** Returns the id of the open transaction, which is about to be prepared. */
@@ -73,8 +79,8 @@ interface Session extends AutoCloseable {
     /** @throws UnreplicatedException if the driver's call has succeeded, but only on the primary */
     void runReplicated(Work driverCall) throws SQLException, XAException;
 
-    /** Commits a prepared branch. It returns only if the commit is as durable as the database promises. */
-    void commit(Xid xid, TransactionId id) throws SQLException, XAException;
+    /** Commits a prepared branch. It returns only if the commit is as durable as the database promises, with the id for {@link #status}. */
+    TransactionId commit(Xid xid, TransactionId id) throws SQLException, XAException;
 
     /** Rolls back a prepared branch. */
     void rollBack(Xid xid, TransactionId id) throws SQLException, XAException;
@@ -98,6 +104,14 @@ interface Session extends AutoCloseable {
 
     /** Returns what this server knows of a transaction that it does not list as prepared. */
     Status status(TransactionId id) throws SQLException;
+
+    /** Returns whether a commit that has succeeded on another server, or before a restart, counts as present on this one. */
+    default boolean hasCommit(TransactionId id) throws SQLException {
+        return status(id) == Status.COMMITTED;
+    }
+
+    /** Returns the id that a transaction of another server has on this one, which is known to have its commit. */
+    TransactionId adopt(TransactionId id);
 
     /** Returns when all that this session has seen is as durable as the database promises, and fails if that takes too long. */
     void awaitReplication() throws SQLException;

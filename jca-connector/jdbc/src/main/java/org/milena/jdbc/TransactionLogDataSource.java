@@ -14,6 +14,8 @@ import java.sql.Statement;
 public class TransactionLogDataSource extends FailoverPostgreSqlDataSource {
 
     private static final long serialVersionUID = 1L;
+    /** Narayana's transactions last milliseconds. */
+    private static final int IDLE_TRANSACTION_MS = 15_000;
 
     /** Null until the first connection. */
     private transient LogFence fence;
@@ -42,8 +44,12 @@ public class TransactionLogDataSource extends FailoverPostgreSqlDataSource {
                 connection.setNetworkTimeout(Runnable::run, Session.RESPONSE_TIMEOUT_MS);
             }
             statement.execute("SELECT " + Replication.RAISE_SETTINGS);
+            // The server may not notice a lost connection for hours, and its uncommitted decision would block the repeat.
+            statement.execute("SET idle_in_transaction_session_timeout = " + IDLE_TRANSACTION_MS);
             // Whatever the properties allow, a standby may lack a decision.
-            Replication.checkPrimary(statement);
+            if (Replication.isStandby(statement)) {
+                throw new StandbyException();
+            }
             return connection;
         } catch (SQLException e) {
             connection.close();

@@ -85,22 +85,21 @@ class GuardMemoryTest {
     @Test
     void aDatabaseIsAwaitedWhileTheServerKeepsRequestingIt() {
         known.requested(database);
-        assertThat(known.failed(database, UNREACHABLE)).isTrue();
+        assertThat(known.isInUse(database)).isTrue();
 
         nanos.addAndGet(KnownDatabases.RETRY_NANOS);
-        assertThat(known.failed(database, UNREACHABLE)).isFalse();
+        assertThat(known.isInUse(database)).isFalse();
         assertThat(known.writable()).isEmpty();
     }
 
     @Test
-    void aDatabaseIsAwaitedWhileItHasAConnectionUnlessItRefusesTheLogin() {
+    void aDatabaseIsAwaitedWhileItHasAConnection() {
         known.opened(database, this);
         nanos.addAndGet(KnownDatabases.RETRY_NANOS);
-        assertThat(known.failed(database, UNREACHABLE)).isTrue();
-        assertThat(known.failed(database, new SQLException("password authentication failed", "28P01"))).isFalse();
+        assertThat(known.isInUse(database)).isTrue();
 
         known.closed(database, this);
-        assertThat(known.failed(database, UNREACHABLE)).isFalse();
+        assertThat(known.isInUse(database)).isFalse();
     }
 
     @Test

@@ -167,9 +167,6 @@ class GuardTest {
 
     @Test
     void aRecoveredTransactionWaitsOnlyForADataSourceThatIsInUse() throws Exception {
-        GuardedPostgreSqlDataSource refused = new GuardedPostgreSqlDataSource();
-        refused.setUrl(Orders.url(database));
-        assertThatThrownBy(() -> refused.getXAConnection("nobody", "")).isInstanceOf(SQLException.class);
         new Orders(new GuardedPostgreSqlDataSource(), Orders.url(database) + "?ApplicationName=removed").close();
         Orders earlier = prepareInEarlierProcess();
         database.stopAtOnce();
@@ -179,6 +176,27 @@ class GuardTest {
         assertThat(orders.commitForConnector(true)).isSameAs(done).isNotDone();
 
         database.restart();
+        done.get();
+        assertThat(earlier.hasRowIn(database)).isTrue();
+        orders.commit();
+    }
+
+    @Test
+    void aRecoveredTransactionWaitsForADatabaseThatRefusesTheLogin() throws Exception {
+        Orders earlier = prepareInEarlierProcess();
+        sql(database, "ALTER ROLE app NOLOGIN; CREATE ROLE other LOGIN");
+        GuardedPostgreSqlDataSource otherLogin = new GuardedPostgreSqlDataSource();
+        otherLogin.setUrl(Orders.url(database));
+        otherLogin.getXAConnection("other", "").close();
+        CompletableFuture<Void> done = orders.commitForConnector(true);
+        try {
+            Wait.until("the refusal is the cause",
+                    () -> done.isDone() || orders.pending().stream().anyMatch(pending -> pending.get("cause").contains("not permitted to log in")));
+            assertThat(done).isNotDone();
+        } finally {
+            sql(database, "ALTER ROLE app LOGIN");
+        }
+
         done.get();
         assertThat(earlier.hasRowIn(database)).isTrue();
         orders.commit();

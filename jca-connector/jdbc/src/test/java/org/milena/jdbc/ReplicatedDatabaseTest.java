@@ -8,6 +8,8 @@ import static org.milena.jdbc.Orders.cancelWaiting;
 import static org.milena.jdbc.Orders.inBackground;
 import static org.milena.jdbc.Orders.sql;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mariadb.jdbc.MariaDbXid;
 import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
@@ -243,22 +246,51 @@ class ReplicatedDatabaseTest {
     }
 
     @Test
-    void oneAddressIsRefusedWhileItLeadsToAStandby() throws Exception {
+    void aConnectionToAStandbyServesReadsUntilAWriteFails() throws Exception {
         try (PostgreSql standby = primary.startStandby()) {
             TransactionLogDataSource log = new TransactionLogDataSource();
             log.setUrl(Orders.url(standby) + "?targetServerType=preferPrimary");
             assertThatThrownBy(() -> log.getConnection("app", "")).hasMessageContaining("is a standby");
-            assertThatThrownBy(() -> Orders.guarded(standby)).hasMessageContaining("is a standby");
-            try (Orders reader = new Orders(new GuardedPostgreSqlDataSource(), Orders.url(standby) + "?readOnly=true")) {
-                assertThat(sql(reader.connection, "SELECT pg_is_in_recovery()")).isEqualTo("t");
+            FailoverPostgreSqlDataSource plain = new FailoverPostgreSqlDataSource();
+            plain.setUrl(Orders.url(standby));
+            try (Connection connection = plain.getConnection("app", "");
+                 PreparedStatement write = connection.prepareStatement("DELETE FROM orders")) {
+                assertThatThrownBy(() -> sql(connection, "SELECT 1 / 0")).hasMessageContaining("division by zero");
+                assertThat(sql(connection, "SELECT pg_is_in_recovery()")).isEqualTo("t");
+                assertThatThrownBy(write::executeUpdate).hasMessageContaining("read-only");
+                assertThat(connection.isValid(0)).isFalse();
+            }
+            try (Orders writer = Orders.guarded(standby)) {
+                assertThatThrownBy(() -> sql(writer.connection, "DELETE FROM orders")).hasMessageContaining("read-only")
+                        .isInstanceOfSatisfying(SQLException.class, failure -> assertThat(failure.getSQLState()).isEqualTo(StandbyException.STATE));
+                assertThat(writer.connection.isClosed()).isTrue();
             }
 
-            standby.promote();
             try (Orders orders = Orders.guarded(standby)) {
+                Xid read = new MariaDbXid(1, new byte[] {1}, new byte[] {1});
+                orders.resource.start(read, XAResource.TMNOFLAGS);
+                assertThat(sql(orders.connection, "SELECT pg_is_in_recovery()")).isEqualTo("t");
+                orders.resource.end(read, XAResource.TMSUCCESS);
+                orders.resource.commit(read, true);
+
+                standby.promote();
                 orders.prepare();
                 orders.commit();
                 assertThat(orders.hasRowIn(standby)).isTrue();
             }
+        }
+    }
+
+    @Test
+    @LongRun
+    void recoveryDoesNotWaitForeverForADataSourceThatReadsFromAStandby() throws Exception {
+        try (PostgreSql standby = primary.startStandby(); Orders reader = Orders.guarded(standby)) {
+            reader.xid = new MariaDbXid(1, new byte[] {2}, new byte[] {1});
+            CompletableFuture<Void> done = reader.commitForConnector(true);
+            Wait.until("the standby is the cause",
+                    () -> reader.pending().stream().anyMatch(pending -> pending.get("cause").contains("is a standby")));
+
+            done.get();
         }
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
@@ -118,6 +119,16 @@ class TransactionLogDataSourceTest {
     void recoveryDoesNotWaitForADecisionThatALostServerHasNotCommitted() throws Exception {
         try (Connection lost = insert("uncommitted")) {
             assertThat(lookUp("uncommitted")).isFalse();
+            assertThat(lost.isValid(0)).isFalse();
+        }
+    }
+
+    /** The server does not learn that the connection is lost, because its client side stays open. */
+    @Test
+    @LongRun
+    void theUncommittedDecisionOfALostConnectionDoesNotBlockItsRepeat() throws Exception {
+        try (Connection lost = insert("blocking"); Connection repeat = insert("blocking")) {
+            repeat.commit();
             assertThat(lost.isValid(0)).isFalse();
         }
     }

@@ -8,6 +8,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +26,17 @@ final class MariaDbServer implements DatabaseServer {
 
     private final int port = Ports.reserve();
     private final Path directory;
+    private final List<String> options;
     private ExternalProcess process;
 
-    private MariaDbServer(Path directory) {
+    private MariaDbServer(Path directory, List<String> options) {
         this.directory = directory;
+        this.options = options;
     }
 
-    static MariaDbServer startOrSkip(Path directory) throws Exception {
+    static MariaDbServer startOrSkip(Path directory, String... options) throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(PROGRAM), "MariaDB is not installed (Debian: apt-get install mariadb-server-core)");
-        MariaDbServer server = new MariaDbServer(directory);
+        MariaDbServer server = new MariaDbServer(directory, List.of(options));
         server.start();
         try (Connection connection = server.connect(""); Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE orders");
@@ -99,9 +102,11 @@ final class MariaDbServer implements DatabaseServer {
 
     @Override
     public void start() {
-        process = ExternalProcess.start(List.of(PROGRAM.toString(), "--no-defaults", "--user=" + System.getProperty("user.name"),
+        List<String> command = new ArrayList<>(List.of(PROGRAM.toString(), "--no-defaults", "--user=" + System.getProperty("user.name"),
                 "--datadir=" + directory, "--socket=" + directory.resolve("socket"), "--bind-address=127.0.0.1", "--port=" + port,
-                "--skip-grant-tables", "--skip-name-resolve", "--innodb-log-file-size=8M"), Map.of());
+                "--skip-grant-tables", "--skip-name-resolve", "--innodb-log-file-size=8M"));
+        command.addAll(options);
+        process = ExternalProcess.start(command, Map.of());
         Wait.until("the start of MariaDB", Wait.TIMEOUT, () -> {
             try (Connection connection = connect("")) {
                 return connection.isValid(0);

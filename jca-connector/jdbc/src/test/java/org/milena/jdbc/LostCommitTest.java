@@ -1,0 +1,231 @@
+package org.milena.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.milena.jdbc.Orders.assertFails;
+import static org.milena.jdbc.Orders.sql;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.LongRun;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Wait;
+import org.postgresql.xa.PGXADataSource;
+
+/** What an asynchronous failover or a restore removes is reported, also if no transaction manager asks, and nothing else is. */
+@SecondTier
+@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class LostCommitTest {
+
+    private static final String DATA_DIRECTORY = "jboss.server.data.dir";
+
+    @AutoClose
+    private PostgreSql primary;
+    @AutoClose
+    private PostgreSql standby;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        System.setProperty(DATA_DIRECTORY, directory.toString());
+        primary = Orders.startDatabase();
+        standby = primary.startStandby();
+    }
+
+    /** Only a server that runs can be closed. */
+    @AfterEach
+    void restartPrimary() throws Exception {
+        System.clearProperty(DATA_DIRECTORY);
+        primary.restart();
+    }
+
+    private Orders connect() throws SQLException {
+        return Orders.guarded(primary, standby);
+    }
+
+    private Orders commitOne() throws Exception {
+        try (Orders orders = connect()) {
+            orders.prepare();
+            orders.commit();
+            return orders;
+        }
+    }
+
+    private void awaitReplay() throws SQLException {
+        String position = sql(primary, "SELECT pg_current_wal_flush_lsn()");
+        Wait.until("the standby has caught up", () -> sql(standby, "SELECT pg_last_wal_replay_lsn() >= '" + position + "'").equals("t"));
+    }
+
+    private void failOverToStoppedStandby() throws Exception {
+        primary.stopAtOnce();
+        standby.restart();
+        standby.promote();
+    }
+
+    private void assignIdsAgain() throws SQLException {
+        for (int i = 0; i < 5; i++) {
+            sql(standby, "INSERT INTO orders SELECT gen_random_uuid() FROM generate_series(1, 100)");
+        }
+    }
+
+    private List<Map<String, String>> reports() {
+        String name = "PostgreSQL database " + Database.address(Orders.url(primary, standby));
+        return Guard.INSTANCE.get().stream().filter(entry -> entry.get("database").equals(name))
+                .filter(entry -> entry.get("cause").startsWith("The outcome is unknown")).toList();
+    }
+
+    /** A scan of recovery returns only after the check. */
+    private List<Map<String, String>> reportsAfterScan() throws Exception {
+        try (Orders orders = connect()) {
+            assertThat(orders.resource.recover(XAResource.TMSTARTRSCAN)).isEmpty();
+        }
+        return reports();
+    }
+
+    @Test
+    void anAsynchronousFailoverRepeatsTheCommitsThatItCanAndReportsTheOthers() throws Exception {
+        commitOne();
+        Orders undone = connect();
+        try (undone) {
+            undone.prepare();
+            awaitReplay();
+            standby.stop();
+            undone.commit();
+        }
+        Orders lost = commitOne();
+        commitOne();
+        failOverToStoppedStandby();
+        assignIdsAgain();
+
+        Orders next = connect();
+        try (next) {
+            Wait.until("the report", () -> !reports().isEmpty());
+        }
+
+        assertThat(undone.hasRowIn(standby)).isTrue();
+        assertThat(reportsAfterScan()).singleElement().satisfies(report -> {
+            assertThat(report).containsEntry("xid", Xa.text(lost.xid));
+            assertThat(report.get("cause")).contains("may lack 2 transaction(s)").doesNotContain("earlier ones");
+        });
+    }
+
+    @Test
+    @LongRun
+    void restartsAndACleanSwitchoverAreNotReported() throws Exception {
+        commitOne();
+        assertThat(timelineFile().read()).isEqualTo("00000001");
+        primary.restart();
+        assertThat(reportsAfterScan()).isEmpty();
+        commitOne();
+        primary.stopAtOnce();
+        primary.restart();
+        assertThat(reportsAfterScan()).isEmpty();
+
+        commitOne();
+        awaitReplay();
+        primary.stop();
+        standby.promote();
+        assertThat(reportsAfterScan()).isEmpty();
+        standby.restart();
+        assertThat(reportsAfterScan()).isEmpty();
+    }
+
+    /** Without its signal file, a standby starts as a primary on the same timeline, as a disk snapshot does. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @LongRun
+    void aRestoredSnapshotIsReportedAlthoughItHasAssignedTheIdsAgain(boolean startsCleanly) throws Exception {
+        Path signal = Path.of(sql(standby, "SHOW data_directory"), "standby.signal");
+        commitOne();
+        awaitReplay();
+        standby.stop();
+        Orders lost = commitOne();
+        try (Orders prepared = connect()) {
+            prepared.prepare();
+            primary.stopAtOnce();
+            Files.delete(signal);
+            standby.restart();
+            if (startsCleanly) {
+                standby.restart();
+            }
+            assignIdsAgain();
+
+            assertFails(XAException.XA_HEURHAZ, prepared::commit);
+        }
+        assertThat(reportsAfterScan()).singleElement().satisfies(report -> assertThat(report).containsEntry("xid", Xa.text(lost.xid)));
+    }
+
+    @Test
+    @LongRun
+    void aFailoverWhileTheServerWasDownIsReportedWithItsRecoveredTransactions() throws Exception {
+        timelineFile().write("00000001");
+        standby.stop();
+        String xid = recoverAfterFailover(() -> { });
+
+        assertThat(reports()).extracting(report -> report.get("xid")).containsExactlyInAnyOrder(LossReports.NO_XID, xid);
+        assertThat(timelineFile().read()).isEqualTo("00000002");
+    }
+
+    @Test
+    @LongRun
+    void aReplacementServerReportsItsRecoveredTransactions() throws Exception {
+        standby.stop();
+        String xid = recoverAfterFailover(() -> { });
+
+        assertThat(reports()).extracting(report -> report.get("xid")).containsExactly(xid);
+    }
+
+    @Test
+    @LongRun
+    void aFailoverThatTheEarlierProcessHasSeenIsNotReported() throws Exception {
+        timelineFile().write("00000002");
+        standby.stop();
+        recoverAfterFailover(() -> { });
+
+        assertThat(reports()).isEmpty();
+    }
+
+    @Test
+    @LongRun
+    void aSynchronousFailoverWhileTheServerWasDownIsNotReported() throws Exception {
+        timelineFile().write("00000001");
+        standby.stop();
+        recoverAfterFailover(() -> Orders.requireStandby(standby, "*"));
+
+        assertThat(reports()).isEmpty();
+    }
+
+    private TimelineFile timelineFile() {
+        PGXADataSource source = new PGXADataSource();
+        source.setUrl(Orders.url(primary, standby));
+        return new TimelineFile(source.getUrl());
+    }
+
+    /** Returns the Xid of the connector's branch of a transaction whose other branch the promoted standby does not list. */
+    private String recoverAfterFailover(Session.Work beforeStart) throws Exception {
+        Orders earlier = new Orders(new PGXADataSource(), Orders.url(primary));
+        try (earlier) {
+            earlier.prepare();
+        }
+        failOverToStoppedStandby();
+        beforeStart.run();
+        Orders next = connect();
+        try (next) {
+            Orders.requireStandby(standby, "");
+            earlier.commitForConnector(true).get();
+        }
+        return Xa.text(earlier.xid).replaceFirst("01$", "02");
+    }
+}

@@ -3,6 +3,7 @@ package org.milena.tests.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -203,7 +204,10 @@ abstract class FaultMatrix {
         List<String> manual = Files.readAllLines(DatabaseServer.MANUAL).stream().map(String::strip)
                 .filter(line -> line.contains("log-store")).toList();
         List<String> script = new ArrayList<>(manual.subList(0, 1));
-        Recovery.decisions(server).forEach(entry -> script.add(manual.get(1).replace("ID", entry.getFileName().toString().replace('_', ':'))));
+        for (Path entry : Recovery.decisions(server)) { // recovery may remove an entry that is not heuristic meanwhile
+            String delete = manual.get(1).replace("ID", entry.getFileName().toString().replace('_', ':'));
+            script.addAll(List.of("try", delete, "catch", "echo not deleted", "end-try"));
+        }
         assertThat(script).hasSizeGreaterThan(1);
 
         server.administer(Files.write(server.directory().resolve("delete.cli"), script));

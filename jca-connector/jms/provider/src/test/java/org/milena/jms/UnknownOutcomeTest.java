@@ -15,8 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.Test;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.client.ClientConfig;
 import org.milena.client.Cluster;
@@ -43,10 +46,16 @@ class UnknownOutcomeTest {
     private static final long WATCH_MS = 2_500;
     private static final int TRANSACTION_TIMEOUT_MS = 900_000;
 
-    private volatile boolean coordinatorIsCutOff;
+    /** The part of a commit's chain of requests that the broker serves. */
+    enum Served { NOTHING, ACKNOWLEDGEMENT, ALL }
 
-    @Test
-    void laterMessagesWaitUntilTheOutcomeIsKnown(@TempDir Path dir) throws Exception {
+    private volatile boolean coordinatorIsCutOff;
+    private volatile Served served;
+
+    @ParameterizedTest
+    @EnumSource
+    void noMessageIsLostRepeatedOrOvertaken(Served part, @TempDir Path dir) throws Exception {
+        served = part;
         ExecutorService threads = Executors.newCachedThreadPool();
         ResourceManager manager = new ResourceManager(ServerProcess.current("shop"), "1");
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir);
@@ -65,10 +74,14 @@ class UnknownOutcomeTest {
 
             coordinatorIsCutOff = true;
             assertThatThrownBy(session::commit).hasMessageContaining("It is unknown whether");
-            assertThat(consumer.receive(WATCH_MS)).isNull();
+            if (part == Served.ACKNOWLEDGEMENT) {
+                assertThat(consumer.receive(WATCH_MS)).isNull();
+            }
             coordinatorIsCutOff = false;
 
-            assertThat(List.of(next(consumer), next(consumer), next(consumer), next(consumer))).containsExactly("1", "2", "3", "4");
+            for (int expected = part == Served.ALL ? 3 : 1; expected < 5; expected++) {
+                assertThat(next(consumer)).isEqualTo(String.valueOf(expected));
+            }
             session.commit();
         } finally {
             threads.shutdownNow();
@@ -113,8 +126,22 @@ class UnknownOutcomeTest {
 
         @Override
         public CompletionStage<ByteBuffer> send(ByteBuffer frame) {
-            boolean isLost = coordinatorIsCutOff && frame.getShort(frame.position()) == PrivateApiKey.XA_BRANCHES.id();
-            return isLost ? CompletableFuture.failedFuture(new IOException("The coordinator is cut off")) : broker.send(frame);
+            short key = frame.getShort(frame.position());
+            boolean isChain = key == PrivateApiKey.REQUEST_CHAIN.id();
+            if (!coordinatorIsCutOff || !isChain && key != PrivateApiKey.XA_BRANCHES.id()) {
+                return broker.send(frame);
+            }
+            CompletableFuture<ByteBuffer> lost = CompletableFuture.failedFuture(new IOException("The coordinator is cut off"));
+            if (!isChain || served == Served.NOTHING) {
+                return lost;
+            }
+            return broker.send(served == Served.ALL ? frame : withFirstRequestOnly(frame)).thenCompose(response -> lost);
+        }
+
+        private ByteBuffer withFirstRequestOnly(ByteBuffer chain) {
+            ByteBuffer body = chain.duplicate();
+            new RequestHeaderData(new ByteBufferAccessor(body), PrivateApiKey.REQUEST_HEADER_VERSION);
+            return chain.putInt(body.position(), 1);
         }
 
         @Override

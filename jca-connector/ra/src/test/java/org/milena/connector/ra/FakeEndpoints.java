@@ -36,7 +36,7 @@ final class FakeEndpoints implements MessageEndpointFactory {
     /** What the transaction manager did last, for each delivery. */
     final List<String> ends = new CopyOnWriteArrayList<>();
     volatile Runnable beforeVote = () -> { };
-    /** There was no vote, and the rollback comes next. */
+    /** The prepare has failed. If there was no vote, the rollback comes next. */
     volatile Runnable afterSilence = () -> { };
     /** Between prepare and commit. */
     volatile Runnable betweenPhases;
@@ -148,8 +148,8 @@ final class FakeEndpoints implements MessageEndpointFactory {
             try {
                 return resource.prepare(transaction);
             } catch (XAException e) {
+                afterSilence.run();
                 if (e.errorCode == XAException.XAER_RMFAIL) {
-                    afterSilence.run();
                     resource.rollback(transaction);
                 }
                 throw e;

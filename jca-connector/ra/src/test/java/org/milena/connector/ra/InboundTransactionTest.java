@@ -157,7 +157,9 @@ class InboundTransactionTest {
             endpoints.afterSilence = () -> running.set(startAgain(address, own, store));
             server.deploy(endpoints);
             Wait.until("a second attempt commits", () -> endpoints.ends.size() > 1 && isCommitted(running.get(), "vote", 1));
-            assertThat(endpoints.ends).containsExactly("XA " + XAException.XAER_RMFAIL, "committed");
+            // The client knows that there was no vote if it has noticed the closed connection before it sends the offset.
+            assertThat(endpoints.ends).hasSize(2).endsWith("committed").first()
+                    .isIn("XA " + XAException.XAER_RMFAIL, "XA " + XAException.XA_RBROLLBACK);
             assertThat(seen).hasSize(2).isSubsetOf("a#1", "a#2"); // #2 if the member has lost its session in the restart
             server.undeploy();
         } finally {

@@ -202,8 +202,10 @@ final class SimQueueBranch {
         Set<BranchContent> content = action != Action.PREPARE ? Set.of()
                 : offsets.stream().map(offset -> new BranchContent.Offset(SimQueue.GROUP, partition, offset)).collect(Collectors.toSet());
         waiting = true;
+        boolean isEarly = action == Action.PREPARE && number % 2 == 0;
         queue.client.send(queue.client.leader(SimClient.TRANSACTIONS), PrivateApiKey.XA_BRANCHES,
-                BranchMessages.request(action, "server", List.of(branch), content), response -> {
+                isEarly ? BranchMessages.prepareSingleBatches(branch, content) : BranchMessages.request(action, "server", List.of(branch), content),
+                response -> {
                     waiting = false;
                     Object[] results = response.getArray(XaBranchSchemas.RESULTS.name);
                     responded.accept(XaAnswer.forCode((results.length == 0 ? response : (Struct) results[0]).getInt(XaBranchSchemas.CODE.name)));

@@ -27,6 +27,8 @@ final class Completion {
 
     private static final long PAUSE_MS = 250;
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** WildFly rolls the other branches back if the first commit finds its branch rolled back. */
+    private static final String REMEDY = "Repeat missing changes in the database only if the records of the transaction are committed";
 
     /** The branches that are being rolled back, which each scan of recovery requests again. */
     private static final Set<String> ROLLBACKS = ConcurrentHashMap.newKeySet();
@@ -141,12 +143,16 @@ final class Completion {
     }
 
     private void report(Status status) {
+        if (commit && status.isHeuristic() && Payara.isRunning()) { // Payara keeps no heuristic outcome from which a sender could report the split
+            Guard.INSTANCE.losses().report(Xa.text(xid), database, "the transaction " + Xa.text(xid) + " was to be committed, but its branch in"
+                    + " the database may have been rolled back or lost", "");
+        }
         if (status == Status.UNKNOWN) {
-            LOG.log(Level.ERROR, "The transaction of " + branch() + " was committed, but the outcome of that branch is unknown, because the database"
-                    + " has failed over or was restored. Check whether its changes exist, and otherwise repeat them in the database");
+            LOG.log(Level.ERROR, "The transaction of " + branch() + " was to be committed, but the outcome of that branch is unknown, because the"
+                    + " database has failed over or was restored. Check whether its changes exist. " + REMEDY);
         } else if (commit && status.isHeuristic()) {
-            LOG.log(Level.ERROR, "The transaction of " + branch() + " was committed, but the database no longer has that branch, so its changes are"
-                    + " missing. The branch was rolled back by hand, or lost in a failover or restore. Repeat its changes in the database");
+            LOG.log(Level.ERROR, "The transaction of " + branch() + " was to be committed, but the database no longer has that branch, so its"
+                    + " changes are missing. The branch was rolled back by hand, or lost in a failover or restore. " + REMEDY);
         } else {
             LOG.log(warnedNanos == null ? Level.DEBUG : Level.INFO, "The " + (commit ? "commit" : "rollback") + " of " + branch() + " is complete");
         }

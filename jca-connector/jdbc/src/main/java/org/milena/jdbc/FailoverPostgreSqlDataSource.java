@@ -23,6 +23,6 @@ public class FailoverPostgreSqlDataSource extends PGSimpleDataSource {
             return PrimaryWatch.connect(this, user, password);
         }
         Connection connection = super.getConnection(user, password);
-        return Replication.isForReading(this) ? connection : StandbyConnection.wrapIfStandby(connection);
+        return Replication.isForReading(this) ? connection : ReadOnlyConnection.wrapIfReadOnly(connection);
     }
 }

@@ -51,6 +51,10 @@ final class Guard implements BiFunction<Xid, Boolean, CompletableFuture<Void>>, 
         return databases;
     }
 
+    LossReports losses() {
+        return losses;
+    }
+
     CommitHistory historyOf(Database database) {
         String url = String.valueOf(database.login().url());
         CommitHistory known = histories.get(url);

@@ -23,7 +23,7 @@ public class GuardedPostgreSqlDataSource extends PGXADataSource {
             return PrimaryWatch.connect(this, user, password);
         }
         Connection connection = super.getConnection(user, password);
-        return Replication.isForReading(this) ? connection : StandbyConnection.wrapIfStandby(connection);
+        return Replication.isForReading(this) ? connection : ReadOnlyConnection.wrapIfReadOnly(connection);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.milena.jdbc;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,8 @@ final class GuardedResource implements XAResource {
     /** The latest branch of this connection. It has an id from PREPARING on, and {@code prepared} only while it is PREPARED. */
     private record Branch(Xid xid, Phase phase, TransactionId id, PreparedBranch prepared) {
     }
+
+    private static final Logger LOG = System.getLogger(GuardedResource.class.getName());
 
     private final Database database;
     private final Session session;
@@ -114,7 +118,11 @@ final class GuardedResource implements XAResource {
 
     private XAException notPrepared(Exception failure) {
         int code = failure instanceof XAException refusal && Xa.isRollback(refusal) ? refusal.errorCode : XAException.XA_RBOTHER;
-        return Xa.failure(code, "The branch in " + database.name() + " was not prepared, and is rolled back: " + Xa.reason(failure), failure);
+        String message = "The branch in " + database.name() + " was not prepared, and is rolled back: " + Xa.reason(failure);
+        if (Payara.isRunning()) { // its RollbackException has no cause
+            LOG.log(Level.WARNING, message);
+        }
+        return Xa.failure(code, message, failure);
     }
 
     @Override

@@ -71,6 +71,11 @@ final class Replication {
         }
     }
 
+    /** Whether a new session is on a standby, or has {@code default_transaction_read_only}. */
+    static boolean isReadOnly(Statement statement) throws SQLException {
+        return isTrue(statement, "SELECT pg_catalog.current_setting('transaction_read_only') = 'on'");
+    }
+
     private static boolean isTrue(Statement statement, String query) throws SQLException {
         try (ResultSet row = statement.executeQuery(query)) {
             return row.next() && row.getBoolean(1);

@@ -269,10 +269,21 @@ class GuardTest {
     @Test
     void aConnectionWhoseWriteFailsOnAReadOnlyServerIsClosed() throws Exception {
         reconnectWith("default_transaction_read_only = on");
-        assertThatThrownBy(() -> orders.work("SET TRANSACTION READ ONLY", "DELETE FROM orders")).isInstanceOf(SQLException.class);
+        assertThatThrownBy(() -> orders.work("SET TRANSACTION READ ONLY", "DELETE FROM orders"))
+                .isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(StandbyException.STATE));
 
         orders.resource.rollback(orders.xid);
 
         assertThat(orders.connection.isClosed()).isTrue();
+    }
+
+    @Test
+    void aTransactionThatMakesItselfReadOnlyKeepsItsStateAndItsConnection() throws Exception {
+        assertThatThrownBy(() -> orders.work("SET TRANSACTION READ ONLY", "DELETE FROM orders"))
+                .isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("25006"));
+
+        orders.resource.rollback(orders.xid);
+
+        assertThat(orders.connection.isClosed()).isFalse();
     }
 }

@@ -161,7 +161,7 @@ final class ClientScenes {
                 state("MilenaHangingTransaction", "", "Partition payments-0 has a transaction that is open beyond"),
                 state("MilenaTransactionSplit", "", "A transaction of Orders.paid on web-1 was split")
                         .enter(stage -> stage.wire().reportSplit("Orders.paid")),
-                state("MilenaCommitPending", "server=\"web-1\"", "A commit of web-1 to the database db-1/orders has been pending for 3 min")
+                state("MilenaCommitPending", "server=\"web-1\"", "A commit of web-1 to db-1/orders has been pending for 3 min")
                         .keepUp(stage -> stage.wire().reportPendingCommit(Duration.ofMinutes(3))),
                 state("MilenaRequestsFailing", "", "requests for topic strict keep failing").prepare(stage -> stage.clients.create("strict"))
                         .keepUp(ClientScenes::sendFromTheFuture).growing("kafka_server_brokertopicmetrics_failedproducerequests_total"),

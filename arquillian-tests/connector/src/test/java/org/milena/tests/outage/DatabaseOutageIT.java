@@ -187,7 +187,7 @@ class DatabaseOutageIT {
         server.await("free slots", () -> sql("SELECT gid FROM pg_prepared_xacts").isEmpty());
         sql(IntStream.range(0, slots).mapToObj(slot -> "BEGIN; PREPARE TRANSACTION 'other-" + slot + "';").collect(Collectors.joining()));
         try {
-            sendAndAwaitRefusal("no-slot", "maximum number of prepared transactions");
+            sendAndAwaitPause("no-slot", "never counts", "maximum number of prepared transactions");
         } finally {
             for (int slot = 0; slot < slots; slot++) {
                 sql("ROLLBACK PREPARED 'other-" + slot + "'");
@@ -200,7 +200,7 @@ class DatabaseOutageIT {
     void recordsWaitWhileTheDatabaseIsReadOnly() throws Exception {
         setReadOnly("on");
         try {
-            sendAndAwaitRefusal("read-only", "read-only transaction");
+            sendAndAwaitPause("read-only", "resourceOutageTimeoutMs", "read-only transaction");
         } finally {
             setReadOnly("off");
         }
@@ -213,11 +213,11 @@ class DatabaseOutageIT {
         server.await("the setting", () -> sql("SHOW default_transaction_read_only").contains(value));
     }
 
-    private static void sendAndAwaitRefusal(String value, String message) {
+    private static void sendAndAwaitPause(String value, String counting, String message) {
         send(value);
         for (String bean : BEANS) {
             server.await("the pause of " + bean, () -> !causes(value).isEmpty() || server.log().stream()
-                    .anyMatch(line -> line.contains(bean + " are paused") && line.contains("never counts") && line.contains(message)));
+                    .anyMatch(line -> line.contains(bean + " are paused") && line.contains(counting) && line.contains(message)));
         }
     }
 

@@ -1,11 +1,14 @@
 package org.milena.broker.metrics;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.transaction.BranchCoordinator;
 
-/** The branches in doubt for a scrape: what the coordinator last said, and a new question for the next scrape. Never waits. */
+/** The branches in doubt: a scrape waits a second for the coordinator, and for a hung one only once. */
 public final class BranchesInDoubt {
+
+    private static final long WAIT_MS = 1_000;
 
     private final BranchCoordinator branches;
     private final BrokerClock clock;
@@ -31,6 +34,7 @@ public final class BranchesInDoubt {
     private synchronized void ask() {
         if (asked == null || asked.isDone()) {
             asked = branches.inDoubt().thenAccept(found -> last = found);
+            asked.exceptionally(error -> null).completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS).join();
         }
     }
 }

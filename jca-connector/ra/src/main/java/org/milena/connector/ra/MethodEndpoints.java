@@ -13,6 +13,7 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Method;
 import java.util.List;
+import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.milena.connector.BatchListener;
 import org.milena.connector.InboundRecord;
@@ -102,12 +103,25 @@ final class MethodEndpoints implements MessageEndpointFactory {
             try {
                 int status = transaction.getStatus();
                 if (returned && status == Status.STATUS_ACTIVE) {
-                    transaction.commit();
+                    commit();
                 } else if (status != Status.STATUS_NO_TRANSACTION) {
                     transaction.rollback();
                 }
             } catch (RollbackException | HeuristicMixedException | HeuristicRollbackException | SystemException e) {
                 throw new ResourceException(e);
+            }
+        }
+
+        private void commit() throws RollbackException, HeuristicMixedException, HeuristicRollbackException, SystemException, ResourceException {
+            PayaraPrepare prepare = PayaraPrepare.isNeeded() ? PayaraInvocation.read(() -> PayaraPrepare.watch(manager.getTransaction())) : null;
+            try {
+                transaction.commit();
+            } catch (RollbackException e) {
+                XAException refusal = prepare == null ? null : PayaraInvocation.read(prepare::failure);
+                if (refusal != null) {
+                    throw new ResourceException(refusal);
+                }
+                throw e;
             }
         }
 

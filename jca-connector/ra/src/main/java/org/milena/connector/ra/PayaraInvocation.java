@@ -71,7 +71,8 @@ final class PayaraInvocation {
         return from.getClass().getMethod(getter).invoke(from);
     }
 
-    private static <T> T read(Callable<T> access) {
+    /** Returns null, and warns once, if this version of Payara lacks what the access needs. */
+    static <T> T read(Callable<T> access) {
         try {
             return access.call();
         } catch (Exception e) {

@@ -30,6 +30,11 @@ final class PayaraPrepare implements Synchronization {
         this.transaction = transaction;
     }
 
+    /** Whether the server is Payara. */
+    static boolean isNeeded() {
+        return System.getProperty("com.sun.aas.instanceRoot") != null;
+    }
+
     /** Returns null if the transaction has no XA resource, or can only roll back. */
     static PayaraPrepare watch(Transaction current) throws ReflectiveOperationException, SystemException {
         Object distributed = ServerFields.read(current, "jtsTx");

@@ -27,8 +27,8 @@ import org.milena.client.ClientException;
  */
 final class ResourceFailures {
 
-    /** SQLStates: no connection, connection rejected, read-only, wrong password, disk full, too many connections, starting or stopping, I/O error. */
-    private static final Set<String> REFUSAL_STATES = Set.of("08001", "08004", "25006", "28P01", "53100", "53300", "57P03", "58030");
+    /** SQLStates: no connection, connection rejected, wrong password, disk full, too many connections, starting or stopping, I/O error. */
+    private static final Set<String> REFUSAL_STATES = Set.of("08001", "08004", "28P01", "53100", "53300", "57P03", "58030");
     /** PostgreSQL has no slot for a prepared transaction, or no transaction id before a vacuum. The SQLStates of both also have other meanings. */
     private static final Set<String> REFUSAL_ROUTINES = Set.of("MarkAsPreparing", "GetNewTransactionId");
     /** PostgreSQL's routine for RAISE, with which an application's trigger can report any SQLState for one record. */
@@ -42,8 +42,11 @@ final class ResourceFailures {
     /** IronJacamar and Payara cannot open a connection. They report that without an SQLState or an exception type of its own. */
     private static final List<String> POOL_REFUSALS = List.of("IJ031084", "Connection could not be allocated because");
 
-    /** Prefixes of SQLStates: out of memory, insufficient resources, system error, session ended by the server, corrupt data or index. */
-    private static final List<String> AMBIGUOUS_STATES = List.of("53200", "HY001", "53000", "58", "57P", "XX001", "XX002");
+    /**
+     * Prefixes of SQLStates: read-only transaction, out of memory, insufficient resources, system error, session ended by the server, corrupt data
+     * or index. A delivery can make its own transaction read-only; the guard reports a read-only server as 57P03.
+     */
+    private static final List<String> AMBIGUOUS_STATES = List.of("25006", "53200", "HY001", "53000", "58", "57P", "XX001", "XX002");
     /** A file cannot be written, the storage engine has failed, no memory, no thread, no undo slot, and a session that was killed. */
     private static final Set<String> MARIADB_AMBIGUOUS = Set.of("HY000:3", "HY000:1030", "HY000:1041", "HY000:1135", "HY000:1637", "70100:1927");
     /** The pools of IronJacamar, Agroal and Payara have no free connection. The delivery itself may hold them all. */

@@ -1,5 +1,7 @@
 package org.milena.connector.ra;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 import org.milena.client.Branch;
@@ -21,6 +23,8 @@ class SenderResource extends BranchResource {
         }
     }
 
+    private static final Logger LOG = System.getLogger(SenderResource.class.getName());
+
     private final CompletionWatch watch;
     private final SplitReport splits;
     private volatile Begun latest;
@@ -38,6 +42,18 @@ class SenderResource extends BranchResource {
             Begun begun = new Begun(branch());
             latest = begun;
             watch.watch(cause -> report(begun, cause));
+        }
+    }
+
+    @Override
+    public int prepare(Xid xid) throws XAException {
+        try {
+            return super.prepare(xid);
+        } catch (XAException e) {
+            if (PayaraPrepare.isNeeded()) {
+                LOG.log(Level.WARNING, "Transaction " + BranchXid.of(xid) + " cannot be committed. " + e.getMessage());
+            }
+            throw e;
         }
     }
 

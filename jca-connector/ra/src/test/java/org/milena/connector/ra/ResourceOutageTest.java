@@ -141,7 +141,7 @@ class ResourceOutageTest {
 
     @Test
     void aRefusalNeverCounts() {
-        for (Throwable failure : List.of(state("08001"), state("25006"), state("28P01"), state("53100"), state("53300"), state("57P03"),
+        for (Throwable failure : List.of(state("08001"), state("28P01"), state("53100"), state("53300"), state("57P03"),
                 rmFail(new ServerError("55000", "MarkAsPreparing")), new ServerError("53200", "MarkAsPreparing"),
                 new SQLException("Read-only", "HY000", 1290), new SQLException("Table is full", "HY000", 1114),
                 new SQLException("Socket fail to connect to db:3306. Connection refused", "08000"),
@@ -153,9 +153,9 @@ class ResourceOutageTest {
 
     @Test
     void aFailureThatTheRecordMayCauseCountsAfterAnHour() {
-        Throwable raised = new ServerError("25006", "exec_stmt_raise");
-        for (Throwable failure : List.of(state("08006"), state("57P01"), new ServerError("53200", "AllocSetAlloc"), raised,
-                new SQLException("Batch entry 0 was aborted", "25006", raised), new SQLException("Packet too large", "08S01", 1153),
+        Throwable raised = new ServerError("53100", "exec_stmt_raise");
+        for (Throwable failure : List.of(state("08006"), state("57P01"), state("25006"), new ServerError("53200", "AllocSetAlloc"), raised,
+                new SQLException("Batch entry 0 was aborted", "53100", raised), new SQLException("Packet too large", "08S01", 1153),
                 new ResourceException("IJ000453", new ResourceException("IJ000655")))) {
             assertThat(minutesUntilCounted(failure)).as(failure.toString()).isEqualTo(60);
         }

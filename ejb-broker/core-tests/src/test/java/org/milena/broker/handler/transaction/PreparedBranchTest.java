@@ -249,7 +249,7 @@ class PreparedBranchTest {
             assertThat(found.get("outcome")).as("rolled back by an operator").isEqualTo((byte) 2);
             assertThat(decided(Action.COMMIT)).isEqualTo(XAException.XA_HEURRB);
             Wait.until("no branch is in doubt", () -> scrape().contains("milena_transaction_branches_in_doubt 0.0"));
-            assertThat(scrape()).contains("milena_transaction_oldest_branch_in_doubt_seconds");
+            assertThat(scrape()).contains("milena_transaction_oldest_branch_in_doubt_seconds 0.0");
             assertThat(decided(Action.FORGET)).isZero();
         }
     }

@@ -8,27 +8,28 @@ import org.postgresql.core.BaseConnection;
 import org.postgresql.core.BaseStatement;
 
 /**
- * A connection to a standby of PostgreSQL that closes itself when a write fails. A data source may be meant for reading without saying so, or its
- * address may lead to a standby only for a while. In the second case a pool would keep the connection, because it is valid.
+ * A connection to a standby or another read-only server of PostgreSQL that closes itself when a write fails. A data source may be meant for reading
+ * without saying so, or its server may be read-only only for a while. In the second case a pool would keep the connection, because it is valid. The
+ * SQLState also tells the connector that the server has refused the write, and not a transaction that has made itself read-only.
  */
-final class StandbyConnection {
+final class ReadOnlyConnection {
 
     private static final String READ_ONLY_TRANSACTION = "25006";
 
     private final Connection connection;
 
-    private StandbyConnection(Connection connection) {
+    private ReadOnlyConnection(Connection connection) {
         this.connection = connection;
     }
 
-    /** Takes over a new connection, and closes it after a failure. One to a primary is returned as it is. */
-    static Connection wrapIfStandby(Connection connection) throws SQLException {
+    /** Takes over a new connection, and closes it after a failure. One that can write is returned as it is. */
+    static Connection wrapIfReadOnly(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             int configuredMs = connection.getNetworkTimeout();
             connection.setNetworkTimeout(Runnable::run, Session.RESPONSE_TIMEOUT_MS);
-            boolean isStandby = Replication.isStandby(statement);
+            boolean isReadOnly = Replication.isReadOnly(statement);
             connection.setNetworkTimeout(Runnable::run, configuredMs);
-            return isStandby ? new StandbyConnection(connection).wrap() : connection;
+            return isReadOnly ? new ReadOnlyConnection(connection).wrap() : connection;
         } catch (SQLException e) {
             connection.close();
             throw e;
@@ -55,7 +56,7 @@ final class StandbyConnection {
                 throw e;
             }
             Abort.now(connection);
-            throw new SQLException(e.getMessage() + ". The server is a standby, so the connection is closed", StandbyException.STATE, e);
+            throw new SQLException(e.getMessage() + ". The server is read-only, so the connection is closed", StandbyException.STATE, e);
         }
     }
 }

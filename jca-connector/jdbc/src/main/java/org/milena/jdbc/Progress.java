@@ -9,13 +9,16 @@ import javax.transaction.xa.Xid;
 final class Progress {
 
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final String NO_RESPONSE = "The database has not responded yet, and may be waiting for its synchronous standby";
 
     private final long sinceMs = System.currentTimeMillis();
     private final long sinceNanos = System.nanoTime();
     /** Null until an attempt has failed. */
     private volatile String cause;
+    private volatile long failedNanos;
 
     void failed(Throwable failure) {
+        failedNanos = System.nanoTime();
         cause = Xa.reason(failure);
     }
 
@@ -29,7 +32,10 @@ final class Progress {
         if (failure == null && elapsedNanos() < SLOW_NANOS) {
             return Optional.empty();
         }
-        String reason = failure != null ? failure : "The database has not responded yet, and may be waiting for its synchronous standby";
+        String reason = failure == null ? NO_RESPONSE : failure;
+        if (failure != null && System.nanoTime() - failedNanos > SLOW_NANOS) { // attempts follow each other quickly, unless one hangs
+            reason = NO_RESPONSE + ". The attempt before has failed: " + failure;
+        }
         return Optional.of(entry(Xa.text(xid), database, sinceMs, reason));
     }
 

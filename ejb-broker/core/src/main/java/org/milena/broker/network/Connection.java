@@ -454,7 +454,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void answerHere(Request request, ApiMessage response, short version) {
         closeActions.remove(request);
         if (request.isPartOfChain() && !request.done()) {
-            answerInChain(request, response);
+            request.chain().onResponse(request, response, this, server);
             return;
         }
         if (state.hasEnded() || request.done()) {
@@ -482,20 +482,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         sendReady();
         resume();
-    }
-
-    private void answerInChain(Request request, ApiMessage response) {
-        request.complete(null);
-        try {
-            request.reportCompletion(server.metrics(), request.chain().keep(request, response));
-        } catch (RuntimeException e) {
-            sayBadInput("the response to its " + request.name() + " cannot be encoded: " + e);
-            request.closeConnection();
-            return;
-        }
-        server.requestLog().onResponse(request, response);
-        server.requestLog().onCompleted(request);
-        request.chain().proceed(response, !state.hasEnded());
     }
 
     /** Sends a SASL token as a frame without a header, and continues with the next frame. Null sends nothing. */

@@ -28,7 +28,7 @@ final class RequestChain {
     private final Request outer;
     private final List<Request> requests = new ArrayList<>(RequestChainSchemas.MAX_REQUESTS);
     private final List<ByteBuffer> responses = new ArrayList<>(RequestChainSchemas.MAX_REQUESTS);
-    private Consumer<Request> server;
+    private Consumer<Request> dispatcher;
 
     /** @throws RuntimeException if the chain is malformed, or has a request that cannot be chained */
     RequestChain(Request outer, Struct struct, Function<ByteBuffer, Request> parser) {
@@ -63,26 +63,33 @@ final class RequestChain {
     }
 
     void start(Consumer<Request> serveOne) {
-        server = serveOne;
-        server.accept(requests.get(0));
+        dispatcher = serveOne;
+        dispatcher.accept(requests.get(0));
     }
 
-    /**
-     * Keeps the response of the current request, and returns its size.
-     *
-     * @throws RuntimeException if it cannot be encoded
-     */
-    int keep(Request request, ApiMessage response) {
-        ByteBuffer bytes = RequestUtils.serialize(new ResponseHeaderData().setCorrelationId(request.correlationId()),
-                request.responseHeaderVersion(request.apiVersion()), response, request.apiVersion());
+    /** Keeps the response of the current request, and goes on. */
+    void onResponse(Request request, ApiMessage response, Connection connection, BrokerServer server) {
+        request.complete(null);
+        ByteBuffer bytes;
+        try {
+            bytes = RequestUtils.serialize(new ResponseHeaderData().setCorrelationId(request.correlationId()),
+                    request.responseHeaderVersion(request.apiVersion()), response, request.apiVersion());
+        } catch (RuntimeException e) {
+            connection.sayBadInput("the response to its " + request.name() + " cannot be encoded: " + e);
+            request.closeConnection();
+            return;
+        }
         responses.add(bytes);
-        return bytes.remaining();
+        request.reportCompletion(server.metrics(), bytes.remaining());
+        server.requestLog().onResponse(request, response);
+        server.requestLog().onCompleted(request);
+        proceed(response, connection.channel().isOpen());
     }
 
     /** Serves the next request, or responds to the chain. A client that has disconnected is no longer waiting for a vote. */
-    void proceed(ApiMessage lastResponse, boolean isConnected) {
+    private void proceed(ApiMessage lastResponse, boolean isConnected) {
         if (isConnected && responses.size() < requests.size() && isSuccessfulWrite(lastResponse)) {
-            server.accept(requests.get(responses.size()));
+            dispatcher.accept(requests.get(responses.size()));
         } else {
             Struct response = new Struct(RequestChainSchemas.RESPONSE).set(RequestChainSchemas.RESPONSES.name, responses.toArray());
             outer.reply(new StructMessage(PrivateApiKey.REQUEST_CHAIN, response));

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -24,7 +26,7 @@ import org.milena.jdbc.Session.TransactionId;
  *
  * <p>It keeps the latest {@link #CAPACITY} commits of prepared branches. When another server responds, or the same one after a restart, it asks
  * that server for each. A branch that is prepared again is committed again, and the missing ones are reported. Of an earlier process only the
- * timeline is known, so a promotion since then is reported unless the database replicates synchronously.
+ * timeline and one commit of its last second are known, so a promotion since then is reported unless the database replicates synchronously.
  *
  * <p>Thread-safe. Recording a commit takes no lock, and makes no request.
  */
@@ -35,6 +37,7 @@ final class CommitHistory {
     private static final Logger LOG = System.getLogger(CommitHistory.class.getName());
 
     private static final long FAILURE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SAVE_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Commit(long sequence, Xid xid, TransactionId id, long timeMs) {
 
@@ -44,7 +47,9 @@ final class CommitHistory {
     }
 
     private final LossReports reports;
-    private final TimelineFile file;
+    private final HistoryFile timelineFile;
+    private final HistoryFile lastCommitFile;
+    private final AtomicBoolean isSaveDue = new AtomicBoolean();
     private final AtomicReferenceArray<Commit> commits = new AtomicReferenceArray<>(CAPACITY);
     private final AtomicLong nextSequence = new AtomicLong();
     /** The requests for a check in the background. Its thread runs while there are any. */
@@ -63,9 +68,14 @@ final class CommitHistory {
 
     CommitHistory(String url, LossReports reports) {
         this.reports = reports;
-        this.file = new TimelineFile(url);
-        this.timeline = file.read();
+        this.timelineFile = HistoryFile.ofTimeline(url);
+        this.lastCommitFile = HistoryFile.ofLastCommit(url);
+        this.timeline = timelineFile.read();
         this.isWritten = timeline != null;
+        LastCommit last = LastCommit.parse(lastCommitFile.read());
+        if (last != null) {
+            commits.set(0, new Commit(nextSequence.getAndIncrement(), last.xid(), last.id(), last.timeMs()));
+        }
     }
 
     /** Whether this or an earlier process has prepared a branch on a primary, so that the data source is not meant for a standby. */
@@ -82,7 +92,7 @@ final class CommitHistory {
 
     private synchronized void startWriting() {
         if (!isWritten && timeline != null) {
-            file.write(timeline);
+            timelineFile.write(timeline);
         }
         isWritten = true;
     }
@@ -99,6 +109,26 @@ final class CommitHistory {
         commits.set(commit.slot(), commit);
         if (!id.server().equals(latestServerId)) {
             requestCheck(database);
+        }
+        saveSoon();
+    }
+
+    private void saveSoon() {
+        if (isSaveDue.compareAndSet(false, true)) {
+            Completion.inBackground("milena-commit-note", () -> {
+                LockSupport.parkNanos(SAVE_DELAY_NANOS);
+                return null;
+            }).whenComplete((none, noThread) -> save());
+        }
+    }
+
+    /** A commit that awaits its check takes precedence, because a later one would hide its loss from the next process. */
+    private void save() {
+        synchronized (lastCommitFile) {
+            isSaveDue.set(false);
+            Comparator<Commit> uncheckedLast = Comparator.comparing(commit -> !commit.id().server().equals(latestServerId));
+            Optional<Commit> latest = kept().stream().max(uncheckedLast.thenComparingLong(Commit::sequence));
+            lastCommitFile.write(latest.map(commit -> new LastCommit(commit.xid(), commit.id(), commit.timeMs()).text()).orElse(""));
         }
     }
 
@@ -127,7 +157,7 @@ final class CommitHistory {
             }
             timeline = server.timeline();
             if (isWritten) {
-                file.write(timeline);
+                timelineFile.write(timeline);
             }
         }
         primary = server;
@@ -195,13 +225,15 @@ final class CommitHistory {
                 report(database, missing, missing.contains(oldest));
                 missing.forEach(commit -> commits.compareAndSet(commit.slot(), commit, null));
             }
+            save();
         }
     }
 
     /** Returns the commit's id on this server, or null if it may be missing. */
     private static TransactionId confirm(Database database, Session session, Commit commit) throws SQLException, XAException {
-        if (session.hasCommit(commit.id())) {
-            return session.adopt(commit.id());
+        TransactionId id = commit.id() instanceof LastCommit.StoredId stored ? session.restore(stored.fields()) : commit.id();
+        if (session.hasCommit(id)) {
+            return session.adopt(id);
         }
         TransactionId prepared = session.findPrepared(commit.xid(), null);
         if (prepared == null) {

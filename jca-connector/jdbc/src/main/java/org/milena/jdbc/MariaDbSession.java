@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.UUID;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
@@ -23,16 +24,29 @@ final class MariaDbSession implements Session {
 
     /** Newer servers name the values. */
     private static final String IS_READ_ONLY = "CONCAT(@@read_only) NOT IN ('0', 'OFF')";
-    private static final String DESCRIBE = "SELECT @@server_id, " + IS_READ_ONLY + ", @@gtid_slave_pos <> '', GET_LOCK(?, 0)";
+    /** Both operands count from the statement's start, so the result is the same in every session. */
+    private static final String START_TIME =
+            "(SELECT UNIX_TIMESTAMP() - CAST(VARIABLE_VALUE AS SIGNED) FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'UPTIME')";
+    private static final String DESCRIBE = "SELECT @@server_id, " + IS_READ_ONLY + ", @@gtid_slave_pos <> '', GET_LOCK(?, 0), " + START_TIME;
     /** A compound statement returns the commit's GTID in the same round trip. */
     private static final String COMMIT =
-            "BEGIN NOT ATOMIC XA COMMIT X'%s',X'%s',%s; SELECT @@server_id, IF(@@log_bin AND @@sql_log_bin, @@last_gtid, NULL); END";
+            "BEGIN NOT ATOMIC XA COMMIT X'%s',X'%s',%s; SELECT IF(@@log_bin AND @@sql_log_bin, @@last_gtid, NULL); END";
 
     /**
-     * @param lock null for a session of another process
-     * @param gtid of the commit; null if it is unknown, and empty if the session has written nothing
+     * @param lock   null for a session of another process
+     * @param server the {@code server_id} and the start time, separated by "@"
+     * @param gtid   of the commit; null if it is unknown, and empty if the session has written nothing
      */
     private record Id(String lock, String server, String gtid) implements TransactionId {
+
+        String serverId() {
+            return server.substring(0, server.indexOf('@'));
+        }
+
+        @Override
+        public List<String> fields() {
+            return gtid == null || gtid.isEmpty() ? List.of(server) : List.of(server, gtid);
+        }
     }
 
     private record Gtid(String domain, String server, long sequence) {
@@ -60,7 +74,8 @@ final class MariaDbSession implements Session {
             query.setString(1, lock);
             try (ResultSet row = query.executeQuery()) {
                 row.next();
-                this.server = new Server(row.getString(1), row.getString(1), row.getBoolean(2), row.getBoolean(3), false);
+                String serverId = row.getString(1);
+                this.server = new Server(serverId + "@" + row.getString(5), serverId, row.getBoolean(2), row.getBoolean(3), false);
             }
         }
         this.own = new Id(lock, server.id(), null);
@@ -139,7 +154,7 @@ final class MariaDbSession implements Session {
         String command = COMMIT.formatted(hex.formatHex(xid.getGlobalTransactionId()), hex.formatHex(xid.getBranchQualifier()), xid.getFormatId());
         try (Statement statement = jdbc.createStatement(); ResultSet row = statement.executeQuery(command)) {
             row.next();
-            return new Id(null, row.getString(1), row.getString(2));
+            return new Id(null, server.id(), row.getString(1));
         }
     }
 
@@ -207,7 +222,10 @@ final class MariaDbSession implements Session {
         if (id.server().equals(server.id())) {
             return Status.COMMITTED;
         }
-        return id.gtid() != null && hasReplicated(id) ? Status.COMMITTED : Status.UNKNOWN;
+        if (id.gtid() == null) {
+            return id.serverId().equals(own.serverId()) ? Status.COMMITTED : Status.UNKNOWN;
+        }
+        return hasReplicated(id) ? Status.COMMITTED : Status.UNKNOWN;
     }
 
     /** A promoted replica assigns the sequence numbers again, so only those count that a server with the commit has assigned. */
@@ -220,9 +238,14 @@ final class MariaDbSession implements Session {
              ResultSet row = statement.executeQuery("SELECT CONCAT(@@gtid_slave_pos, ',', @@gtid_binlog_state)")) {
             row.next();
             return Arrays.stream(row.getString(1).split(",")).filter(text -> !text.isBlank()).map(Gtid::parse)
-                    .filter(last -> last.server().equals(commit.server()) || last.server().equals(id.server()))
+                    .filter(last -> last.server().equals(commit.server()) || last.server().equals(id.serverId()))
                     .anyMatch(last -> last.domain().equals(commit.domain()) && Long.compareUnsigned(last.sequence(), commit.sequence()) >= 0);
         }
+    }
+
+    @Override
+    public TransactionId restore(List<String> fields) {
+        return new Id(null, fields.get(0), fields.size() > 1 ? fields.get(1) : null);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Base64;
+import java.util.List;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -56,6 +57,12 @@ final class PostgreSqlSession implements Session {
      * @param lsn     a position in the timeline after the transaction's writes, or null if the server does not show its log
      */
     private record Id(long transaction, int process, String owner, String server, String timeline, String lsn) implements TransactionId {
+
+        @Override
+        public List<String> fields() {
+            String number = Long.toString(transaction);
+            return lsn == null ? List.of(number, server) : List.of(number, server, timeline, lsn);
+        }
     }
 
     /**
@@ -104,8 +111,12 @@ final class PostgreSqlSession implements Session {
             boolean isStandby = row.getBoolean(3);
             String timeline = isStandby ? null : queryIfAllowed("SELECT " + LOG_POSITION);
             showsLog = isStandby ? "t".equals(query(MAY_SHOW_LOG)) : timeline != null;
+            String started = row.getString(2);
+            if (!isStandby && !showsLog) {
+                timeline = started; // Every start may have been a promotion.
+            }
             boolean wasPromoted = timeline != null && !timeline.equals(FIRST_TIMELINE);
-            server = new Server(row.getString(2), timeline, isStandby, wasPromoted, row.getBoolean(4));
+            server = new Server(started, timeline, isStandby, wasPromoted, row.getBoolean(4));
         }
     }
 
@@ -311,14 +322,14 @@ final class PostgreSqlSession implements Session {
         return validate((Id) id, statusOf(((Id) id).transaction(), Status.UNKNOWN));
     }
 
-    /** A doubt does not count where a failover loses nothing, nor where every restart would raise it. */
+    /** A doubt does not count where a failover loses nothing. */
     @Override
     public boolean hasCommit(TransactionId id) throws SQLException {
         if (statusOf(((Id) id).transaction(), Status.COMMITTED) != Status.COMMITTED) {
             return false;
         }
         Status status = validate((Id) id, Status.COMMITTED);
-        return status == Status.UNKNOWN ? server.isSynchronous() || !showsLog : status == Status.COMMITTED;
+        return status == Status.UNKNOWN ? server.isSynchronous() : status == Status.COMMITTED;
     }
 
     /** Corrects the status of an id that this server may have assigned to another transaction. */
@@ -340,6 +351,14 @@ final class PostgreSqlSession implements Session {
         }
         boolean isNextTimeline = Long.parseLong(server.timeline(), 16) == Long.parseLong(id.timeline(), 16) + 1;
         return isNextTimeline && logStart().isFork() ? status : Status.UNKNOWN;
+    }
+
+    @Override
+    public TransactionId restore(List<String> fields) {
+        boolean hasPosition = fields.size() > 2;
+        String timeline = hasPosition ? fields.get(2) : null;
+        String lsn = hasPosition ? fields.get(3) : null;
+        return new Id(Long.parseLong(fields.get(0)), 0, role, fields.get(1), timeline, lsn);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.milena.jdbc;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -19,6 +20,9 @@ interface Session extends AutoCloseable {
 
         /** The {@link Server#id} of the server that has run the transaction, or has confirmed it since. */
         String server();
+
+        /** What another process needs to {@linkplain #restore find the commit}. No field is empty or has a space. */
+        List<String> fields();
     }
 
     /** What became of a branch that was to be committed. */
@@ -109,6 +113,9 @@ interface Session extends AutoCloseable {
     default boolean hasCommit(TransactionId id) throws SQLException {
         return status(id) == Status.COMMITTED;
     }
+
+    /** Returns the id that has these {@link TransactionId#fields}. It serves only for {@link #hasCommit} and {@link #adopt}. */
+    TransactionId restore(List<String> fields);
 
     /** Returns the id that a transaction of another server has on this one, which is known to have its commit. */
     TransactionId adopt(TransactionId id);

@@ -6,6 +6,7 @@ import static org.milena.jdbc.Orders.sql;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +169,39 @@ class LostCommitTest {
     }
 
     @Test
+    void aSnapshotThatIsRestoredWhileTheServerIsDownIsReportedOnce() throws Exception {
+        Path signal = Path.of(sql(standby, "SHOW data_directory"), "standby.signal");
+        commitOne();
+        awaitReplay();
+        standby.stop();
+        awaitNoteOf(commitOne());
+        assertThat(reportsOfNextProcess(primary)).isEmpty();
+        primary.restart();
+        assertThat(reportsOfNextProcess(primary)).isEmpty();
+
+        Files.delete(signal);
+        standby.restart();
+        assignIdsAgain();
+
+        assertThat(reportsOfNextProcess(standby)).singleElement().asString().contains("may lack 1 transaction(s)", "and earlier ones");
+        assertThat(reportsOfNextProcess(standby)).isEmpty();
+    }
+
+    /** Some managed services do not show their write-ahead log. */
+    @Test
+    @LongRun
+    void withoutTheTimelineAFailoverIsReportedAlthoughItHasAssignedTheIdsAgain() throws Exception {
+        sql(primary, "REVOKE EXECUTE ON FUNCTION pg_walfile_name FROM PUBLIC");
+        awaitReplay();
+        standby.stop();
+        Orders lost = commitOne();
+        failOverToStoppedStandby();
+        assignIdsAgain();
+
+        assertThat(reportsAfterScan()).singleElement().satisfies(report -> assertThat(report).containsEntry("xid", Xa.text(lost.xid)));
+    }
+
+    @Test
     @LongRun
     void aFailoverWhileTheServerWasDownIsReportedWithItsRecoveredTransactions() throws Exception {
         timelineFile().write("00000001");
@@ -207,10 +241,29 @@ class LostCommitTest {
         assertThat(reports()).isEmpty();
     }
 
-    private TimelineFile timelineFile() {
+    private HistoryFile timelineFile() {
+        return HistoryFile.ofTimeline(url());
+    }
+
+    private String url() {
         PGXADataSource source = new PGXADataSource();
         source.setUrl(Orders.url(primary, standby));
-        return new TimelineFile(source.getUrl());
+        return source.getUrl();
+    }
+
+    /** Returns the causes that a process reports which knows only the files. */
+    private List<String> reportsOfNextProcess(PostgreSql host) throws Exception {
+        LossReports losses = new LossReports();
+        Database database = new Database("orders", new Database.Login(url(), "app", ""), true,
+                () -> PostgreSqlSession.open(DriverManager.getConnection(Orders.url(host), "app", "")));
+        try (Session session = database.connectForGuard()) {
+            new CommitHistory(url(), losses).check(database, session);
+        }
+        return losses.list().stream().map(report -> report.get("cause")).toList();
+    }
+
+    private void awaitNoteOf(Orders orders) {
+        Wait.until("the note of the commit", () -> String.valueOf(HistoryFile.ofLastCommit(url()).read()).contains(Xa.text(orders.xid)));
     }
 
     /** Returns the Xid of the connector's branch of a transaction whose other branch the promoted standby does not list. */

@@ -110,6 +110,10 @@ class ReplicatedMariaDbIT {
             replica.sql("INSERT INTO entries VALUES (UUID())");
         }
         address.redirect(replica.port());
+        return causesAfterScan();
+    }
+
+    private List<String> causesAfterScan() throws Exception {
         XAConnection pooled = connect();
         assertThat(pooled.getXAResource().recover(XAResource.TMSTARTRSCAN)).isEmpty();
         pooled.close();
@@ -133,6 +137,21 @@ class ReplicatedMariaDbIT {
 
         assertThat(promoteReplica()).singleElement().asString().contains("may lack 1 transaction(s)");
         assertThat(replica.rows(undone)).hasSize(1);
+    }
+
+    @Test
+    void aRestartIsNotReportedButARestoredCopyWithTheSameServerIdIs() throws Exception {
+        commitOne(() -> { });
+        stopReplication();
+        commitOne(() -> { });
+        primary.stopAtOnce();
+        primary.start();
+        assertThat(causesAfterScan()).isEmpty();
+
+        replica.sql("SET GLOBAL server_id = 1, read_only = 0");
+        address.redirect(replica.port());
+
+        assertThat(causesAfterScan()).singleElement().asString().contains("may lack 1 transaction(s)");
     }
 
     @Test

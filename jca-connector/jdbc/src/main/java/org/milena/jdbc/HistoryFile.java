@@ -7,15 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 
 /**
- * Keeps a database's timeline across restarts of the application server, in that server's data directory. PostgreSQL does not show when it was
- * promoted, so nothing else tells a recent promotion from an old one. Outside an application server it keeps nothing.
+ * Keeps one line about a database across restarts of the application server, in that server's data directory. Outside an application server it
+ * keeps nothing.
  */
-final class TimelineFile {
+final class HistoryFile {
 
-    private static final Logger LOG = System.getLogger(TimelineFile.class.getName());
+    private static final Logger LOG = System.getLogger(HistoryFile.class.getName());
 
     private static final String DIRECTORY = "milena-guard";
 
@@ -24,20 +25,30 @@ final class TimelineFile {
     private final String name;
 
     /** @param url may have a password, so only its hash is stored */
-    TimelineFile(String url) {
+    private HistoryFile(String url, String suffix) {
         String base = System.getProperty("jboss.server.data.dir", System.getProperty("com.sun.aas.instanceRoot"));
         this.directory = base == null ? null : Path.of(base, DIRECTORY);
-        this.name = UUID.nameUUIDFromBytes(url.getBytes(StandardCharsets.UTF_8)).toString();
+        this.name = UUID.nameUUIDFromBytes(url.getBytes(StandardCharsets.UTF_8)) + suffix;
     }
 
-    /** Returns null if no timeline is known. */
+    /** PostgreSQL does not show when it was promoted, so only its earlier timeline tells a recent promotion from an old one. */
+    static HistoryFile ofTimeline(String url) {
+        return new HistoryFile(url, "");
+    }
+
+    /** A restore leaves the timeline unchanged, so only a {@link LastCommit} that is missing shows it. */
+    static HistoryFile ofLastCommit(String url) {
+        return new HistoryFile(url, ".commit");
+    }
+
+    /** Returns null if nothing is known. */
     String read() {
         if (directory == null) {
             return null;
         }
         try {
-            String timeline = Files.readString(directory.resolve(name)).strip();
-            return timeline.isEmpty() ? null : timeline;
+            String line = Files.readString(directory.resolve(name)).strip();
+            return line.isEmpty() ? null : line;
         } catch (NoSuchFileException e) {
             return null;
         } catch (IOException e) {
@@ -46,13 +57,14 @@ final class TimelineFile {
         }
     }
 
-    void write(String timeline) {
+    void write(String line) {
         if (directory == null) {
             return;
         }
         try {
             Files.createDirectories(directory);
-            Files.writeString(directory.resolve(name), timeline);
+            Path written = Files.writeString(directory.resolve(name + ".tmp"), line);
+            Files.move(written, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             warn(e);
         }

@@ -32,11 +32,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.security.Acl;
+import org.milena.broker.api.security.Acl.ResourceType;
+import org.milena.broker.api.security.QuotaOperations.Entity;
+import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.TopicContents;
 import org.milena.connector.OutboundRecord;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.testing.Wait;
 
 /** A branch's deferred records and offset travel with the request for its vote. Whatever becomes of that request, its outcome is true. */
 class ChainedVoteTest {
@@ -46,6 +52,7 @@ class ChainedVoteTest {
     private static final Set<Short> OF_BRANCHES = Set.of(CHAIN, XA, ApiKeys.PRODUCE.id, ApiKeys.TXN_OFFSET_COMMIT.id);
     private static final int MAX_MESSAGE_BYTES = 20_000;
     private static final AtomicInteger NAMES = new AtomicInteger();
+    private static final Caller ADMIN = new Caller("anna", Caller.Origin.CONSOLE, "127.0.0.1");
 
     private static EmbeddedBroker broker;
 
@@ -57,7 +64,8 @@ class ChainedVoteTest {
 
     @BeforeAll
     static void start(@TempDir Path dir) {
-        broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("message.max.bytes", String.valueOf(MAX_MESSAGE_BYTES)));
+        broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("message.max.bytes", String.valueOf(MAX_MESSAGE_BYTES),
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "allow.everyone.if.no.acl.found", "true"));
     }
 
     @AfterAll
@@ -80,7 +88,7 @@ class ChainedVoteTest {
                 }
                 return network.apply(frame, transport);
             }
-        }, ClientConfig.DEFAULT);
+        }, new ClientConfig(name, 30_000, 30_000, 100, 300_000, 1_000_000));
         commit(delivery("first"), true);
         sent.clear();
     }
@@ -150,6 +158,38 @@ class ChainedVoteTest {
 
         assertThat(branch.doomed().isAboutRecords()).isTrue();
         assertThat(branch.offsetsFailure()).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TOPIC", "GROUP"})
+    void eachRequestOfAChainIsAuthorized(ResourceType type) throws Exception {
+        connect(Way.SOCKET);
+        Acl.Operation denied = type == ResourceType.TOPIC ? Acl.Operation.WRITE : Acl.Operation.READ;
+        List<Acl> acls = List.of(new Acl("User:*", "*", Acl.Permission.ALLOW, Acl.Operation.ALL, type, Acl.PatternType.LITERAL, name),
+                new Acl("User:*", "*", Acl.Permission.DENY, denied, type, Acl.PatternType.LITERAL, name));
+        broker.broker().operations().acls().create(ADMIN, acls).toCompletableFuture().get();
+        Branch branch = delivery("second");
+
+        assertRolledBack(() -> commit(branch, false));
+
+        assertThat(sent).startsWith(CHAIN);
+        assertThat(TopicContents.of(broker.properties(), name).values()).containsExactly("first");
+    }
+
+    @Test
+    void aChainCountsAgainstTheQuotaOfItsClient() throws Exception {
+        connect(Way.SOCKET);
+        Entity client = new Entity(Map.of(Entity.CLIENT_ID, name));
+        broker.broker().operations().quotas().alter(ADMIN, client, Map.of(QuotaType.PRODUCER_BYTE_RATE, 10_000.0), Set.of())
+                .toCompletableFuture().get();
+
+        Wait.until("a throttled chain", () -> {
+            commit(delivery("x".repeat(MAX_MESSAGE_BYTES * 2 / 3)), false);
+            Deadline deadline = Deadline.after(30_000);
+            return cluster.leader(cluster.nodeIds(deadline).iterator().next(), deadline).isThrottled();
+        });
+
+        assertThat(sent).doesNotContain(ApiKeys.PRODUCE.id);
     }
 
     @Test

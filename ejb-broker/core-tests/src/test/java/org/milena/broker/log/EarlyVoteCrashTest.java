@@ -19,7 +19,7 @@ import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
 
-/** The power fails when an early vote is on disk, with any subset of its partitions. Nobody can commit a part of the branch afterwards. */
+/** The power fails when an early vote is on disk, with any subset of its partitions. A part of the branch cannot be committed afterwards. */
 class EarlyVoteCrashTest {
 
     private static final List<TopicPartition> PARTITIONS = List.of(T, U, OFFSETS);

@@ -19,7 +19,8 @@ final class Request implements RequestContext {
 
     private final Connection connection;
     private final RequestHeader header;
-    private final long receivedNanos = System.nanoTime();
+    /** For a part of a chain, when its turn came. */
+    private long receivedNanos = System.nanoTime();
     private int requestBytes;
     private final ApiSpec api;
     private final ApiMessage data;
@@ -61,6 +62,11 @@ final class Request implements RequestContext {
         chain = containing;
         requestBytes = bytes;
         frame = null;
+    }
+
+    /** Starts the time of a part of a chain, so that it excludes the parts before it. */
+    void startTurn() {
+        receivedNanos = System.nanoTime();
     }
 
     RequestChain chain() {

@@ -89,7 +89,9 @@ final class RequestChain {
     /** Serves the next request, or responds to the chain. A client that has disconnected is no longer waiting for a vote. */
     private void proceed(ApiMessage lastResponse, boolean isConnected) {
         if (isConnected && responses.size() < requests.size() && isSuccessfulWrite(lastResponse)) {
-            dispatcher.accept(requests.get(responses.size()));
+            Request next = requests.get(responses.size());
+            next.startTurn();
+            dispatcher.accept(next);
         } else {
             Struct response = new Struct(RequestChainSchemas.RESPONSE).set(RequestChainSchemas.RESPONSES.name, responses.toArray());
             outer.reply(new StructMessage(PrivateApiKey.REQUEST_CHAIN, response));

@@ -18,7 +18,7 @@ public enum XaAnswer {
     NOT_KNOWN(XAException.XAER_NOTA, "XAER_NOTA"),
     /** The request cannot be meant: nothing was looked at. */
     INVALID(XAException.XAER_INVAL, "XAER_INVAL"),
-    /** The branch is in doubt by an {@linkplain Branch#early early vote}, but lacks records. Whoever wanted to prepare or commit it rolls it back. */
+    /** The branch is in doubt by an {@linkplain Branch#early early vote}, but lacks records. The caller must roll it back. */
     INCOMPLETE(XAException.XAER_PROTO, "XAER_PROTO"),
     /** Another server process goes by the name of the resource manager. */
     NAME_TAKEN(XAException.XAER_DUPID, "XAER_DUPID"),

@@ -29,6 +29,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,8 +37,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.connector.DeadLetter;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Servers;
+import org.milena.tests.store.StoreArchive;
 
 /** Beans wait for a PostgreSQL that is unavailable, and their dead letters name what it has refused. The pool does not validate connections. */
 class DatabaseOutageIT {
@@ -68,8 +71,8 @@ class DatabaseOutageIT {
         server = Servers.SHARED.withMilena();
         Map<String, Object> client = Map.of("bootstrap.servers", server.bootstrap(), "auto.offset.reset", "earliest");
         try (Admin admin = Admin.create(client)) {
-            admin.createTopics(Stream.of("payments", "PaymentGroup.DLT", "PaymentQueue.DLT").map(name -> new NewTopic(name, 1, (short) 1)).toList())
-                    .all().get();
+            Stream<String> topics = Stream.of("payments", "listener-payments", "PaymentGroup.DLT", "PaymentQueue.DLT");
+            admin.createTopics(topics.map(name -> new NewTopic(name, 1, (short) 1)).toList()).all().get();
         }
         producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
         deadLetters = new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer());
@@ -111,18 +114,33 @@ class DatabaseOutageIT {
                         <application xmlns="https://jakarta.ee/xml/ns/jakartaee" version="10">
                             <module><connector>milena-connector.rar</connector></module>
                             <module><ejb>payments-ejb.jar</ejb></module>
-                            <data-source>
-                                <name>java:app/payments</name>
-                                <class-name>org.milena.jdbc.GuardedPostgreSqlDataSource</class-name>
-                                <server-name>127.0.0.1</server-name>
-                                <port-number>%d</port-number>
-                                <database-name>postgres</database-name>
-                                <user>%s</user>
-                                <password>unused</password>
-                                <transactional>true</transactional>
-                            </data-source>
+                            %s
                         </application>
-                        """.formatted(database.port(), database.user())));
+                        """.formatted(dataSource("payments"))));
+    }
+
+    private static WebArchive listenerApplication() {
+        WebArchive war = ShrinkWrap.create(WebArchive.class, "listener-payments.war").addClass(PaymentListener.class)
+                .addAsLibrary(Servers.POSTGRESQL_DRIVER.toFile())
+                .setWebXML(new StringAsset("<web-app xmlns=\"https://jakarta.ee/xml/ns/jakartaee\" version=\"6.0\">"
+                        + dataSource("listener-payments") + "</web-app>"));
+        StoreArchive.libraries().forEach(library -> war.addAsLibrary(library.toFile()));
+        return war;
+    }
+
+    private static String dataSource(String name) {
+        return """
+                <data-source>
+                    <name>java:app/%s</name>
+                    <class-name>org.milena.jdbc.GuardedPostgreSqlDataSource</class-name>
+                    <server-name>127.0.0.1</server-name>
+                    <port-number>%d</port-number>
+                    <database-name>postgres</database-name>
+                    <user>%s</user>
+                    <password>unused</password>
+                    <transactional>true</transactional>
+                </data-source>
+                """.formatted(name, database.port(), database.user());
     }
 
     /** Returns the first column of a query. */
@@ -183,17 +201,40 @@ class DatabaseOutageIT {
 
     @Test
     void recordsWaitWhileAllSlotsForPreparedTransactionsAreTaken() throws Exception {
+        whileAllSlotsAreTaken(() -> sendAndAwaitPause("no-slot", "never counts", "maximum number of prepared transactions"));
+        assertPersistedAtFirstDelivery("no-slot", 1);
+    }
+
+    /** Payara discards the exception of a failed prepare, and a listener method has no container that would keep it. */
+    @Test
+    @LongRun
+    void aListenerMethodWaitsForASlotToo() throws Exception {
+        server.deploy(Servers.RAR);
+        Servers.deploy(server, listenerApplication());
+        try {
+            whileAllSlotsAreTaken(() -> {
+                producer.send(new ProducerRecord<>("listener-payments", "of-listener"));
+                server.await("the pause", () -> server.log().stream().anyMatch(line -> line.contains("PaymentListener are paused")
+                        && line.contains("never counts") && line.contains("maximum number of prepared transactions")));
+            });
+            server.await("the row", () -> sql("SELECT deliveries FROM payment WHERE id = 'of-listener'").equals(List.of("1")));
+        } finally {
+            server.undeploy("listener-payments.war");
+            server.undeploy(Servers.RAR.getFileName().toString());
+        }
+    }
+
+    private static void whileAllSlotsAreTaken(Runnable action) throws SQLException {
         int slots = Integer.parseInt(sql("SHOW max_prepared_transactions").get(0));
         server.await("free slots", () -> sql("SELECT gid FROM pg_prepared_xacts").isEmpty());
         sql(IntStream.range(0, slots).mapToObj(slot -> "BEGIN; PREPARE TRANSACTION 'other-" + slot + "';").collect(Collectors.joining()));
         try {
-            sendAndAwaitPause("no-slot", "never counts", "maximum number of prepared transactions");
+            action.run();
         } finally {
             for (int slot = 0; slot < slots; slot++) {
                 sql("ROLLBACK PREPARED 'other-" + slot + "'");
             }
         }
-        assertPersistedAtFirstDelivery("no-slot", 1);
     }
 
     @Test

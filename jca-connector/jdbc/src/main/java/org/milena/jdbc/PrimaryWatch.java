@@ -89,8 +89,26 @@ final class PrimaryWatch {
         return WATCHES.computeIfAbsent(key, absent -> new PrimaryWatch(key, PostgreSqlHost.allOf(source, user, password))).connect();
     }
 
+    /** The last check of the primary may precede a failover, so a host that cannot be reached is followed by a second search. */
     private Connection connect() throws SQLException {
         PostgreSqlHost host = awaitPrimary();
+        try {
+            return connectTo(host);
+        } catch (SQLException e) {
+            Check failed = new Check(State.FAILED, e);
+            if (!failed.isUnreachable()) {
+                throw e;
+            }
+            doubt(host, failed);
+        }
+        return connectTo(awaitPrimary());
+    }
+
+    private synchronized void doubt(PostgreSqlHost host, Check failed) {
+        checks.replace(host, failed);
+    }
+
+    private Connection connectTo(PostgreSqlHost host) throws SQLException {
         Connection connection = host.connectToPrimary();
         if (!register(host, connection)) {
             Abort.now(connection);

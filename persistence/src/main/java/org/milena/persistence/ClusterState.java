@@ -1,6 +1,7 @@
 package org.milena.persistence;
 
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * A snapshot of the controller and the registered brokers of a cluster, as a heartbeat reads it.
@@ -9,6 +10,7 @@ import java.util.List;
  * @param changes    the number of changes to topics, partitions and configs so far
  * @param level      the cluster's feature level, which every broker that joins must support, like Kafka's {@code metadata.version}
  * @param members    the registered brokers, sorted by id
+ * @param timeMs     the database's wall clock, if a heartbeat has read it
  */
-public record ClusterState(int controller, long controllerEpoch, long changes, int level, List<RegisteredMember> members) {
+public record ClusterState(int controller, long controllerEpoch, long changes, int level, List<RegisteredMember> members, OptionalLong timeMs) {
 }

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javax.sql.DataSource;
 
 /**
@@ -21,7 +22,7 @@ final class Heartbeat {
         with beaten as (update milena_member set beats = beats + 1 where id = ? and incarnation = ? returning id)
         select c.broker, c.epoch, c.changes, m.id, m.incarnation, m.beats, m.member_state, m.addresses, m.rack, m.member_level,
             coalesce((select next_value - 1 from milena_counter where name = 'level'), 1) as cluster_level,
-            set_config('synchronous_commit', 'off', true)
+            (extract(epoch from clock_timestamp()) * 1000)::bigint as time_ms, set_config('synchronous_commit', 'off', true)
         from milena_controller c cross join milena_member m where exists (select 1 from beaten) order by m.id""";
 
     private final DataSource source;
@@ -53,7 +54,7 @@ final class Heartbeat {
                     members.add(new RegisteredMember(rows.getInt("id"), rows.getLong("incarnation"), rows.getLong("beats"),
                         rows.getString("member_state"), rows.getString("addresses"), rows.getString("rack"), rows.getInt("member_level")));
                     state = new ClusterState(rows.getInt("broker"), rows.getLong("epoch"), rows.getLong("changes"), rows.getInt("cluster_level"),
-                        members);
+                        members, OptionalLong.of(rows.getLong("time_ms")));
                 }
                 return Optional.ofNullable(state);
             }

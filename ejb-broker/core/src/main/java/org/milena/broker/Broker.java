@@ -40,6 +40,7 @@ import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.resource.DiskSpaceGuard;
 import org.milena.broker.service.ServiceOperations;
 import org.milena.broker.share.SharePartitions;
+import org.milena.broker.time.ClusterClock;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.TransactionCoordinator;
@@ -167,6 +168,10 @@ public final class Broker implements AutoCloseable {
 
     public MetadataCache metadata() {
         return context.metadata();
+    }
+
+    public ClusterClock clock() {
+        return context.clock();
     }
 
     public BrokerMetrics metrics() {

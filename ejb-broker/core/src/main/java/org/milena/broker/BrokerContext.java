@@ -5,9 +5,9 @@ import java.util.concurrent.ExecutorService;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.config.Endpoint;
-import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.handler.produce.schema.InstalledValidator;
 import org.milena.broker.handler.produce.schema.SchemaValidation;
+import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -15,7 +15,7 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.platform.Resources;
 import org.milena.broker.platform.Threads;
-import org.milena.broker.time.BrokerClock;
+import org.milena.broker.time.ClusterClock;
 
 /**
  * What all stages of a broker share.
@@ -24,7 +24,7 @@ import org.milena.broker.time.BrokerClock;
  * @param resources receives everything that a stage starts, as soon as it is started
  */
 record BrokerContext(BrokerEnvironment environment, CurrentBrokerConfig config, MetadataCache metadata, BrokerMetrics metrics, Pulse pulse,
-                     Resources resources, InstalledValidator schemaValidator) {
+                     Resources resources, InstalledValidator schemaValidator, ClusterClock clock) {
 
     static BrokerContext of(BrokerEnvironment environment) {
         CurrentBrokerConfig config = new CurrentBrokerConfig(environment.config());
@@ -32,15 +32,11 @@ record BrokerContext(BrokerEnvironment environment, CurrentBrokerConfig config, 
         metadata.addFollower(config);
         BrokerMetrics metrics = new BrokerMetrics(() -> config.get().intValue("milena.metrics.partitions"));
         return new BrokerContext(environment, config, metadata, metrics, new Pulse(environment.clock()), new Resources(),
-                new InstalledValidator());
+                new InstalledValidator(), new ClusterClock(environment.clock()));
     }
 
     int nodeId() {
         return config.get().nodeId();
-    }
-
-    BrokerClock clock() {
-        return environment.clock();
     }
 
     Threads threads() {

@@ -55,6 +55,7 @@ import org.milena.broker.replication.LeaderLease;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.replication.ReplicaRepairs;
 import org.milena.broker.replication.ReplicationQuota;
 import org.milena.broker.replication.TransactionPartitionRouter;
 import org.milena.broker.share.CoalescedCall;
@@ -94,12 +95,14 @@ final class Clustered implements Topology {
     private final Membership membership;
     /** The peers and the controller wake the loop, which in turn depends on them. */
     private final Deferred<HeartbeatLoop> heartbeats = new Deferred<>("heartbeats");
+    private final ReplicaRepairs.Environment repairs;
     private final AtomicBoolean leaving = new AtomicBoolean();
 
     Clustered(BrokerContext context, LogStage logs, String clusterId, Function<ReplicaManager, TopicAdministration> administration,
               MemberStore store) {
         this.context = context;
         this.store = store;
+        context.clock().awaitReference();
         nodeId = context.nodeId();
         image = context.metadata()::image;
         List<byte[]> secrets = store.secrets();
@@ -129,6 +132,8 @@ final class Clustered implements Topology {
         cacheReplication = logs.caching().replicate(cacheLink, image, logs.manager());
 
         controllership = topics.join(clusterId, store.view().members(), logs.lastStop(), replicas, peers, timer, this::wakeHeartbeats);
+        repairs = new ReplicaRepairs.Environment(logs.manager(), replicas, peers, () -> new Follower(nodeId, topics.incarnation()),
+                controllership::reportReplicas);
         membership = new Membership(store, nodeId, topics.incarnation(), sessionTimeoutMs, context.clock(), controllership);
         register(Member.State.STARTING, List.of());
         heartbeats.set(context.resources().add(new HeartbeatLoop(context, membership, lease, status,
@@ -250,6 +255,7 @@ final class Clustered implements Topology {
             partition.expireCommits(COMMIT_TIMEOUT_MS);
         }));
         housekeeping.everySecond(replicas::reviewReplication);
+        housekeeping.everySecondInEachDirectory((directory, thread) -> new ReplicaRepairs(repairs, directory, thread)::step);
         housekeeping.everySecond(health::catchingUp);
         housekeeping.everySecond(unwritable::review);
     }

@@ -37,6 +37,7 @@ import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.statistics.TopicRates;
 import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.operation.tiered.DisplacedRecordApis;
+import org.milena.broker.problem.DamageProblems;
 import org.milena.broker.problem.DeliveryProblems;
 import org.milena.broker.problem.DiskProblems;
 import org.milena.broker.problem.GroupProblems;
@@ -134,6 +135,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
                 new HealthProblems(reports, topology::uncleanElections),
                 new DiskProblems(() -> monitoring.totals().disks(), logs.diskSpace()::states,
                         () -> context.config().get().longValue("milena.log.dir.min.free")),
+                new DamageProblems(logs.manager().directories(), context.clock()),
                 new ProcessProblems(logs.descriptors(), JavaProcess::gcMillis),
                 new PartitionProblems(partitions.replicas(), () -> context.config().get().intValue("transaction.max.timeout.ms"), context.clock()),
                 new UploadProblems(remoteLogs, logs.manager()),

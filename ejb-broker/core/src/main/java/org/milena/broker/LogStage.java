@@ -47,6 +47,7 @@ record LogStage(Network network, Caching caching, FileLogManager manager, LastSh
         context.metrics().observe(descriptors);
         context.metrics().observe(caching.cache());
         context.metrics().observe(diskSpace);
+        context.metrics().observeDamage(logs.directories(), context.clock());
         network.monitor(context.pulse(), context.metrics());
         return new LogStage(network, caching, logs, lastStop, diskSpace, descriptors);
     }

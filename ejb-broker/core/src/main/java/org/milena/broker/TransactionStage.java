@@ -1,12 +1,14 @@
 package org.milena.broker;
 
 import org.milena.broker.config.CoordinatorConfig;
+import org.milena.broker.config.LogConfigs;
 import org.milena.broker.coordinator.CoordinatorElections;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.group.share.state.LocalShareStateStore;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
 import org.milena.broker.health.PendingCommitReports;
 import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metrics.BranchesInDoubt;
 import org.milena.broker.replication.CoordinatorPartitions;
 import org.milena.broker.replication.PartitionDurability;
@@ -37,6 +39,10 @@ record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission
                 new CoordinatorPartitions(replicas, TransactionTopic.NAME, AppendOrigin.TRANSACTION_STATE),
                 context.environment().platform().intercept(routing.markers(), logs.network().timer()), routing.durability(),
                 partitions.producerIds()::next, groups.threads(), logs.network().timer(), context.clock(), routing.coordinators());
+        coordinator.setFlushedTopics(name -> {
+            TopicImage topic = context.metadata().image().topic(name);
+            return topic != null && LogConfigs.flushesEveryRecord(context.config().get(), topic.configs());
+        });
         hooks.connect(coordinator);
         context.resources().add(coordinator::shutdown);
         context.observe(new CoordinatorElections(context.nodeId(), TransactionTopic.NAME, coordinator::onElection, coordinator::onResignation));

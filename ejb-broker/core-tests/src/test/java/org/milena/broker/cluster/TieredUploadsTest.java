@@ -177,12 +177,11 @@ class TieredUploadsTest {
             file.write(ByteBuffer.wrap(new byte[] {1, 2}), disk.size(segment) - 2);
         }
         topic.roll(1);
-        assertThat(topic.awaitProblem(1, Kind.LOG).message()).contains("Make another replica the leader");
+        assertThat(topic.awaitProblem(1, Kind.LOG).message()).contains("not uploaded until it is repaired");
 
         if (replicas == 1) {
             topic.deleteRecords(1);
         } else {
-            new SimAdmin(topic.cluster()).reassign("t", 2, 1);
             topic.awaitLeader(2);
         }
         topic.write("b");

@@ -52,6 +52,16 @@ class BackgroundKeysTest {
     }
 
     @Test
+    @Proves("milena.log.scrub.interval.ms")
+    void theScrubRunsUnlessItsIntervalIsZero() throws Exception {
+        try (LiveBroker never = broker("never", "milena.log.scrub.interval.ms", "0");
+             LiveBroker often = broker("often", "milena.log.scrub.interval.ms", "1000")) {
+            Wait.until("a pass", () -> Files.exists(often.dir().resolve("logs/milena-scrub")));
+            assertThat(never.dir().resolve("logs/milena-scrub")).doesNotExist();
+        }
+    }
+
+    @Test
     @Proves("log.flush.offset.checkpoint.interval.ms")
     void recoveryPointsAreWrittenAsOftenAsSaid() throws Exception {
         try (LiveBroker seldom = broker("seldom"); LiveBroker often = broker("often", "log.flush.offset.checkpoint.interval.ms", "20")) {

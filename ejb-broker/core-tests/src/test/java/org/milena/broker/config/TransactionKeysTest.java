@@ -152,22 +152,22 @@ class TransactionKeysTest {
                 LiveBroker patient = LiveBroker.startWithFlushersHeld(dir.resolve("patient"), key, "86400000")) {
             assertThat(next(hasty).get(30, TimeUnit.SECONDS)).containsValue(Errors.CONCURRENT_TRANSACTIONS);
             var waiting = next(patient);
-            assertThat(state(patient)).isEqualTo("PrepareCommit");
+            assertThat(state(patient)).isEqualTo("PrepareAbort");
             assertThat(waiting).isNotDone();
             patient.releaseFlushers();
             assertThat(waiting.get(30, TimeUnit.SECONDS)).containsValue(Errors.NONE);
         }
     }
 
-    /** The first records of a transaction, while the marker of the one before waits for the disk. */
+    /** The first records of a transaction, while the decision on the one before waits for the disk. */
     private static CompletableFuture<Map<TopicPartition, Errors>> next(LiveBroker broker) throws Exception {
         Wait.until("the coordinator", () -> coordinator(broker) == Errors.NONE);
         InitProducerIdResponseData producer = init(broker, 60_000);
         TopicPartition flushed = new TopicPartition(broker.topic(Map.of("flush.messages", "1")), 0);
         begin(broker, producer, flushed);
-        var ended = coordinatorOf(broker).endTransaction(new EndTxnRequestData().setTransactionalId("t").setProducerId(producer.producerId())
-                .setProducerEpoch(producer.producerEpoch()).setCommitted(true), (short) 2).get(30, TimeUnit.SECONDS);
-        assertThat(ended.errorCode()).isZero();
-        return coordinatorOf(broker).admit("t", ended.producerId(), ended.producerEpoch(), Set.of(flushed), true);
+        coordinatorOf(broker).endTransaction(new EndTxnRequestData().setTransactionalId("t").setProducerId(producer.producerId())
+                .setProducerEpoch(producer.producerEpoch()).setCommitted(false), (short) 2);
+        Wait.until("the decision", () -> state(broker).equals("PrepareAbort"));
+        return coordinatorOf(broker).admit("t", producer.producerId(), (short) (producer.producerEpoch() + 1), Set.of(flushed), true);
     }
 }

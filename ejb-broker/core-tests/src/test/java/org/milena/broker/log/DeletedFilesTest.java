@@ -33,7 +33,7 @@ class DeletedFilesTest {
     }
 
     private List<Path> filesPendingDeletion() {
-        return disk.image().keySet().stream().filter(file -> file.toString().matches(".*(-delete/|\\.deleted).*")).toList();
+        return disk.image().keySet().stream().filter(file -> file.toString().matches(".*(-delete/|\\d\\.\\w+\\.deleted).*")).toList();
     }
 
     @Test

@@ -56,6 +56,7 @@ class HighWatermarkTest {
     @Test
     void itIsCheckpointedAsKafkaDoes() {
         fixture.manager.checkpoint();
-        assertThat(new String(disk.image().get(DIR.resolve("replication-offset-checkpoint")), StandardCharsets.UTF_8)).isEqualTo("0\n1\norders 0 25\n");
+        assertThat(new String(disk.image().get(DIR.resolve("replication-offset-checkpoint")), StandardCharsets.UTF_8))
+                .matches("0\n2\n#crc32c 0 \\d+\norders 0 25\n");
     }
 }

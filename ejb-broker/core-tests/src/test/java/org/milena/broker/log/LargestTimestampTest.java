@@ -90,6 +90,7 @@ class LargestTimestampTest {
     @Test
     void theEmptyBatchIsIgnoredEvenIfTheTimeIndexHasItsTimestamp() throws Exception {
         fixture.close();
+        Files.delete(timeIndex().resolveSibling(ManifestFile.NAME)); // as Kafka does
         Files.write(timeIndex(), ByteBuffer.allocate(12).putLong(AHEAD).putInt(0).array());
         fixture.open();
         assertEmptyBatchIsIgnored();

@@ -220,7 +220,7 @@ class LogMoveCrashTest {
         broker.disk.fault((operation, file) -> operations.add(operation + " " + file.toString().replaceAll("\\.\\w{22}-", "-")));
         broker.move(B);
         broker.finish();
-        assertThat(operations).containsSubsequence("SYNC_DIRECTORY /b", "RENAME /a/orders-0").endsWith("RENAME /a/orders-0", "SYNC_DIRECTORY /a",
-                "RENAME /b/orders-0-future", "SYNC_DIRECTORY /b", "RENAME /a/orders-0-moved", "SYNC_DIRECTORY /a");
+        assertThat(operations).containsSubsequence("SYNC_DIRECTORY /b", "RENAME /a/orders-0").containsSequence("RENAME /a/orders-0",
+                "SYNC_DIRECTORY /a", "RENAME /b/orders-0-future", "SYNC_DIRECTORY /b", "RENAME /a/orders-0-moved", "SYNC_DIRECTORY /a");
     }
 }

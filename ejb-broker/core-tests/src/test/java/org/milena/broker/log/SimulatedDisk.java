@@ -85,6 +85,8 @@ public final class SimulatedDisk implements Disk {
         final Content now = new Content();
         final Content durable = new Content();
         final List<Pending> pending = new ArrayList<>();
+        /** The position of a byte that cannot be read until it is written again; -1 if there is none. */
+        long unreadable = -1;
     }
 
     private final Map<Path, Inode> files = new TreeMap<>();
@@ -187,6 +189,38 @@ public final class SimulatedDisk implements Disk {
         inode.now.bytes[(int) position] ^= (byte) (1 << bit);
         inode.durable.copy(inode.now);
         inode.pending.clear();
+    }
+
+    /** In the order of their paths. */
+    public synchronized List<Path> files() {
+        return List.copyOf(files.keySet());
+    }
+
+    /** Changes a file behind the broker's back, on the disk and in the page cache. */
+    public synchronized void corrupt(Path file, byte[] content) {
+        Inode inode = files.get(file);
+        inode.now.truncate(0);
+        inode.now.write(content, content.length, 0);
+        inode.durable.copy(inode.now);
+        inode.pending.clear();
+    }
+
+    /** The file vanishes, as after a file system check. A handle that is open keeps working. */
+    public synchronized void lose(Path file) {
+        applyChanges(file.getParent());
+        files.remove(file);
+        durableFiles.remove(file);
+    }
+
+    /** A bad sector: reads of this position fail until it is written again. */
+    public synchronized void makeUnreadable(Path file, long position) {
+        files.get(file).unreadable = position;
+    }
+
+    /** The content of a file, also of one that cannot be read. */
+    public synchronized byte[] content(Path file) {
+        Inode inode = files.get(file);
+        return Arrays.copyOf(inode.now.bytes, inode.now.length);
     }
 
     @Override
@@ -343,6 +377,9 @@ public final class SimulatedDisk implements Disk {
             begin(Operation.READ);
             synchronized (SimulatedDisk.this) {
                 int bytes = (int) Math.max(0, Math.min(into.remaining(), inode.now.length - position));
+                if (inode.unreadable >= position && inode.unreadable < position + bytes) {
+                    throw new IOException("Input/output error");
+                }
                 into.put(inode.now.bytes, bytes == 0 ? 0 : (int) position, bytes);
                 return bytes;
             }
@@ -356,6 +393,9 @@ public final class SimulatedDisk implements Disk {
                 long missing = capacity == Long.MAX_VALUE ? 0 : Math.max(0, used() + growth - capacity);
                 byte[] data = new byte[(int) Math.max(0, from.remaining() - missing)];
                 from.get(data);
+                if (inode.unreadable >= position && inode.unreadable < position + data.length) {
+                    inode.unreadable = -1;
+                }
                 inode.now.write(data, data.length, position);
                 inode.pending.add(new Pending(position, data));
                 if (missing > 0) {
@@ -385,6 +425,7 @@ public final class SimulatedDisk implements Disk {
         public void truncate(long size) throws IOException {
             begin(Operation.TRUNCATE);
             synchronized (SimulatedDisk.this) {
+                inode.unreadable = inode.unreadable >= size ? -1 : inode.unreadable;
                 inode.now.truncate(size);
                 inode.pending.add(new Pending(size, null));
             }

@@ -421,7 +421,7 @@ class TransactionalLogTest {
     }
 
     @Test
-    void aTornIndexEntryIsMadeAnewAndADamagedOneIsTold() {
+    void aTornOrDamagedIndexEntryIsMadeAnew() {
         append(fixture.transactional(1, 0, 0, "gone"), guard(1, 0, 0, true));
         end(1, 1, 0, false);
         Path index = LogSegment.file(Path.of("/logs/orders-0"), 0, LogSegment.TXN_INDEX);
@@ -437,6 +437,6 @@ class TransactionalLogTest {
         fixture.close();
         disk.flipBit(index, 0, 3);
         fixture.open();
-        assertThatThrownBy(() -> log().abortedTransactions(0, 10)).hasMessageContaining(index.toString()).hasMessageContaining("position 0");
+        assertThat(log().abortedTransactions(0, 10)).hasSize(1);
     }
 }

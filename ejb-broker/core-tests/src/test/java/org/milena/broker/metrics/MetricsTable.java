@@ -38,7 +38,7 @@ final class MetricsTable {
             new Section("Security", "authenticat|_authorization_|_tls_|_revoked_|_expired_|_inter_broker_"),
             new Section("Quotas", "_quota_"),
             new Section("Requests and connections", "^kafka_network_|_socket|purgatory|requesthandler|^milena_(fetch|network)_"),
-            new Section("Process", "^jvm_|^process_|_linux_"));
+            new Section("Process", "^jvm_|^process_|_linux_|^milena_clock_"));
 
     private MetricsTable() {
     }

@@ -138,6 +138,7 @@ final class ChainUploader {
             LogRead read = null;
             try {
                 read = partition.read(cut.highWatermark(), OUTCOMES_BYTES, end, true);
+                read.verify();
                 ByteBuffer batches = new ReadBuffer().contentOf(read);
                 if (partition.online()) {
                     outcomes.add(batches);

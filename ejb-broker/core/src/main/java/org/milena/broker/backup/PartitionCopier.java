@@ -136,7 +136,7 @@ final class PartitionCopier {
         for (long offset = from; offset < cut.highWatermark() && !packs.isFull(); offset = reads.get(reads.size() - 1).end) {
             LogRead read;
             try {
-                read = log.read(offset, runBytes, cut.highWatermark(), true);
+                read = readVerified(offset);
             } catch (ApiException e) {
                 problem = e.getMessage();
                 return true;
@@ -157,6 +157,17 @@ final class PartitionCopier {
             }
         }
         return true;
+    }
+
+    private LogRead readVerified(long offset) {
+        LogRead read = log.read(offset, runBytes, cut.highWatermark(), true);
+        try {
+            read.verify();
+            return read;
+        } catch (RuntimeException e) {
+            read.release();
+            throw e;
+        }
     }
 
     /** What the batches of a read show. */

@@ -1,6 +1,7 @@
 package org.milena.broker.cluster;
 
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
@@ -12,8 +13,13 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  * @param level           the cluster's {@linkplain Membership#LEVEL feature level}. All brokers support it and may rely on its features, because a
  *                        broker with a lower level cannot join
  * @param members         the registered brokers, sorted by id
+ * @param storeTimeMs     the wall clock of the store's machine; present only in the result of a heartbeat to a store that has one
  */
-public record ClusterView(int controller, long controllerEpoch, long changeNumber, int level, List<Member> members) {
+public record ClusterView(int controller, long controllerEpoch, long changeNumber, int level, List<Member> members, OptionalLong storeTimeMs) {
+
+    public ClusterView(int controller, long controllerEpoch, long changeNumber, int level, List<Member> members) {
+        this(controller, controllerEpoch, changeNumber, level, members, OptionalLong.empty());
+    }
 
     /**
      * Checks that a broker may join the cluster. Must be called before the broker touches anything that other brokers have written.

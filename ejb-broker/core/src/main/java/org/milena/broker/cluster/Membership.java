@@ -187,6 +187,7 @@ public final class Membership {
         Set<Integer> unregisteredBefore = Set.copyOf(unregistered);
         sentHeartbeats.attempt();
         ClusterView view = heartbeatOrRegister();
+        clock.onHeartbeat(view.storeTimeMs());
         // Leave the cluster if the store has counted more heartbeats for this broker than this process can have sent.
         view.members().stream().filter(member -> member.id() == self && !sentHeartbeats.explains(member.heartbeats()))
                 .forEach(this::leaveAfterRollback);

@@ -284,6 +284,9 @@ public final class BrokerKeys {
         number("log.retention.bytes", "-1").atLeast(-1).in(BYTES).high().clusterWide()
                 .add("The size of a partition above which its oldest segments are deleted; -1 means no size limit. Topics can override it with "
                         + "retention.bytes.");
+        millis("milena.log.scrub.interval.ms", "604800000").atLeast(0)
+                .add("The time within which the broker reads all its logs again to find damage. It reads at least 4 MiB a second in each log "
+                        + "directory, and a small directory once an hour. With 0, it checks only the segments in which a reader has met damage.");
         millis("log.retention.check.interval.ms", "300000").atLeast(1)
                 .add("How often the broker checks for segments that retention can delete, and for segments that are due to be rolled by age.");
         list("log.cleanup.policy", "delete").clusterWide().check(Validators.listOf(true, "compact", "delete"))

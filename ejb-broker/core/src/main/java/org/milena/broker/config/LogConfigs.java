@@ -31,6 +31,11 @@ public final class LogConfigs {
         return new LogConfigs(broker, overrides).build(held);
     }
 
+    /** Whether every append to the topic is flushed before it is acknowledged. */
+    public static boolean flushesEveryRecord(BrokerConfig broker, Map<String, String> overrides) {
+        return new LogConfigs(broker, overrides).number("flush.messages") <= 1;
+    }
+
     /** The effective value of a boolean topic key. */
     public static boolean flag(BrokerConfig broker, Map<String, String> overrides, String name) {
         return (Boolean) new LogConfigs(broker, overrides).value(name);

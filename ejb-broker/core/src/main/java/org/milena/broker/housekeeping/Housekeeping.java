@@ -4,11 +4,14 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
@@ -45,6 +48,7 @@ public final class Housekeeping implements AutoCloseable {
     private final Pulse pulse;
     private final Scheduler watch;
     private final List<Scheduler> threads = new ArrayList<>();
+    private final Map<LogDirectory, Scheduler> directoryThreads = new LinkedHashMap<>();
     /** The number of logs in each offline directory. It grows if the directory fails just as a log is moved into it. */
     private final Map<LogDirectory, Long> reportedOffline = new HashMap<>();
     private Set<String> reportedRestrictions = Set.of();
@@ -74,6 +78,9 @@ public final class Housekeeping implements AutoCloseable {
         for (LogDirectory directory : logs.directories()) {
             Scheduler thread = thread("housekeeping-" + number++);
             every(thread, () -> config.get().longValue("log.retention.check.interval.ms"), online(directory, () -> logs.enforceRetention(directory)));
+            directoryThreads.put(directory, thread);
+            directory.scrub().ifPresent(scrub ->
+                    every(thread, () -> WATCH_MS, online(directory, () -> scrub.step(config.get().longValue("milena.log.scrub.interval.ms")))));
             every(thread, () -> SPACE_CHECK_MS, online(directory, () -> logs.keepSpace(directory, !diskSpace.clientsMayWrite(directory))));
             every(thread, () -> FLUSH_CHECK_MS, online(directory, () -> logs.flushDirty(directory)));
             every(thread, () -> config.get().longValue("log.flush.offset.checkpoint.interval.ms"), online(directory, () -> logs.checkpoint(directory)));
@@ -83,6 +90,11 @@ public final class Housekeeping implements AutoCloseable {
     /** @param task must not wait for a disk */
     public void everySecond(Runnable task) {
         every(watch, () -> WATCH_MS, task);
+    }
+
+    /** @param tasks creates the task of a directory, which runs on the given thread of that directory and may wait for its disk */
+    public void everySecondInEachDirectory(BiFunction<LogDirectory, Executor, Runnable> tasks) {
+        directoryThreads.forEach((directory, thread) -> every(thread, () -> WATCH_MS, online(directory, tasks.apply(directory, thread::execute))));
     }
 
     private void compaction() {

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.apache.kafka.common.errors.CorruptRecordException;
 
 /** The {@code .txnindex} of a segment: transactions whose abort marker lies in it. Rare, so read once and kept in memory then. */
 final class AbortedTransactions {
@@ -21,6 +20,8 @@ final class AbortedTransactions {
     private volatile List<Entry> entries;
     /** So many of them are in the file, and on disk. The others are found again in the log, where a start reads it from the recovery point on. */
     private int written;
+    /** Of the beginning of the file, for as long as it has not been read; null if that is not known. */
+    private volatile FileChecksum expected;
 
     AbortedTransactions(LogFile file) {
         this.file = file;
@@ -28,6 +29,50 @@ final class AbortedTransactions {
 
     LogFile file() {
         return file;
+    }
+
+    /** @param checksum may be null */
+    void expect(FileChecksum checksum) {
+        expected = checksum;
+    }
+
+    /** Of the entries whose markers lie below this offset; null if that is not known. No I/O. */
+    FileChecksum checksumBelow(long offset) {
+        List<Entry> known = entries;
+        return known == null ? expected : checksumOf(known.stream().filter(entry -> entry.lastOffset() < offset).toList());
+    }
+
+    private static FileChecksum checksumOf(List<Entry> all) {
+        return all.isEmpty() ? FileChecksum.EMPTY : FileChecksum.of(encode(all.toArray(Entry[]::new), 0).array());
+    }
+
+    /** Whether the file has what was written to it, as far as that is known. One that cannot be read has not. */
+    synchronized boolean matchesFile() {
+        FileChecksum checksum = entries == null ? expected : checksumOf(List.copyOf(entries).subList(0, written));
+        try {
+            return checksum == null || checksum.matchesBeginningOf(file.readAllIfPresent());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Replaces the entries whose markers lie below {@code endOffset}, durably. Under both of the log's locks. */
+    synchronized void replace(List<Entry> derived, long endOffset) throws IOException {
+        List<Entry> all = new ArrayList<>(derived);
+        if (entries != null) {
+            entries.stream().filter(entry -> entry.lastOffset() >= endOffset).forEach(all::add);
+        }
+        file.replace(encode(all.toArray(Entry[]::new), 0).array(), true);
+        file.disk().syncDirectory(file.path().getParent());
+        written = all.size();
+        entries = new CopyOnWriteArrayList<>(all);
+    }
+
+    /** The entries of a file that may be damaged, as far as they can be true. */
+    List<Entry> readableEntries() throws IOException {
+        List<Entry> read = new ArrayList<>();
+        read(file.readAllIfPresent(), read);
+        return read;
     }
 
     List<Entry> entries() throws IOException {
@@ -40,20 +85,25 @@ final class AbortedTransactions {
             return entries;
         }
         List<Entry> read = new ArrayList<>();
-        int whole = read(read);
+        int whole = read(readChecked(), read);
         if (whole >= 0) {
-            throw new CorruptRecordException(Damage.describe(file.path(), whole, "an invalid entry in the transaction index"));
+            throw file.damaged(whole, "an invalid entry in the transaction index");
         }
         written = read.size();
         return entries = new CopyOnWriteArrayList<>(read);
     }
 
-    /** Adds the entries of the file, as far as they can be true; returns where one can't, or -1. */
-    private int read(List<Entry> into) throws IOException {
-        if (!file.disk().exists(file.path())) {
-            return -1;
+    private byte[] readChecked() throws IOException {
+        byte[] content = file.readAllIfPresent();
+        if (expected != null && !expected.matchesBeginningOf(content)) {
+            throw file.damaged(0, "the transaction index does not match its checksum");
         }
-        ByteBuffer bytes = ByteBuffer.wrap(file.disk().readAll(file.path()));
+        return content;
+    }
+
+    /** Adds the entries of the file, as far as they can be true; returns where one can't, or -1. */
+    private static int read(byte[] content, List<Entry> into) {
+        ByteBuffer bytes = ByteBuffer.wrap(content);
         long last = -1;
         while (bytes.hasRemaining()) {
             int at = bytes.position();
@@ -78,7 +128,7 @@ final class AbortedTransactions {
     /** Keeps the entries whose marker lies below {@code offset}; what a crash tore goes, too. Excludes {@link #load}, which takes no log lock. */
     synchronized void truncate(long offset) throws IOException {
         List<Entry> kept = new ArrayList<>(entries == null ? List.of() : entries);
-        boolean torn = entries == null && read(kept) >= 0;
+        boolean torn = entries == null && read(readChecked(), kept) >= 0;
         int inFile = entries == null ? kept.size() : written;
         kept.removeIf(e -> e.lastOffset() >= offset);
         written = Math.min(inFile, kept.size());

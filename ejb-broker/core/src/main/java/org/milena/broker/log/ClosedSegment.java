@@ -14,11 +14,13 @@ public final class ClosedSegment {
     private final SegmentedLog log;
     private final LogSegment segment;
     private final long endOffset;
+    private final SegmentCheck.Rules rules;
 
     ClosedSegment(SegmentedLog log, LogSegment segment, long endOffset) {
         this.log = log;
         this.segment = segment;
         this.endOffset = endOffset;
+        this.rules = log.integrity().rules(segment);
     }
 
     public long baseOffset() {
@@ -53,8 +55,33 @@ public final class ClosedSegment {
             segment.log().release();
         }
         if (into.hasRemaining()) {
+            suspect();
             throw new IOException(segment + " is shorter than " + size() + " bytes");
         }
+    }
+
+    /**
+     * Checks what the CRC of a batch does not cover: that it has the leader epoch of its offsets, and that no offset before it is missing.
+     *
+     * @param offset the end of the previous batch, or where the reader began
+     * @return what is wrong, or null
+     */
+    public String violation(ByteBuffer batches, int at, long offset) {
+        long baseOffset = BatchHeader.baseOffset(batches, at);
+        if (rules.isDense() && BatchHeader.magic(batches, at) == 2 && baseOffset > offset) {
+            return "a batch begins at offset " + baseOffset + " where " + offset + " is expected";
+        }
+        return rules.violation(batches, at);
+    }
+
+    /** Whether the segment holds every offset up to its end. */
+    public boolean isDense() {
+        return rules.isDense();
+    }
+
+    /** Has the scrub check the segment at once. */
+    public void suspect() {
+        segment.log().suspect();
     }
 
     /** All that overlap the segment from this offset on, including those whose marker is in a later segment. */

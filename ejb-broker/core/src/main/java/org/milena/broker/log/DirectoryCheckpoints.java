@@ -38,7 +38,12 @@ final class DirectoryCheckpoints {
         }
 
         void load() throws IOException {
-            offsets.putAll(OffsetCheckpoint.read(directory.disk(), file()));
+            try {
+                offsets.putAll(OffsetCheckpoint.read(directory.disk(), file()));
+            } catch (OffsetCheckpoint.DamagedException e) { // The manifests have what a start needs.
+                directory.disk().delete(file());
+                directory.damage().onFileRebuilt(file());
+            }
             written.addAll(offsets.keySet());
         }
 
@@ -100,7 +105,7 @@ final class DirectoryCheckpoints {
 
     /** What a recovery point vouches for is made durable before it: the epoch history lies in no batch that will be scanned. */
     private static Long recoveryPoint(SegmentedLog log) throws IOException {
-        long point = log.recoveryPoint();
+        long point = Math.min(log.recoveryPoint(), log.manifest().describedEnd());
         log.epochs().write(true);
         return point;
     }
@@ -108,7 +113,8 @@ final class DirectoryCheckpoints {
     /** As Kafka does, only where the first segment does not say the same. */
     private static Long logStart(SegmentedLog log) {
         long start = log.logStartOffset();
-        return log.tier().localFrom() > 0 || start > log.segments().iterator().next().baseOffset() ? start : null;
+        long firstBaseOffset = log.segments().stream().mapToLong(LogSegment::baseOffset).findFirst().orElse(start);
+        return log.tier().localFrom() > 0 || start > firstBaseOffset ? start : null;
     }
 
     /** @param found the partitions that have a directory: what the files say of any other is over */
@@ -210,10 +216,14 @@ final class DirectoryCheckpoints {
      * because that takes two fsyncs for each log with a new leader epoch.
      */
     void lowerRecoveryPoint(SegmentedLog log) {
+        lowerRecoveryPoint(log.topicPartition(), log.recoveryPoint());
+    }
+
+    void lowerRecoveryPoint(TopicPartition lowered, long offset) {
         directory.ensureOnline();
         synchronized (writing) {
-            expectedTruncations.remove(log.topicPartition());
-            recoveryPoints.lower(log.topicPartition(), log.recoveryPoint());
+            expectedTruncations.remove(lowered);
+            recoveryPoints.lower(lowered, offset);
             if (!recoveryPoints.isDirty) {
                 return;
             }

@@ -103,6 +103,19 @@ public interface Disk {
         }
     }
 
+    /** For a file that its reader checks, and can do without. One with a sector that cannot be read counts as one that makes no sense. */
+    default byte[] readOrGarbage(Path file) throws IOException {
+        try (Handle handle = open(file, Mode.READ)) {
+            ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(handle.size()));
+            try {
+                int read = handle.read(bytes, 0);
+                return java.util.Arrays.copyOf(bytes.array(), read);
+            } catch (IOException e) {
+                return new byte[] {-1};
+            }
+        }
+    }
+
     /** Replaces a small file as a whole: after a crash it holds the old or the new bytes. {@code durable} syncs file and directory. */
     default void replace(Path file, byte[] bytes, boolean durable) throws IOException {
         put(file, bytes, durable);

@@ -24,6 +24,7 @@ final class FileLogDirectory implements LogDirectory {
     private final DirectoryFlusher flusher = new DirectoryFlusher(this);
     private final DirectoryCheckpoints checkpoints = new DirectoryCheckpoints(this);
     private final DeferredWrites lateWrites = new DeferredWrites(this);
+    private final DirectoryDamage damage = new DirectoryDamage();
     private final Trash trash;
     private final long producerExpirationMs;
     private final DeletedLogSequences deletedSequences;
@@ -31,6 +32,7 @@ final class FileLogDirectory implements LogDirectory {
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final AtomicBoolean flushCheckRequested = new AtomicBoolean(true);
     private volatile LogCleaner cleaner;
+    private volatile Scrub scrub;
     private volatile boolean holdsDamage;
     private volatile boolean closing;
     private volatile Uuid id = Uuid.ZERO_UUID;
@@ -70,6 +72,20 @@ final class FileLogDirectory implements LogDirectory {
 
     DirectoryCheckpoints checkpoints() {
         return checkpoints;
+    }
+
+    @Override
+    public DirectoryDamage damage() {
+        return damage;
+    }
+
+    void scrubWith(Scrub directoryScrub) {
+        scrub = directoryScrub;
+    }
+
+    @Override
+    public Optional<Scrub> scrub() {
+        return Optional.ofNullable(scrub);
     }
 
     RecordValidators validators() {

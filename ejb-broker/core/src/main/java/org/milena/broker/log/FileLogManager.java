@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -43,7 +42,7 @@ public final class FileLogManager implements LogManager {
     private final Map<TopicPartition, List<SegmentedLog>> twins = new HashMap<>();
     /** Where logs are being made. Guarded by itself. */
     private final Map<TopicPartition, FileLogDirectory> placed = new HashMap<>();
-    private final LongAdder scannedBytes = new LongAdder();
+    private final LogLoader loader;
     private final DeletedLogSequences deletedSequences = new DeletedLogSequences();
     private final DirectoryChoice choice = new DirectoryChoice(directories);
     private final LogMoves moves;
@@ -57,6 +56,7 @@ public final class FileLogManager implements LogManager {
         this.disk = options.disk();
         this.clock = options.clock();
         this.upkeep = new LogUpkeep(this::logsOf, clock);
+        this.loader = new LogLoader(options.defaults().asHeld(), clock);
         this.moves = new LogMoves(topicConfigs, clock);
     }
 
@@ -94,7 +94,7 @@ public final class FileLogManager implements LogManager {
             throw new KafkaStorageException("No log directory is usable: " + directories.stream().map(d -> d.failure().orElse("")).toList());
         }
         LOG.log(System.Logger.Level.INFO, "{0} partitions opened in {1} ms; {2} MiB read to recover them", String.valueOf(logs.size()),
-                String.valueOf(clock.millis() - begin), String.valueOf(scannedBytes.sum() >> 20));
+                String.valueOf(clock.millis() - begin), String.valueOf(loader.scannedBytes() >> 20));
     }
 
     private void openAll(int share, List<CompletableFuture<Void>> opening, MoveRecovery interrupted) {
@@ -102,6 +102,7 @@ public final class FileLogManager implements LogManager {
             SpaceReserve reserve = new SpaceReserve(path, disk);
             FileLogDirectory directory = new FileLogDirectory(path, new FilePool(disk, share, reserve, this::closeIdleFiles, options.cache()), reserve,
                     options.executors().apply(path), options.producerExpirationMs(), deletedSequences);
+            directory.scrubWith(new Scrub(directory, () -> logsOf(directory), clock));
             directories.add(directory);
             try {
                 open(directory, opening, interrupted);
@@ -145,23 +146,25 @@ public final class FileLogManager implements LogManager {
 
     private void load(FileLogDirectory directory, TopicPartition partition, Path path, boolean clean, Long cleanedUpTo) {
         try {
-            if (PartitionMetadataFile.isCutShort(disk, path)) {
-                disk.deleteRecursively(path);
-                return;
-            }
-            if (cleanedUpTo != null) {
-                new OffsetGaps(disk, path).cleanedUpTo(cleanedUpTo);
-            }
-            DirectoryCheckpoints points = directory.checkpoints();
-            LogRecovery recovery = new LogRecovery(directory, partition, path, clean, points.recoveryPoint(partition),
-                    points.logStart(partition), clock.millis());
-            LoadedLog loaded = recovery.load();
-            scannedBytes.add(recovery.scannedBytes());
-            register(new SegmentedLog(loaded, directory, options.defaults().asHeld(), clock));
+            loader.loadFound(directory, partition, path, clean, cleanedUpTo).ifPresent(this::register);
         } catch (IOException | RuntimeException e) {
             String why = "Partition " + partition + " in " + directory.path() + " is offline: " + e.getMessage();
             LOG.log(System.Logger.Level.ERROR, why, e);
             stepAside(directory, partition, new KafkaStorageException(why, e));
+            directory.damage().onLoadFailed(partition, e);
+        }
+    }
+
+    /** Opens a log that {@link DirectoryDamage#unopened} lists, as far as it is sound. Blocks. The replica must not be electable. */
+    public void openBeforeDamage(TopicPartition partition, LogDirectory where) {
+        FileLogDirectory directory = (FileLogDirectory) where;
+        synchronized (directory) {
+            Aside broken = aside.get(partition);
+            if (broken != null && broken.directories.equals(List.of(directory)) && !logs.containsKey(partition)) {
+                register(loader.loadBefore(broken.failure.getCause(), directory, partition));
+                aside.remove(partition);
+            }
+            directory.damage().forgetUnopened(partition);
         }
     }
 
@@ -409,6 +412,7 @@ public final class FileLogManager implements LogManager {
         }
         synchronized (directory) {
             Path path = LogNames.directory(directory.path(), partition);
+            directory.damage().forgetUnopened(partition);
             directory.ensureNotClosing();
             directory.ensureOnline();
             if (disk.exists(path)) {

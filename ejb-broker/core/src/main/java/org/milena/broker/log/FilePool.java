@@ -3,6 +3,7 @@ package org.milena.broker.log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
 /**
@@ -31,6 +32,7 @@ final class FilePool {
     private final ArrayDeque<LogFile> open = new ArrayDeque<>();
     private volatile boolean scarce;
     private final ScratchBuffers scratch = new ScratchBuffers();
+    private final AtomicBoolean hasSuspects = new AtomicBoolean();
 
     /**
      * @param reserve  space on the disk for all but the files of this pool
@@ -69,6 +71,15 @@ final class FilePool {
 
     ScratchBuffers scratch() {
         return scratch;
+    }
+
+    /** A file of this pool is {@linkplain LogFile#suspect suspected}. */
+    void suspect() {
+        hasSuspects.set(true);
+    }
+
+    boolean takeSuspicion() {
+        return hasSuspects.getAndSet(false);
     }
 
     synchronized int openFiles() {

@@ -11,7 +11,7 @@ public final class ForeignFiles {
 
     /** Entries that file systems, operating systems or a broker create next to the partitions. Names that begin with a dot are ignored too. */
     private static final Set<String> IGNORED_NAMES = Set.of("lost+found", "System Volume Information", "$RECYCLE.BIN",
-            SettingsFile.NAME, SpaceReserve.NAME, "bootstrap.checkpoint");
+            SettingsFile.NAME, SpaceReserve.NAME, Scrub.FILE, "bootstrap.checkpoint");
 
     private ForeignFiles() {
     }

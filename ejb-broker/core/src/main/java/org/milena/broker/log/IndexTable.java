@@ -35,6 +35,10 @@ final class IndexTable {
     private volatile boolean searched;
     /** How many entries the file is known to hold durably, all of them and no others; {@link #NONE} when that is not known. */
     private int durable = NONE;
+    /** Of the file as it was last written; null if that is not known. */
+    private volatile FileChecksum checksum;
+    /** The file is yet to be compared with {@link #checksum}. */
+    private volatile boolean isUnchecked;
 
     private IndexTable(LogFile file, int keyBytes, Entries entries) {
         this.file = file;
@@ -60,6 +64,56 @@ final class IndexTable {
 
     boolean inMemory() {
         return entries != null;
+    }
+
+    FileChecksum checksum() {
+        return checksum;
+    }
+
+    /** The file is compared with this checksum, which may be null, at its first search. */
+    void expect(FileChecksum expected) {
+        checksum = expected;
+        isUnchecked = expected != null;
+    }
+
+    /** Reads the whole file. One that cannot be read does not match. */
+    boolean matchesFile() {
+        try {
+            return file.disk().exists(file.path()) && checksum.matches(file.readAllIfPresent());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private void checkOnce(Disk.Handle handle) throws IOException {
+        if (isUnchecked) {
+            FileChecksum expected = checksum;
+            ByteBuffer bytes = ByteBuffer.allocate(expected.length());
+            if (handle.size() != expected.length() || handle.read(bytes, 0) != expected.length() || !expected.matches(bytes.array())) {
+                throw file.damaged(0, "the index does not match its checksum");
+            }
+            isUnchecked = false;
+        }
+    }
+
+    /** Takes the entries of a table that was derived from the segment, and writes them. Readers search them in memory meanwhile. */
+    void replace(IndexTable derived) throws IOException {
+        entries = derived.entries;
+        durable = NONE;
+        file.close(); // The open file may be one that has vanished.
+        persist(true, true);
+    }
+
+    /** As {@link #replace}, but writes nothing if the file has these entries. */
+    void adoptOrReplace(IndexTable derived) throws IOException {
+        FileChecksum before = checksum;
+        checksum = FileChecksum.of(derived.bytes());
+        if (matchesFile()) {
+            isUnchecked = false;
+        } else {
+            checksum = before;
+            replace(derived);
+        }
     }
 
     /** Under the log's lock. Keys must not descend; an equal key is ignored (the first entry of a timestamp counts). */
@@ -105,6 +159,7 @@ final class IndexTable {
     void clear() {
         entries = new Entries(8);
         durable = NONE;
+        expect(FileChecksum.EMPTY);
     }
 
     /** Also empties the file, if there is one: what it says of bytes that are yet to come would be wrong. */
@@ -148,6 +203,7 @@ final class IndexTable {
         Disk.Handle handle = file.acquire();
         ByteBuffer buffer = file.scratch().borrow();
         try {
+            checkOnce(handle);
             int low = 0;
             int high = (int) (handle.size() / entryBytes());
             while (high - low > BLOCK) {
@@ -191,6 +247,7 @@ final class IndexTable {
         searched = true;
         Disk.Handle handle = file.acquire();
         try {
+            checkOnce(handle);
             long n = handle.size() / entryBytes();
             if (n == 0) {
                 return null;
@@ -207,11 +264,15 @@ final class IndexTable {
      * Loads the file's entries, to be continued in memory.
      *
      * @param onDisk the file was synced since it was written
+     * @return false if the file does not begin as its checksum says. Entries that the checksum does not cover are not loaded
      */
-    void load(boolean onDisk) throws IOException {
-        byte[] bytes = file.disk().readAll(file.path());
+    boolean load(boolean onDisk) throws IOException {
+        byte[] bytes = file.disk().readOrGarbage(file.path());
+        if (checksum != null && !checksum.matchesBeginningOf(bytes)) {
+            return false;
+        }
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        int n = bytes.length / entryBytes();
+        int n = (checksum == null ? bytes.length : checksum.length()) / entryBytes();
         Entries e = new Entries(Math.max(8, n));
         for (int i = 0; i < n; i++) {
             e.keys[i] = field(buffer, i, false);
@@ -220,6 +281,7 @@ final class IndexTable {
         e.count = n;
         entries = e;
         durable = onDisk && bytes.length == n * entryBytes() ? n : NONE;
+        return true;
     }
 
     /** True when keys and values ascend, and none reaches its limit: what {@link #load} brought can be trusted. */
@@ -256,7 +318,10 @@ final class IndexTable {
 
     /** This table with a copy of its file. With {@code inMemory} it takes over the entries, and this one must get no more. */
     IndexTable copyIn(LogFile copy, boolean inMemory) {
-        return new IndexTable(copy, keyBytes, inMemory ? entries : null);
+        IndexTable table = new IndexTable(copy, keyBytes, inMemory ? entries : null);
+        Entries e = entries;
+        table.expect(e == null ? checksum : FileChecksum.of(encode(e, e.count).array()));
+        return table;
     }
 
     private ByteBuffer encode(Entries e, int n) {
@@ -282,6 +347,8 @@ final class IndexTable {
             file.replace(buffer.array(), sync);
         }
         durable = sync ? n : NONE;
+        checksum = FileChecksum.of(buffer.array());
+        isUnchecked = false;
     }
 
     private void overwrite(ByteBuffer bytes, boolean sync) throws IOException {

@@ -46,6 +46,7 @@ final class LeaderEpochs {
     private volatile Path file;
     private volatile History history = new History(new int[0], new long[0]);
     private volatile boolean dirty;
+    private volatile long exactFrom;
 
     LeaderEpochs(Disk disk, Path directory) {
         this.disk = disk;
@@ -67,7 +68,7 @@ final class LeaderEpochs {
             if (!lines[0].trim().equals("0")) {
                 throw new IOException("Unknown version " + lines[0].trim() + " of " + file);
             }
-            int count = Integer.parseInt(lines[1].trim());
+            int count = Math.min(Integer.parseInt(lines[1].trim()), lines.length); // A damaged count must not exhaust the memory.
             int[] epochs = new int[count];
             long[] starts = new long[count];
             for (int i = 0; i < count; i++) {
@@ -81,14 +82,59 @@ final class LeaderEpochs {
         }
     }
 
-    /** Notes that {@code epoch} wrote at {@code offset}; older or equal epochs change nothing. */
-    void assign(int epoch, long offset) {
+    /**
+     * Loads the file if it agrees with the manifest, which it may be ahead of, and otherwise takes the manifest's epochs.
+     *
+     * @return false if the file is missing or damaged
+     */
+    boolean load(LogManifest manifest, long logStartOffset) {
+        exactFrom = manifest.exactEpochsFrom();
+        long end = manifest.endOffset();
+        boolean isSound;
+        try {
+            load();
+            isSound = snapshot().slice(logStartOffset, end).equals(manifest.epochs().slice(logStartOffset, end)) && ascends();
+        } catch (IOException | NegativeArraySizeException e) {
+            isSound = false;
+        }
+        if (!isSound) {
+            replace(manifest.epochs());
+        }
+        return isSound;
+    }
+
+    private boolean ascends() {
+        History h = history;
+        return IntStream.range(1, h.size()).allMatch(i -> h.epochs[i] > h.epochs[i - 1] && h.starts[i] > h.starts[i - 1]);
+    }
+
+    /** Notes that {@code epoch} wrote the offsets of a batch; older or equal epochs add no entry. */
+    void assign(int epoch, long offset, long lastOffset) {
         History h = history;
         History next = h.with(epoch, offset);
         if (next != h) {
             history = next;
             dirty = true;
+        } else if (h.size() == 0 || epoch != h.epochs[h.size() - 1]) {
+            exactFrom = Math.max(exactFrom, lastOffset + 1);
         }
+    }
+
+    /**
+     * From this offset on, every batch has the epoch that the history names. Below it lie the records of an earlier release, whose file had no
+     * checksum, and batches without an epoch or with a falling one.
+     */
+    long exactFrom() {
+        return exactFrom;
+    }
+
+    void setExactFrom(long offset) {
+        exactFrom = offset;
+    }
+
+    /** Whether the batch that ends at this offset cannot have this epoch. */
+    boolean contradicts(int epoch, long lastOffset) {
+        return lastOffset >= exactFrom && epochFor(lastOffset).orElse(epoch) != epoch;
     }
 
     OptionalInt latest() {

@@ -13,5 +13,15 @@ import org.apache.kafka.common.Uuid;
  */
 record LoadedLog(TopicPartition partition, Path path, Uuid topicId, ConcurrentSkipListMap<Long, LogSegment> segments,
                  LeaderEpochs epochs, ProducerStates producers, long snapshotOffset, long logStartOffset, long logEndOffset, long recoveryPoint,
-                 long localFrom) {
+                 long localFrom, Markers markers) {
+
+    /**
+     * What Milena's own files beside the segments say.
+     *
+     * @param manifest     null if the log has none
+     * @param remote       null if the log has none
+     * @param hasKeptFiles the log is being copied again
+     */
+    record Markers(LogManifest manifest, RemoteMarker remote, boolean isDense, boolean hasKeptFiles) {
+    }
 }

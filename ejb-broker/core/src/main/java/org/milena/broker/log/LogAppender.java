@@ -98,8 +98,8 @@ final class LogAppender {
             int size = BatchHeader.size(bytes, at);
             long base = BatchHeader.baseOffset(bytes, at);
             long last = BatchHeader.lastOffset(bytes, at);
-            log.epochs().assign(BatchHeader.leaderEpoch(bytes, at), base);
-            segment.index(position, size, last, BatchHeader.largestRecordTimestamp(bytes, at), indexInterval);
+            log.epochs().assign(BatchHeader.magic(bytes, at) == 2 ? BatchHeader.leaderEpoch(bytes, at) : -1, base, last);
+            segment.index(bytes, at, position, indexInterval);
             AbortedTransactions.Entry aborted = producers.apply(bytes, at);
             if (aborted != null) {
                 segment.aborted().append(aborted);

@@ -57,7 +57,9 @@ final class LogClosing {
 
         private void close(SegmentedLog log) {
             try {
-                if (directory.online()) {
+                if (log.integrity().copy() == LogIntegrity.Copy.REQUIRED) { // The next start must not trust it.
+                    directory.stepAside();
+                } else if (directory.online()) {
                     log.close();
                     progress.incrementAndGet();
                 }

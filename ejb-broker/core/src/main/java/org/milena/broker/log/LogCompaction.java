@@ -33,7 +33,25 @@ final class LogCompaction implements CleanableLog {
         this.isFullyReplicated = isFullyReplicated;
     }
 
-    private record Source(LogSegment segment) implements CleanableSegment {
+    private record Source(SegmentedLog log, LogSegment segment) implements CleanableSegment {
+
+        @Override
+        public int verify() throws IOException {
+            SegmentCheck check = new SegmentCheck(log.integrity().rules(segment), segment.size(), (batch, at, position, bytes) -> { });
+            Disk.Handle handle = segment.log().acquire();
+            try {
+                check.advance(handle, Long.MAX_VALUE);
+            } finally {
+                segment.log().release();
+            }
+            if (!check.damage().isEmpty()) {
+                throw segment.damaged(check.damage().get(0).position(), check.damage().get(0).cause());
+            }
+            if (segment.checksum() != SegmentChecksums.UNKNOWN && segment.checksum() != check.checksum()) {
+                throw segment.damaged(0, "its batches are valid, but not those that were written");
+            }
+            return segment.size();
+        }
 
         @Override
         public long baseOffset() {
@@ -116,7 +134,7 @@ final class LogCompaction implements CleanableLog {
     public List<? extends CleanableSegment> closedSegments() {
         List<Source> all = new ArrayList<>();
         for (LogSegment segment : log.segments()) {
-            all.add(new Source(segment));
+            all.add(new Source(log, segment));
         }
         return all.subList(0, all.size() - 1);
     }
@@ -156,6 +174,7 @@ final class LogCompaction implements CleanableLog {
         SegmentSwap.finish(directory.disk(), path, base);
         LogSegment segment = new LogSegment(directory.files(), path, base, false, nowMs);
         segment.restore(compacted.size(), compacted.largestTimestamp(), compacted.offsetOfLargest(), age, true);
+        segment.expect(compacted.checksums());
         return segment;
     }
 
@@ -166,6 +185,7 @@ final class LogCompaction implements CleanableLog {
 
     @Override
     public boolean isOpen() {
-        return log.isOpen() && !log.location().isBeingCopied() && log.location().place() == place && place.directory() == directory;
+        return log.isOpen() && log.integrity().damage().isEmpty() && !log.location().isBeingCopied()
+                && log.location().place() == place && place.directory() == directory;
     }
 }

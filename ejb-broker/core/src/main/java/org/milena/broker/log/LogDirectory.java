@@ -37,6 +37,15 @@ public interface LogDirectory {
     /** Puts the start offsets of all logs on disk; blocks. A failure takes the directory offline. */
     void keepLogStarts();
 
+    default DirectoryDamage damage() {
+        return new DirectoryDamage();
+    }
+
+    /** Empty for a directory without files. */
+    default Optional<Scrub> scrub() {
+        return Optional.empty();
+    }
+
     /** Group commit: fsyncs are shared by all who wait. */
     GroupCommit groupCommit();
 

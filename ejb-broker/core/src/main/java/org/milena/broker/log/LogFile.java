@@ -18,6 +18,7 @@ final class LogFile {
     private volatile Disk.Handle handle;
     private volatile boolean recentlyUsed;
     private volatile boolean retired;
+    private volatile boolean isSuspect;
 
     LogFile(FilePool pool, Path path) {
         this.pool = pool;
@@ -38,6 +39,36 @@ final class LogFile {
 
     ScratchBuffers scratch() {
         return pool.scratch();
+    }
+
+    /** Has the {@link Scrub} check this file's segment at once. */
+    void suspect() {
+        isSuspect = true;
+        pool.suspect();
+    }
+
+    boolean takeSuspicion() {
+        boolean was = isSuspect;
+        if (was) {
+            isSuspect = false;
+        }
+        return was;
+    }
+
+    /** {@linkplain #suspect Suspects} the file, and returns what to throw at the reader who has met the damage. */
+    DamagedLogException damaged(long position, String what) {
+        suspect();
+        return knownDamage(position, what);
+    }
+
+    DamagedLogException knownDamage(long position, String what) {
+        return new DamagedLogException(path.getFileName().toString(), Damage.describe(path, position, what));
+    }
+
+    /** The whole of a small file; no bytes if it is missing. */
+    byte[] readAllIfPresent() throws IOException {
+        Path current = path;
+        return pool.disk().exists(current) ? pool.disk().readOrGarbage(current) : new byte[0];
     }
 
     /** Opens for reading and writing, and creates the file when it is missing and {@link #create} asked for it. */
@@ -128,6 +159,11 @@ final class LogFile {
                 handle.moved(target);
             }
         }
+    }
+
+    /** Closes the file unless it is in use; the next user opens it again. */
+    void close() {
+        pool.close(this);
     }
 
     /** Closes now, or when the last user is done. */

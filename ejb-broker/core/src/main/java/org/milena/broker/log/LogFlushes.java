@@ -89,6 +89,7 @@ final class LogFlushes {
                     active.offsets().persist(true, false);
                     active.times().persist(true, false);
                 }
+                log.manifest().close();
                 log.closeFiles();
             }
         }
@@ -114,7 +115,7 @@ final class LogFlushes {
     void mark() {
         synchronized (maintenance) {
             long marked = lastMark >= log.active().baseOffset() ? markedSize : 0;
-            if (log.closed() || log.directory().full() || log.active().size() - marked < log.config().segmentBytes() / 16) {
+            if (!log.isOpen() || log.directory().full() || log.active().size() - marked < log.config().segmentBytes() / 16) {
                 return;
             }
             LogSegment segment;
@@ -153,12 +154,14 @@ final class LogFlushes {
         return recoveryPoint < log.logEndOffset() && nowMs - lastFlushMs >= log.config().flushMs() || unfinished && !log.directory().full();
     }
 
-    /** Puts the leader epochs on disk, if they have changed. */
+    /** Puts the leader epochs and the manifest on disk, if they have changed. */
     void keepEpochs() {
         synchronized (maintenance) {
-            if (!log.closed()) {
+            if (log.isOpen()) {
                 try {
+                    log.integrity().onCheckpoint();
                     log.epochs().write(true);
+                    log.manifest().update();
                 } catch (IOException e) {
                     throw log.directory().failed("writing the leader epochs of " + log.topicPartition(), e);
                 }

@@ -21,8 +21,9 @@ final class LogLocation {
     private Executor executor;
     private int pendingTasks;
 
-    LogLocation(FileLogDirectory directory, Path path) {
-        set(directory, path);
+    /** @param isDense see {@link OffsetGaps#isDense} */
+    LogLocation(FileLogDirectory directory, Path path, boolean isDense) {
+        place = new Place(directory, path, new OffsetGaps(directory.disk(), path).withDensity(isDense));
     }
 
     Place place() {
@@ -30,7 +31,7 @@ final class LogLocation {
     }
 
     void set(FileLogDirectory directory, Path path) {
-        place = new Place(directory, path, new OffsetGaps(directory.disk(), path));
+        place = new Place(directory, path, new OffsetGaps(directory.disk(), path).withDensity(place.gaps().isDense()));
     }
 
     /** Whether the files may have been renamed since {@code earlier} was current. Waits for a swap that is in progress. */

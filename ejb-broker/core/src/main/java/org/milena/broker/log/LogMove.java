@@ -91,6 +91,9 @@ final class LogMove {
      * @return whether the log is in the target now
      */
     boolean advance(long maxBytes, LocalTopicConfigStore configs) throws IOException {
+        if (!log.integrity().isSound()) {
+            throw new KafkaStorageException("Its log is damaged. Repeat the move after the repair");
+        }
         log.location().copyWith(copy);
         copy.remaining();
         if (!copy.advance(maxBytes)) {
@@ -158,6 +161,11 @@ final class LogMove {
             }
         }
         deleteSource(moved);
+        try {
+            log.manifest().moved();
+        } catch (IOException e) { // The move itself has succeeded.
+            target.fail("writing the manifest of " + partition, e);
+        }
         return true;
     }
 

@@ -27,6 +27,24 @@ public interface LogRead extends org.apache.kafka.common.record.internal.BaseRec
     /** Sends up to {@code length} bytes starting {@code position} bytes into this range, zero-copy where the channel can. */
     long transferTo(long position, long length, java.nio.channels.WritableByteChannel target) throws java.io.IOException;
 
+    /**
+     * Reads the whole range and checks its batches: their CRCs, offsets and leader epochs. Whoever interprets or stores the records calls it first.
+     * Remote records were checked when they were downloaded.
+     *
+     * @throws DamagedLogException the scrub then checks the segment at once
+     */
+    default void verify() {
+    }
+
+    /** As {@link #verify()}, for whole batches within the range. The first must hold {@code offset}, unless compaction may have removed it. */
+    default void verify(int position, int length, long offset) {
+    }
+
+    /** Whether the records are old enough to come from the disk, rather than from the page cache that they were written to. No I/O. */
+    default boolean isCold() {
+        return false;
+    }
+
     /** Gives the file reference back. Idempotent. */
     void release();
 }

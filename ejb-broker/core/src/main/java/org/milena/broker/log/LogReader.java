@@ -31,7 +31,7 @@ final class LogReader {
     LogReader(SegmentedLog log, NavigableMap<Long, LogSegment> segments, TailCache tail) {
         this.log = log;
         this.segments = segments;
-        this.search = new SegmentSearch(segments, tail);
+        this.search = new SegmentSearch(log, segments, tail);
         this.timestamps = new TimestampLookup(segments);
     }
 
@@ -136,6 +136,7 @@ final class LogReader {
         if (!log.isOpen()) {
             return new KafkaStorageException("The log of " + log.topicPartition() + " has been closed");
         }
+        log.segmentsAround(offset).stream().findFirst().ifPresent(segment -> segment.log().suspect());
         if (e instanceof FileNotFoundException) {
             return new CorruptRecordException(Damage.describe(Path.of(e.getMessage()), 0, "the file is missing"));
         }

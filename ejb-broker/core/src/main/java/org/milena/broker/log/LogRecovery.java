@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.milena.broker.log.clean.SegmentSwap;
 
@@ -19,6 +21,9 @@ import org.milena.broker.log.clean.SegmentSwap;
  * survive a power cut, so the log goes back to before the first batch that did not reach the disk. Any other damage throws and
  * changes nothing: below the recovery point everything was on disk, and a batch that is whole but wrong was not torn by a crash
  * (see docs/decisions/0004-torn-tail.md).
+ *
+ * <p>Where a file contradicts the {@link LogManifest}, the manifest is right. A closed segment that it lists is opened even if its file is missing or
+ * too short, and is left to the {@link LogIntegrity}.
  */
 final class LogRecovery {
 
@@ -29,7 +34,8 @@ final class LogRecovery {
     static final String UNCOMPACTED = "milena-uncompacted";
     /** Files that were copied while a broker wrote them are of different moments. */
     private static final String RESTORED = ". If the log directory was restored from a backup, stop the broker and remove "
-            + "recovery-point-offset-checkpoint from it. The broker then serves the records that the log still has";
+            + "recovery-point-offset-checkpoint and every " + ManifestFile.NAME + " from it. "
+            + "The broker then serves the records that the log still has";
 
     private static final System.Logger LOG = System.getLogger(LogRecovery.class.getName());
 
@@ -47,6 +53,10 @@ final class LogRecovery {
     private final LeaderEpochs epochs;
     private final ProducerStates producers;
     private final Map<String, Path> files = new HashMap<>();
+    /** Null if the log has none. */
+    private LogManifest manifest;
+    /** The segments of the manifest, by base offset. */
+    private final Map<Long, LogManifest.Segment> listed = new HashMap<>();
     /** The last segment scanned ends in bytes that are no whole batch, for this reason. */
     private boolean torn;
     private String tornWhy;
@@ -79,40 +89,122 @@ final class LogRecovery {
         for (Path file : disk.list(path)) {
             String name = file.getFileName().toString();
             files.put(name, file);
-            if (name.endsWith(LogNames.DELETED)) {
+            if (name.endsWith(LogNames.DELETED) && !name.equals(ManifestFile.NAME)) {
                 directory.trash().add(file, nowMs);
             }
         }
-        RemoteMarker marker = files.containsKey(RemoteMarker.NAME) ? RemoteMarker.read(disk, path) : null;
+        readManifest();
+        RemoteMarker marker = remoteMarker();
         if (marker != null) {
             localFrom = marker.localStartOffset();
             checkpointedStart = Math.max(checkpointedStart, marker.logStartOffset());
             recoveryPoint = Math.max(recoveryPoint, localFrom);
         }
-        epochs.load();
+        if (manifest == null) {
+            epochs.load();
+        } else if (!epochs.load(manifest, checkpointedStart)) {
+            directory.damage().onFileRebuilt(path.resolve(LeaderEpochs.FILE));
+        }
         if (!clean) { // what the file says of later records may have been truncated since; the batches that are there tell
             epochs.truncateFromEnd(recoveryPoint);
         }
-        List<Long> bases = new ArrayList<>();
-        for (String name : files.keySet()) {
-            if (name.endsWith(LogSegment.LOG)) {
-                bases.add(Long.parseLong(name.substring(0, name.length() - LogSegment.LOG.length())));
-            }
-        }
-        bases.sort(Comparator.naturalOrder());
+        List<Long> bases = baseOffsets();
         while (!bases.isEmpty() && bases.get(0) < localFrom) {
             deleteSegment(bases.remove(0));
         }
         long end = bases.isEmpty() ? createFirst() : open(bases);
+        if (manifest != null && manifest.hasOpenSegment() && end < manifest.endOffset()) {
+            LogSegment last = segments.lastEntry().getValue();
+            throw last.damaged(last.size(), "the log ends at offset " + end + ", but offsets below " + manifest.endOffset()
+                    + " were known to be on disk" + RESTORED);
+        }
         cut(segments.lastEntry().getValue());
         if (end < checkpointedStart) {
             end = startOver(end);
         }
         long start = marker != null ? checkpointedStart : Math.max(checkpointedStart, segments.firstKey());
         epochs.truncateFromEnd(end);
-        long snapshot = new ProducerLoader(disk, partition, path, segments, producers).load(end, scanned ? recoveryPoint : Long.MAX_VALUE);
-        return new LoadedLog(partition, path, PartitionMetadataFile.read(disk, path), segments, epochs, producers, snapshot, start, end,
-                Math.min(unfinishedFrom, clean ? end : Math.min(recoveryPoint, end)), marker != null ? segments.firstKey() : 0);
+        if (manifest == null) {
+            epochs.setExactFrom(end);
+        }
+        long snapshot = new ProducerLoader(disk, partition, path, segments, producers).load(end, unindexedTransactionsFrom());
+        boolean hasKeptFiles = files.keySet().stream().anyMatch(name -> name.endsWith(LogIntegrity.KEPT));
+        return new LoadedLog(partition, path, topicId(), segments, epochs, producers, snapshot, start, end,
+                Math.min(unfinishedFrom, clean ? end : Math.min(recoveryPoint, end)), marker != null ? segments.firstKey() : 0,
+                new LoadedLog.Markers(manifest, marker, !mayHaveGaps(), hasKeptFiles));
+    }
+
+    private void readManifest() throws IOException {
+        manifest = files.containsKey(ManifestFile.NAME) ? ManifestFile.read(disk, path, partition).orElse(null) : null;
+        if (manifest != null) {
+            manifest.segments().forEach(segment -> listed.put(segment.baseOffset(), segment));
+            checkpointedStart = Math.max(checkpointedStart, manifest.logStartOffset());
+            recoveryPoint = Math.max(recoveryPoint, manifest.segments().isEmpty() ? 0 : manifest.endOffset());
+        }
+    }
+
+    private RemoteMarker remoteMarker() throws IOException {
+        if (manifest == null || manifest.remote() == null) {
+            return files.containsKey(RemoteMarker.NAME) ? RemoteMarker.read(disk, path) : null;
+        }
+        if (!manifest.remote().equals(readOrNull(() -> RemoteMarker.read(disk, path)))) {
+            manifest.remote().write(disk, path);
+            directory.damage().onFileRebuilt(path.resolve(RemoteMarker.NAME));
+        }
+        return manifest.remote();
+    }
+
+    private Uuid topicId() throws IOException {
+        if (manifest == null || manifest.topicId().equals(Uuid.ZERO_UUID)) {
+            return PartitionMetadataFile.read(disk, path);
+        }
+        if (!manifest.topicId().equals(readOrNull(() -> PartitionMetadataFile.read(disk, path)))) {
+            PartitionMetadataFile.write(disk, path, manifest.topicId());
+            directory.damage().onFileRebuilt(path.resolve(PartitionMetadataFile.NAME));
+        }
+        return manifest.topicId();
+    }
+
+    private static <T> T readOrNull(FilePool.Opening<T> read) {
+        try {
+            return read.open();
+        } catch (IOException | IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** Those of the files and of the manifest. A missing file is created empty; so is the one that follows a closed segment. */
+    private List<Long> baseOffsets() throws IOException {
+        TreeSet<Long> bases = new TreeSet<>(LogSegment.baseOffsets(files.values()));
+        for (LogManifest.Segment segment : listed.values()) {
+            ensureExists(segment.baseOffset(), bases);
+            if (segment.closed() != null) {
+                ensureExists(segment.endOffset(), bases);
+            }
+        }
+        return new ArrayList<>(bases);
+    }
+
+    private void ensureExists(long base, Set<Long> bases) throws IOException {
+        if (bases.add(base)) {
+            disk.open(LogSegment.file(path, base, LogSegment.LOG), Disk.Mode.CREATE).close();
+        }
+    }
+
+    /** The offset from which the transaction indexes are derived again. That of an open segment is checked now, because an append needs it. */
+    private long unindexedTransactionsFrom() throws IOException {
+        long from = scanned ? recoveryPoint : Long.MAX_VALUE;
+        for (LogSegment segment : segments.values()) {
+            LogManifest.Segment entry = listed.get(segment.baseOffset());
+            if (entry != null && entry.closed() == null && !segment.aborted().matchesFile()) {
+                disk.delete(segment.aborted().file().path());
+                segment.aborted().expect(FileChecksum.EMPTY);
+                directory.damage().onFileRebuilt(segment.aborted().file().path());
+                from = Math.min(from, segment.baseOffset());
+                unfinishedFrom = Math.min(unfinishedFrom, segment.baseOffset());
+            }
+        }
+        return from;
     }
 
     /** What an unclean stop made {@link #load} read of the log. */
@@ -122,6 +214,7 @@ final class LogRecovery {
 
     private long createFirst() throws IOException {
         disk.open(path.resolve(UNCOMPACTED), Disk.Mode.CREATE).close();
+        files.put(UNCOMPACTED, path.resolve(UNCOMPACTED));
         long base = Math.max(checkpointedStart, localFrom);
         LogSegment segment = new LogSegment(directory.files(), path, base, true, nowMs);
         segment.create();
@@ -136,6 +229,9 @@ final class LogRecovery {
     private long startOver(long end) throws IOException {
         LOG.log(System.Logger.Level.WARNING, "{0}: the log ends at offset {1,number,#}, below the log start offset {2,number,#}. "
                 + "It restarts empty at offset {2,number,#}", partition, end, checkpointedStart);
+        ManifestFile.delete(disk, path);
+        manifest = null;
+        listed.clear();
         for (LogSegment segment : segments.descendingMap().values()) {
             segment.discard(directory.trash(), nowMs);
         }
@@ -150,9 +246,18 @@ final class LogRecovery {
         for (int i = 0; i < bases.size(); i++) {
             long base = bases.get(i);
             List<Long> later = bases.subList(i + 1, bases.size());
+            LogManifest.Segment entry = listed.get(base);
+            if (entry != null && entry.closed() != null) {
+                segments.put(base, openListed(entry));
+                end = entry.endOffset();
+                continue;
+            }
             boolean trusted = clean || !later.isEmpty() && later.get(0) <= recoveryPoint;
             LogSegment segment = new LogSegment(directory.files(), path, base, later.isEmpty() || !trusted, nowMs);
             segments.put(base, segment);
+            if (entry != null) {
+                segment.expect(entry.checksums());
+            }
             if (trusted) {
                 end = openTrusted(segment, later);
                 continue;
@@ -173,6 +278,26 @@ final class LogRecovery {
             }
         }
         return end;
+    }
+
+    /** Reads no file. What its size or the directory shows to be wrong is checked as soon as the log is open. */
+    private LogSegment openListed(LogManifest.Segment entry) throws IOException {
+        LogManifest.Closed closed = entry.closed();
+        LogSegment segment = new LogSegment(directory.files(), path, entry.baseOffset(), false, nowMs);
+        Path file = segment.log().path();
+        segment.restore(closed.size(), closed.maxTimestamp(), closed.offsetOfMaxTimestamp(), disk.lastModified(file), true);
+        segment.expect(entry.checksums());
+        segment.setDamage(closed.damage());
+        FileChecksum transactions = entry.checksums().transactionIndex();
+        boolean lacksTransactions = transactions != null && transactions.length() > 0 && !isPresent(segment.aborted().file());
+        if (disk.size(file) < closed.size() || !isPresent(segment.offsets().file()) || !isPresent(segment.times().file()) || lacksTransactions) {
+            segment.log().suspect();
+        }
+        return segment;
+    }
+
+    private boolean isPresent(LogFile file) {
+        return files.containsKey(file.path().getFileName().toString());
     }
 
     private boolean mayHaveGaps() {
@@ -224,7 +349,7 @@ final class LogRecovery {
         long modified = disk.lastModified(file);
         boolean indexed = indexFits(segment.offsets()) && indexFits(segment.times());
         // One that ends at the recovery point may have been finished after the last flush: then its indexes lack its last records.
-        if (indexed && !last && (clean || nextBase < recoveryPoint)) {
+        if (indexed && !last && !listed.containsKey(segment.baseOffset()) && (clean || nextBase < recoveryPoint)) {
             segment.restore(size, LogSegment.UNKNOWN, -1, modified, true);
             return nextBase;
         }
@@ -239,9 +364,7 @@ final class LogRecovery {
     }
 
     private static boolean loadIndexes(LogSegment segment, int size) throws IOException {
-        segment.offsets().load(true);
-        segment.times().load(true);
-        return ordered(segment, size);
+        return segment.offsets().load(true) && segment.times().load(true) && ordered(segment, size);
     }
 
     private int sizeOf(Path file) throws IOException {
@@ -275,7 +398,7 @@ final class LogRecovery {
     private long index(LogSegment segment, int from, int size, long modified, long expected) throws IOException {
         Disk.Handle handle = segment.log().acquire();
         try {
-            SegmentScanner scanner = new SegmentScanner(handle, SegmentScanner.NOT, expected, false);
+            SegmentScanner scanner = new SegmentScanner(handle::read, 0, expected, false, this::epochViolation);
             int end = scanner.scan(from, size, (b, at, position, bytes) -> indexBatch(segment, b, at, position, bytes));
             if (end < size) {
                 throw segment.damaged(end, scanner.damage());
@@ -288,10 +411,21 @@ final class LogRecovery {
     }
 
     private void indexBatch(LogSegment segment, ByteBuffer b, int at, int position, int bytes) {
-        segment.index(position, bytes, BatchHeader.lastOffset(b, at), BatchHeader.largestRecordTimestamp(b, at), 4096);
-        if (BatchHeader.magic(b, at) == 2) {
-            epochs.assign(BatchHeader.leaderEpoch(b, at), BatchHeader.baseOffset(b, at));
+        segment.index(b, at, position, 4096);
+        if (BatchHeader.magic(b, at) == 2 && !isInHistory(b, at)) {
+            epochs.assign(BatchHeader.leaderEpoch(b, at), BatchHeader.baseOffset(b, at), BatchHeader.lastOffset(b, at));
         }
+    }
+
+    private boolean isInHistory(ByteBuffer b, int at) {
+        return manifest != null && BatchHeader.lastOffset(b, at) < manifest.endOffset();
+    }
+
+    /** No CRC covers a batch's leader epoch, and a wrong one must not enter the history. */
+    private String epochViolation(ByteBuffer b, int at) {
+        int epoch = BatchHeader.leaderEpoch(b, at);
+        boolean isWrong = BatchHeader.magic(b, at) == 2 && isInHistory(b, at) && epochs.contradicts(epoch, BatchHeader.lastOffset(b, at));
+        return isWrong ? "a batch of leader epoch " + epoch + ", which did not write offset " + BatchHeader.lastOffset(b, at) : null;
     }
 
     /** Recovers one segment after an unclean stop; returns the offset behind its last whole batch. */
@@ -306,7 +440,7 @@ final class LogRecovery {
             scannedBytes += size - from;
             long first = from == 0 ? expected : header(handle, from).getLong(0);
             scanned = true;
-            SegmentScanner scanner = new SegmentScanner(handle, from == 0 ? 0 : recoveryPoint, first, !mayHaveGaps());
+            SegmentScanner scanner = new SegmentScanner(handle::read, from == 0 ? 0 : recoveryPoint, first, !mayHaveGaps(), this::epochViolation);
             int end = scanner.scan(from, size, (b, at, position, bytes) -> indexBatch(segment, b, at, position, bytes));
             if (end < size) {
                 judgeTail(segment, scanner, end, size, later);
@@ -324,12 +458,9 @@ final class LogRecovery {
      */
     private int resume(LogSegment segment, Disk.Handle handle, int size, long modified) throws IOException {
         long base = segment.baseOffset();
-        if (recoveryPoint <= base || !indexFits(segment.offsets()) || !indexFits(segment.times())) {
-            return 0;
-        }
-        segment.offsets().load(false);
-        segment.times().load(false);
-        int position = ordered(segment, size) ? segment.offsets().valueAtFloor(recoveryPoint - 1 - base) : 0;
+        boolean isLoaded = recoveryPoint > base && indexFits(segment.offsets()) && indexFits(segment.times()) && segment.offsets().load(false)
+                && segment.times().load(false);
+        int position = isLoaded && ordered(segment, size) ? segment.offsets().valueAtFloor(recoveryPoint - 1 - base) : 0;
         if (position > 0) {
             segment.offsets().truncateValues(position + 1);
             int relative = (int) segment.offsets().last()[0];

@@ -103,8 +103,8 @@ final class LogRemovals {
     /** Takes segments from the front of the log. Holds {@code maintenance}. */
     private int removeDue(LogConfig config, long nowMs, long bound) throws IOException {
         long oldStart = log.logStartOffset();
-        if (!log.tier().hasRemoteOnlyRecords()) {
-            log.tier().forget();
+        if (!log.tier().hasRemoteOnlyRecords() && log.tier().localFrom() > 0) {
+            log.manifest().changeSegments(log.tier()::forget);
         }
         List<LogSegment> due;
         synchronized (lock) {
@@ -123,7 +123,7 @@ final class LogRemovals {
             moveStart(segments.higherKey(due.get(due.size() - 1).baseOffset()));
             detach(due);
         }
-        discardFront(due, nowMs);
+        log.manifest().changeSegments(() -> discardFront(due, nowMs));
         logDeletion(due.size(), oldStart, config);
         return due.size();
     }
@@ -142,7 +142,7 @@ final class LogRemovals {
                 long bound = Math.max(log.logStartOffset(), uploadedEnd.getAsLong());
                 List<LogSegment> uploaded = due.stream().filter(segment -> endsBy(segment, bound)).toList();
                 if (!uploaded.isEmpty()) {
-                    removeUploaded(uploaded, nowMs);
+                    log.manifest().changeSegments(() -> removeUploaded(uploaded, nowMs));
                 }
                 if (mayRoll && due.contains(active)) {
                     rollIfOnly(active, nowMs);
@@ -245,18 +245,22 @@ final class LogRemovals {
                 throw log.directory().failed("a compaction of " + log.topicPartition(), e);
             }
             try {
-                LogSegment segment = LogCompaction.swap(log.directory(), log.path(), sources, compacted, log.nowMs(), log.config().fileDeleteDelayMs());
-                synchronized (lock) {
-                    segments.put(segment.baseOffset(), segment);
-                    sources.subList(1, sources.size()).forEach(source -> segments.remove(source.baseOffset()));
-                    log.recountClosedBytes();
-                }
-                log.flushes().replaced(segments.floorKey(log.flushes().flushFrom()));
-                deleteSnapshots(segment.baseOffset() + 1, segments.higherKey(segment.baseOffset()));
+                log.manifest().changeSegments(() -> swap(sources, compacted));
                 return true;
             } catch (IOException e) {
                 throw log.directory().fail("the swap of compacted segments of " + log.topicPartition(), e);
             }
         }
+    }
+
+    private void swap(List<LogSegment> sources, CleanedSegment compacted) throws IOException {
+        LogSegment segment = LogCompaction.swap(log.directory(), log.path(), sources, compacted, log.nowMs(), log.config().fileDeleteDelayMs());
+        synchronized (lock) {
+            segments.put(segment.baseOffset(), segment);
+            sources.subList(1, sources.size()).forEach(source -> segments.remove(source.baseOffset()));
+            log.recountClosedBytes();
+        }
+        log.flushes().replaced(segments.floorKey(log.flushes().flushFrom()));
+        deleteSnapshots(segment.baseOffset() + 1, segments.higherKey(segment.baseOffset()));
     }
 }

@@ -3,8 +3,8 @@ package org.milena.broker.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
-import org.apache.kafka.common.errors.CorruptRecordException;
 
 /**
  * One segment: {@code .log}, its two sparse indexes and the index of aborted transactions. Appends come under the log's lock;
@@ -37,6 +37,10 @@ final class LogSegment {
     private volatile int flushedSize;
     private volatile boolean entrySynced;
     private volatile boolean retired;
+    /** See {@link SegmentChecksums#batches}. */
+    private volatile long checksum = SegmentChecksums.UNKNOWN;
+    private volatile List<DamagedRange> damage = List.of();
+    private volatile int truncations;
 
     LogSegment(FilePool pool, Path directory, long baseOffset, boolean indexInMemory, long nowMs) {
         this(baseOffset, new LogFile(pool, file(directory, baseOffset, LOG)),
@@ -66,6 +70,12 @@ final class LogSegment {
         return "0".repeat(20 - digits.length()) + digits;
     }
 
+    /** The base offsets of the segments among a directory's files, ascending. */
+    static List<Long> baseOffsets(Collection<Path> files) {
+        return files.stream().map(file -> file.getFileName().toString()).filter(name -> name.endsWith(LOG))
+                .map(name -> Long.parseLong(name.substring(0, name.length() - LOG.length()))).sorted().toList();
+    }
+
     /** Creates the file; the index files come when the segment is closed. */
     void create() throws IOException {
         Disk.Handle handle = log.create();
@@ -74,6 +84,7 @@ final class LogSegment {
         } finally {
             log.release();
         }
+        expect(new SegmentChecksums(0, FileChecksum.EMPTY, FileChecksum.EMPTY, FileChecksum.EMPTY));
     }
 
     long baseOffset() {
@@ -102,6 +113,87 @@ final class LogSegment {
 
     AbortedTransactions aborted() {
         return aborted;
+    }
+
+    // ---- checksums and damage
+
+    /** The indexes are compared with their checksums at their first use, and the batches by the scrub. */
+    void expect(SegmentChecksums checksums) {
+        checksum = checksums.batches();
+        offsets.expect(checksums.offsetIndex());
+        times.expect(checksums.timeIndex());
+        aborted.expect(checksums.transactionIndex());
+    }
+
+    long checksum() {
+        return checksum;
+    }
+
+    void setChecksum(long batches) {
+        checksum = batches;
+    }
+
+    LogManifest.Segment describeOpen(long flushedOffset) {
+        return new LogManifest.Segment(baseOffset, flushedOffset, checksums(SegmentChecksums.UNKNOWN, flushedOffset), null);
+    }
+
+    LogManifest.Segment describeClosed(long endOffset) {
+        return new LogManifest.Segment(baseOffset, endOffset, checksums(checksum, endOffset),
+                new LogManifest.Closed(size, maxTimestamp, offsetOfMaxTimestamp, damage));
+    }
+
+    private SegmentChecksums checksums(long batches, long endOffset) {
+        return new SegmentChecksums(batches, offsets.checksum(), times.checksum(), aborted.checksumBelow(endOffset));
+    }
+
+    /** Ascending. No read enters these ranges. */
+    List<DamagedRange> damage() {
+        return damage;
+    }
+
+    void setDamage(List<DamagedRange> ranges) {
+        damage = List.copyOf(ranges);
+    }
+
+    /** The first damaged range that ends after this offset, or null. */
+    DamagedRange damageFrom(long offset) {
+        for (DamagedRange range : damage) {
+            if (range.endOffset() > offset) {
+                return range;
+            }
+        }
+        return null;
+    }
+
+    DamagedLogException knownDamage(DamagedRange range) {
+        return log.knownDamage(range.position(), range.cause() + ", which affects " + range.offsets());
+    }
+
+    /** Whether a reader has met damage in one of the files since the last call. */
+    boolean takeSuspicion() {
+        return log.takeSuspicion() | offsets.file().takeSuspicion() | times.file().takeSuspicion() | aborted.file().takeSuspicion();
+    }
+
+    /** Changes with each truncation, after which the positions of an earlier check mean nothing. */
+    int truncations() {
+        return truncations;
+    }
+
+    /** Replaces damaged bytes, durably. */
+    void overwrite(ByteBuffer batches, int position) throws IOException {
+        Disk.Handle handle = log.acquire();
+        try {
+            handle.write(batches, position);
+            handle.force();
+        } finally {
+            log.release();
+        }
+        log.disk().syncDirectory(log.path().getParent()); // The file may have been created for this.
+    }
+
+    void setMaxTimestamp(long timestamp, long offset) {
+        offsetOfMaxTimestamp = offset;
+        maxTimestamp = timestamp;
     }
 
     /** -1 when no record has one. May read the time index once. */
@@ -160,6 +252,9 @@ final class LogSegment {
                 times.copyIn(new LogFile(pool, file(directory, baseOffset, TIME_INDEX)), isActive),
                 new AbortedTransactions(new LogFile(pool, file(directory, baseOffset, TXN_INDEX))), modifiedMs);
         copy.restore(size, maxTimestamp, offsetOfMaxTimestamp, modifiedMs, true);
+        copy.checksum = checksum;
+        copy.damage = damage;
+        copy.aborted.expect(aborted.checksumBelow(Long.MAX_VALUE));
         copy.createdMs = createdMs;
         copy.firstTimestamp = firstTimestamp;
         copy.bytesSinceIndexEntry = bytesSinceIndexEntry;
@@ -195,7 +290,16 @@ final class LogSegment {
     }
 
     /** Accounts for one batch at {@code position} that {@link #write} put there; the size is published last, by {@link #publish}. */
-    void index(int position, int bytes, long lastOffset, long timestamp, int interval) {
+    void index(ByteBuffer batch, int at, int position, int interval) {
+        int bytes = BatchHeader.size(batch, at);
+        long lastOffset = BatchHeader.lastOffset(batch, at);
+        long timestamp = BatchHeader.largestRecordTimestamp(batch, at);
+        if (position == 0) {
+            checksum = 0;
+        }
+        if (checksum != SegmentChecksums.UNKNOWN) {
+            checksum += SegmentChecksums.ofBatch(batch, at);
+        }
         if (timestamp > maxTimestamp) {
             maxTimestamp = timestamp;
             offsetOfMaxTimestamp = lastOffset;
@@ -306,7 +410,11 @@ final class LogSegment {
             throws IOException {
         int chunkStart = from;
         chunk.limit(0);
+        List<DamagedRange> known = damage;
         for (int position = from; position < limit; ) {
+            if (!known.isEmpty()) {
+                ensureSound(known, position);
+            }
             if (position - chunkStart + BatchHeader.WALK_BYTES > chunk.limit()) {
                 chunk.clear().limit(Math.min(chunk.capacity(), limit - position));
                 chunkStart = position;
@@ -333,8 +441,19 @@ final class LogSegment {
         return null;
     }
 
+    private void ensureSound(List<DamagedRange> known, int position) {
+        for (DamagedRange range : known) {
+            if (position >= range.position() && position < range.endPosition()) {
+                throw knownDamage(range);
+            }
+        }
+    }
+
     /** The offset after the last batch that {@link #truncateTo} would keep, or the base offset if there is none. */
     long endAfterTruncation(long offset) throws IOException {
+        if (!damage.isEmpty()) { // A truncation reads the whole segment, so the repair comes first.
+            throw knownDamage(damage.get(0));
+        }
         long end = baseOffset;
         BatchPosition batch = walkTo(floorPosition(offset - 1), end, size);
         while (batch != null && batch.lastOffset() < offset) {
@@ -350,23 +469,26 @@ final class LogSegment {
         int end = first == null ? size : first.position();
         Disk.Handle handle = log.acquire();
         try {
+            truncations++;
             handle.truncate(end);
             offsets.reset();
             times.reset();
             aborted.truncate(offset);
             restore(0, -1, -1, modifiedMs, false);
-            SegmentScanner scanner = new SegmentScanner(handle, SegmentScanner.NOT, baseOffset, false);
-            scanner.scan(0, end, (b, at, position, bytes) ->
-                    index(position, bytes, BatchHeader.lastOffset(b, at), BatchHeader.largestRecordTimestamp(b, at), indexInterval));
-            size = end;
+            checksum = 0;
+            SegmentScanner scanner = new SegmentScanner(handle, 0, baseOffset, false);
+            size = scanner.scan(0, end, (b, at, position, bytes) -> index(b, at, position, indexInterval));
+            if (size < end) {
+                throw damaged(size, scanner.damage());
+            }
         } finally {
             content.onTruncate(end);
             log.release();
         }
     }
 
-    CorruptRecordException damaged(int position, String what) {
-        return new CorruptRecordException(Damage.describe(log.path(), position, what));
+    DamagedLogException damaged(int position, String what) {
+        return log.damaged(position, what);
     }
 
     /** The position of the first batch that reaches {@code offset}; the size if there is none. */
@@ -378,7 +500,13 @@ final class LogSegment {
 
     /** Index position to start walking from for an offset. */
     int floorPosition(long offset) throws IOException {
-        return Math.max(0, offsets.valueAtFloor(offset - baseOffset));
+        int position = Math.max(0, offsets.valueAtFloor(offset - baseOffset));
+        for (DamagedRange range : damage) {
+            if (range.endOffset() <= offset) {
+                position = Math.max(position, range.endPosition());
+            }
+        }
+        return position;
     }
 
     List<LogFile> files() {

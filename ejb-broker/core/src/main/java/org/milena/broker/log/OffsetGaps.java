@@ -20,16 +20,28 @@ final class OffsetGaps {
     private final Path path;
     /** Saves file system calls while a compacted log is replicated. Guarded by the log's lock. */
     private boolean isKnownCompacted;
+    private volatile boolean isDense;
 
     OffsetGaps(Disk disk, Path partitionDirectory) {
         this.disk = disk;
         this.path = partitionDirectory;
     }
 
+    /** For a log that has just been opened or moved. */
+    OffsetGaps withDensity(boolean hasUncompactedFile) {
+        isDense = hasUncompactedFile;
+        return this;
+    }
+
+    /** Whether the log holds every offset, so that a missing one is damage. No I/O. */
+    boolean isDense() {
+        return isDense;
+    }
+
     /** The highest base offset that may follow a gap in a compacted log. */
     long upTo() throws IOException {
         Path file = path.resolve(NAME);
-        String text = disk.exists(file) ? new String(disk.readAll(file), StandardCharsets.UTF_8).trim() : "";
+        String text = disk.exists(file) ? new String(disk.readOrGarbage(file), StandardCharsets.UTF_8).trim() : "";
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : Long.MAX_VALUE;
     }
 
@@ -38,6 +50,7 @@ final class OffsetGaps {
         if (upTo() != activeBaseOffset) {
             write(activeBaseOffset);
         }
+        isDense = false;
         disk.delete(path.resolve(LogRecovery.UNCOMPACTED));
     }
 
@@ -64,6 +77,7 @@ final class OffsetGaps {
                     disk.syncDirectory(path);
                 }
                 isKnownCompacted = true;
+                isDense = false;
             }
             expected = BatchHeader.lastOffset(batches, at) + 1;
         }

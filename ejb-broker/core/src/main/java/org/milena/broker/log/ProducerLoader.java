@@ -52,7 +52,11 @@ final class ProducerLoader {
         if (from < end) {
             Long floor = segments.floorKey(from);
             for (LogSegment segment : segments.tailMap(floor == null ? segments.firstKey() : floor, true).values()) {
-                replay(segment, from);
+                replay(segment, from, Long.MAX_VALUE, aborted -> {
+                    if (aborted.lastOffset() >= rebuildFrom) {
+                        segment.aborted().append(aborted);
+                    }
+                });
             }
         }
         producers.loaded();
@@ -61,6 +65,19 @@ final class ProducerLoader {
 
     /** Returns the producers as of the base offset of a segment, as in a snapshot file. Changes no file. */
     byte[] snapshotAt(long baseOffset) throws IOException {
+        loadAt(baseOffset);
+        return producers.snapshot();
+    }
+
+    /** Derives a segment's transaction index from the batches below {@code endOffset}. Changes no file. */
+    List<AbortedTransactions.Entry> abortedIn(LogSegment segment, long endOffset) throws IOException {
+        loadAt(segment.baseOffset());
+        List<AbortedTransactions.Entry> found = new ArrayList<>();
+        replay(segment, segment.baseOffset(), endOffset, found::add);
+        return found;
+    }
+
+    private void loadAt(long baseOffset) throws IOException {
         long from = 0;
         for (long offset : snapshots(disk, path).stream().filter(each -> each >= segments.firstKey() && each <= baseOffset).toList()) {
             try {
@@ -73,25 +90,33 @@ final class ProducerLoader {
         }
         Long floor = segments.floorKey(from);
         for (LogSegment segment : segments.subMap(floor == null ? from : floor, baseOffset).values()) {
-            replay(segment, from);
+            replay(segment, from, Long.MAX_VALUE, aborted -> { });
         }
-        return producers.snapshot();
     }
 
-    private void replay(LogSegment segment, long from) throws IOException {
+    private interface AbortListener {
+        void aborted(AbortedTransactions.Entry entry) throws IOException;
+    }
+
+    private void replay(LogSegment segment, long from, long endOffset, AbortListener listener) throws IOException {
+        DamagedRange damage = segment.damageFrom(from);
+        if (damage != null) {
+            throw segment.knownDamage(damage);
+        }
+        int size = segment.size();
         Disk.Handle handle = segment.log().acquire();
         try {
-            int position = segment.floorPosition(Math.max(from, segment.baseOffset()));
-            SegmentScanner scanner = new SegmentScanner(handle, SegmentScanner.NOT, segment.baseOffset(), false);
-            int end = scanner.scan(position, segment.size(), (b, at, p, bytes) -> {
-                if (BatchHeader.magic(b, at) == 2 && BatchHeader.baseOffset(b, at) >= from) {
+            int position = from <= segment.baseOffset() ? 0 : segment.floorPosition(from);
+            SegmentScanner scanner = new SegmentScanner(handle, from, segment.baseOffset(), false);
+            int end = scanner.scan(position, size, (b, at, p, bytes) -> {
+                if (BatchHeader.magic(b, at) == 2 && BatchHeader.baseOffset(b, at) >= from && BatchHeader.baseOffset(b, at) < endOffset) {
                     AbortedTransactions.Entry aborted = producers.apply(b, at);
-                    if (aborted != null && BatchHeader.baseOffset(b, at) >= rebuildFrom) {
-                        segment.aborted().append(aborted);
+                    if (aborted != null) {
+                        listener.aborted(aborted);
                     }
                 }
             });
-            if (end < segment.size()) {
+            if (end < size) {
                 throw segment.damaged(end, scanner.damage());
             }
         } finally {

@@ -55,7 +55,7 @@ final class ProducerSnapshots {
 
     /** @throws DamagedException the file is not what was written */
     static Collection<ProducerEntry> read(Disk disk, Path file) throws IOException {
-        byte[] array = disk.readAll(file);
+        byte[] array = disk.readOrGarbage(file);
         ByteBuffer bytes = ByteBuffer.wrap(array);
         if (array.length < ENTRIES_AT + 4 || bytes.getShort(0) != 1 || bytes.getInt(CRC_AT) != crc(array)) {
             throw new DamagedException(file);

@@ -307,6 +307,12 @@ final class ProducerStates {
         openCount = open.size();
     }
 
+    /** Of a control batch. */
+    static boolean isAbort(ByteBuffer b, int at) {
+        EndTransactionMarker marker = marker(b, at);
+        return marker != null && marker.controlType() == ControlRecordType.ABORT;
+    }
+
     /** Null when compaction has emptied the control batch. */
     private static EndTransactionMarker marker(ByteBuffer b, int at) {
         ByteBuffer batch = b.duplicate();

@@ -39,7 +39,11 @@ public final class RemoteTier {
 
     private volatile int trustedFromEpoch = Integer.MAX_VALUE;
 
-    RemoteTier(SegmentedLog log, long localFrom) {
+    /** The content of the file; null if the log has none. */
+    private volatile RemoteMarker marker;
+
+    RemoteTier(SegmentedLog log, long localFrom, RemoteMarker marker) {
+        this.marker = marker;
         this.log = log;
         this.localFrom = localFrom;
     }
@@ -77,6 +81,10 @@ public final class RemoteTier {
 
     public void distrust() {
         trustedFromEpoch = Integer.MAX_VALUE;
+    }
+
+    RemoteMarker marker() {
+        return marker;
     }
 
     long localFrom() {
@@ -150,6 +158,9 @@ public final class RemoteTier {
         }
         if (log.recoveryPoint() < log.highWatermark()) { // also the markers in later segments, whose outcomes the object records
             log.flush();
+        }
+        if (!segment.damage().isEmpty()) {
+            throw new IOException(segment.knownDamage(segment.damage().get(0)).getMessage());
         }
         return Optional.of(new ClosedSegment(log, segment, end));
     }
@@ -230,7 +241,9 @@ public final class RemoteTier {
     /** Makes it durable that the segments below this offset are gone, with the epoch history that recovery could no longer find in them. */
     void commit(long logStartOffset, long offset) throws IOException {
         log.epochs().write(true);
-        new RemoteMarker(logStartOffset, offset).write(log.directory().disk(), log.path());
+        RemoteMarker next = new RemoteMarker(logStartOffset, offset);
+        next.write(log.directory().disk(), log.path());
+        marker = next;
         localFrom = offset;
     }
 
@@ -238,6 +251,7 @@ public final class RemoteTier {
     void forget() throws IOException {
         if (localFrom > 0) {
             RemoteMarker.delete(log.directory().disk(), log.path());
+            marker = null;
             localFrom = 0;
         }
     }

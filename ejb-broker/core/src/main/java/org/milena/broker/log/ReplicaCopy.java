@@ -41,7 +41,7 @@ public final class ReplicaCopy {
         if (source == null) {
             try {
                 Disk disk = directory().disk();
-                source = disk.exists(file()) ? OptionalInt.of(parse(disk.readAll(file()))) : OptionalInt.empty();
+                source = disk.exists(file()) ? OptionalInt.of(parse(disk.readOrGarbage(file()))) : OptionalInt.empty();
             } catch (IOException e) {
                 throw directory().failed("reading " + file(), e);
             }

@@ -13,8 +13,9 @@ final class Retention {
     }
 
     /** @param bound nothing that reaches beyond it is taken */
-    static List<LogSegment> due(NavigableMap<Long, LogSegment> segments, PartitionLog log, LogConfig config, long nowMs, long bound)
+    static List<LogSegment> due(NavigableMap<Long, LogSegment> segments, SegmentedLog log, LogConfig config, long nowMs, long bound)
             throws IOException {
+        long confirmedMs = log.clock().confirmed(nowMs);
         List<LogSegment> due = new ArrayList<>();
         long surplus = config.cleanupDelete() && config.retentionBytes() >= 0 ? log.size() - config.retentionBytes() : 0;
         for (Map.Entry<Long, LogSegment> entry : segments.entrySet()) {
@@ -27,7 +28,7 @@ final class Retention {
             }
             boolean belowStart = end <= log.logStartOffset();
             boolean tooOld = config.cleanupDelete() && config.retentionMs() >= 0
-                    && nowMs - segment.retentionTimestamp() > config.retentionMs();
+                    && confirmedMs - segment.retentionTimestamp() > config.retentionMs();
             boolean tooMuch = surplus > 0 && surplus >= segment.size();
             if (!belowStart && !tooOld && !tooMuch) {
                 break;
@@ -39,7 +40,8 @@ final class Retention {
     }
 
     /**
-     * The segments at the front of a tiered log that its local retention no longer keeps, whether they are uploaded or not.
+     * The segments at the front of a tiered log that its local retention no longer keeps, whether they are uploaded or not. A damaged
+     * one is due at once, with those before it, so that the bucket serves its records.
      *
      * @param bound nothing that reaches beyond it is taken
      */
@@ -47,6 +49,7 @@ final class Retention {
         RemoteLogConfig remote = log.config().remote();
         List<LogSegment> all = List.copyOf(log.segments());
         long surplus = remote.localRetentionBytes() >= 0 ? log.size() - remote.localRetentionBytes() : 0;
+        long damagedEnd = log.integrity().damage().stream().mapToLong(DamagedRange::segment).max().orElse(-1) + 1;
         int due = 0;
         for (; due < all.size(); due++) {
             LogSegment segment = all.get(due);
@@ -54,7 +57,8 @@ final class Retention {
             long end = isActive ? log.logEndOffset() : all.get(due + 1).baseOffset();
             boolean tooOld = remote.localRetentionMs() >= 0 && nowMs - localTimestamp(segment, nowMs) > remote.localRetentionMs();
             boolean tooMuch = surplus > 0 && surplus >= segment.size();
-            if (isActive && segment.size() == 0 || end > bound || end > log.logStartOffset() && !tooOld && !tooMuch) {
+            boolean isDue = tooOld || tooMuch || segment.baseOffset() < damagedEnd;
+            if (isActive && segment.size() == 0 || end > bound || end > log.logStartOffset() && !isDue) {
                 break;
             }
             surplus -= segment.size();

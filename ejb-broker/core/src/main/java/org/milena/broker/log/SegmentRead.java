@@ -10,6 +10,8 @@ import org.apache.kafka.common.record.internal.RecordsSend;
 /** A {@link LogRead} over a part of one segment file. The file is acquired at construction, so it can't vanish before it is sent. */
 final class SegmentRead implements LogRead {
 
+    private final LogIntegrity integrity;
+    private final LogSegment segment;
     private final LogFile file;
     private final SegmentBytes content;
     private final Disk.Handle handle;
@@ -29,6 +31,8 @@ final class SegmentRead implements LogRead {
      * @param more see {@link #more}
      */
     SegmentRead(long offset, boolean more) {
+        this.integrity = null;
+        this.segment = null;
         this.file = null;
         this.content = null;
         this.handle = null;
@@ -46,7 +50,10 @@ final class SegmentRead implements LogRead {
      * @param availableTo offset of that: the bound, or the next segment's first
      * @param more        see {@link #more}
      */
-    SegmentRead(LogSegment segment, int from, int length, long startOffset, int available, long availableTo, boolean more) throws IOException {
+    SegmentRead(LogIntegrity integrity, LogSegment segment, int from, int length, long startOffset, int available, long availableTo, boolean more)
+            throws IOException {
+        this.integrity = integrity;
+        this.segment = segment;
         this.file = segment.log();
         this.content = segment.content();
         this.handle = file.acquire();
@@ -95,7 +102,11 @@ final class SegmentRead implements LogRead {
         int limit = into.limit();
         into.limit(into.position() + wanted);
         try {
-            return content.read(handle, into, from + (int) position, LogCache.Use.COPY);
+            int read = content.read(handle, into, from + (int) position, LogCache.Use.COPY);
+            if (read < wanted) {
+                file.suspect();
+            }
+            return read;
         } finally {
             into.limit(limit);
         }
@@ -110,10 +121,40 @@ final class SegmentRead implements LogRead {
         ensureHeld();
         long sent = content.transferTo(handle, from + (int) position, wanted, target);
         if (sent == 0 && handle.size() < from + (long) length) {
+            file.suspect();
             // Else whoever sends would take it for a target that is full, and try for ever.
             throw new IOException("Segment " + file + " ends before position " + (from + (long) length) + ", where a batch was expected to end");
         }
         return sent;
+    }
+
+    @Override
+    public void verify() {
+        verify(0, length, startOffset);
+    }
+
+    @Override
+    public void verify(int position, int bytes, long offset) {
+        if (bytes == 0) {
+            return;
+        }
+        ensureHeld();
+        SegmentCheck.Rules rules = integrity.rules(segment);
+        int end = from + position + bytes;
+        try {
+            SegmentScanner scanner = new SegmentScanner(handle::read, 0, position == 0 ? startOffset : offset, rules.isDense(), rules);
+            int sound = scanner.scan(from + position, end, (batch, at, batchPosition, size) -> { });
+            if (sound < end) {
+                throw file.damaged(sound, scanner.damage());
+            }
+        } catch (IOException e) {
+            throw file.damaged(from + position, "it cannot be read (" + e.getMessage() + ")");
+        }
+    }
+
+    @Override
+    public boolean isCold() {
+        return length > 0 && integrity.isCold(startOffset);
     }
 
     /** Whether this read holds a file that is not in the given directory of its log. */

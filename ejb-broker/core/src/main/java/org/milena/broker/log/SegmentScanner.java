@@ -22,7 +22,22 @@ final class SegmentScanner {
         void batch(ByteBuffer buffer, int at, int position, int size) throws IOException;
     }
 
-    private final Disk.Handle handle;
+    /** The file. */
+    @FunctionalInterface
+    interface Source {
+        /** See {@link Disk.Handle#read}. */
+        int read(ByteBuffer into, long position) throws IOException;
+    }
+
+    /** A further check of a batch's header. */
+    @FunctionalInterface
+    interface Rule {
+        /** Null if the header passes. */
+        String violation(ByteBuffer buffer, int at);
+    }
+
+    private final Source handle;
+    private final Rule rule;
     private final long verifyFrom;
     private final boolean dense;
     /** As large as what there is to read, at most {@link #CHUNK}: a start opens thousands of short logs. */
@@ -39,7 +54,12 @@ final class SegmentScanner {
      * @param dense      so is any gap between offsets
      */
     SegmentScanner(Disk.Handle handle, long verifyFrom, long expected, boolean dense) {
+        this(handle::read, verifyFrom, expected, dense, (buffer, at) -> null);
+    }
+
+    SegmentScanner(Source handle, long verifyFrom, long expected, boolean dense, Rule rule) {
         this.handle = handle;
+        this.rule = rule;
         this.verifyFrom = verifyFrom;
         this.dense = dense;
         this.expected = expected;
@@ -61,10 +81,15 @@ final class SegmentScanner {
 
     /** Returns the position after the last whole batch. */
     int scan(int from, int limit, Visitor visitor) throws IOException {
+        return scan(from, limit, limit, visitor);
+    }
+
+    /** The same, but begins no batch at or after {@code stop}. */
+    int scan(int from, int stop, int limit, Visitor visitor) throws IOException {
         chunkStart = from;
         chunk.clear().limit(0);
         int position = from;
-        while (position < limit) {
+        while (position < stop) {
             if (!fill(position, Math.min(BatchHeader.SIZE, limit - position), limit)) {
                 damage = "the file is shorter than expected";
                 return position;
@@ -79,6 +104,7 @@ final class SegmentScanner {
                 return position;
             }
             if (!fill(position, Math.min(size, CHUNK), limit)) {
+                damage = "the file is shorter than expected";
                 return position;
             }
             int at = position - chunkStart;
@@ -103,7 +129,31 @@ final class SegmentScanner {
             damage = "a batch with offsets " + base + " to " + last + " where " + expected + (dense ? "" : " or later") + " is expected";
             return 0;
         }
-        return size;
+        damage = rule.violation(chunk, at);
+        return damage == null ? size : 0;
+    }
+
+    /** The first sound batch after the one at which the walk has stopped, or null. If the CRC of that one matches, it is skipped as a whole. */
+    BatchPosition nextSoundBatch(int damaged, int limit) throws IOException {
+        long claimed = fill(damaged, BatchHeader.SIZE, Math.max(damaged, limit)) ? BatchHeader.size(chunk, damaged - chunkStart) : 0;
+        boolean isSizeRight = claimed >= BatchHeader.SIZE && damaged + claimed <= limit && crcMatches(damaged, (int) claimed, limit);
+        for (int position = damaged + (isSizeRight ? (int) claimed : 1); position <= limit - BatchHeader.SIZE; position++) {
+            if (fill(position, BatchHeader.SIZE, limit) && BatchHeader.possible(chunk, position - chunkStart)) {
+                BatchPosition batch = soundBatchAt(position, limit);
+                if (batch != null) {
+                    return batch;
+                }
+            }
+        }
+        return null;
+    }
+
+    private BatchPosition soundBatchAt(int position, int limit) throws IOException {
+        int at = position - chunkStart;
+        long base = BatchHeader.baseOffset(chunk, at);
+        long last = BatchHeader.lastOffset(chunk, at);
+        int size = base < expected || last < base || rule.violation(chunk, at) != null ? 0 : wholeSize(position, limit);
+        return size > 0 && crcMatches(position, size, limit) ? new BatchPosition(position, size, base, last) : null;
     }
 
     /** The size that the header claims, if the file can hold that; else 0. */

@@ -15,10 +15,12 @@ final class SegmentSearch {
     /** A range ends at most this fraction of it before it must. */
     private static final int PART_GIVEN_UP = 8;
 
+    private final SegmentedLog log;
     private final NavigableMap<Long, LogSegment> segments;
     private final TailCache tail;
 
-    SegmentSearch(NavigableMap<Long, LogSegment> segments, TailCache tail) {
+    SegmentSearch(SegmentedLog log, NavigableMap<Long, LogSegment> segments, TailCache tail) {
+        this.log = log;
         this.segments = segments;
         this.tail = tail;
     }
@@ -31,15 +33,32 @@ final class SegmentSearch {
         }
         while (entry != null && entry.getKey() < upperBound) {
             Map.Entry<Long, LogSegment> next = segments.higherEntry(entry.getKey());
-            BatchPosition start = first(entry.getValue(), offset, entry.getValue().size());
-            if (start != null && start.size() > 0) {
-                ensurePossible(entry.getValue(), start, offset, logEnd);
-                return read(entry.getValue(), next, start, offset, maxBytes, upperBound, minOneBatch);
+            LogSegment segment = entry.getValue();
+            DamagedRange damage = segment.damageFrom(offset);
+            if (damage != null && damage.firstOffset() <= offset) {
+                throw segment.knownDamage(damage);
+            }
+            BatchPosition start = first(segment, offset, damage == null ? segment.size() : damage.position());
+            boolean isFound = start != null && start.size() > 0;
+            if (entry.getKey() <= offset && (!isFound || start.baseOffset() > offset) && isMissing(segment, start, offset)) {
+                throw segment.damaged(isFound ? start.position() : segment.size(), "no batch holds offset " + offset);
+            }
+            if (isFound) {
+                ensurePossible(segment, start, offset, logEnd);
+                return read(segment, next, damage, start, offset, maxBytes, upperBound, minOneBatch);
             }
             // Compaction took the segment's end.
             entry = next;
         }
         return new SegmentRead(offset, false);
+    }
+
+    /** A batch of an old format names only its last offset. A follower's log may have been truncated during the search. */
+    private boolean isMissing(LogSegment segment, BatchPosition next, long offset) throws IOException {
+        if (!log.gaps().isDense() || offset >= log.logEndOffset() || !log.has(segment)) {
+            return false;
+        }
+        return next == null || next.size() > 0 && BatchHeader.magic(TimestampLookup.header(segment, next), 0) == 2;
     }
 
     /** Else a damaged header would let a consumer wait for ever for a batch that seems to reach above the bound. */
@@ -50,23 +69,24 @@ final class SegmentSearch {
         }
     }
 
-    private SegmentRead read(LogSegment segment, Map.Entry<Long, LogSegment> next, BatchPosition start, long offset, int maxBytes,
-                             long upperBound, boolean minOneBatch) throws IOException {
-        int size = segment.size();
+    private SegmentRead read(LogSegment segment, Map.Entry<Long, LogSegment> next, DamagedRange damage, BatchPosition start, long offset,
+                             int maxBytes, long upperBound, boolean minOneBatch) throws IOException {
+        int size = damage == null ? segment.size() : damage.position();
+        long endOffset = damage != null ? damage.firstOffset() : next != null ? next.getKey() : Long.MAX_VALUE;
         if (start.lastOffset() >= upperBound) {
             return new SegmentRead(offset, false);
         }
         if (start.size() > maxBytes && !minOneBatch) {
             return new SegmentRead(offset, true);
         }
-        boolean whole = next != null && next.getKey() <= upperBound;
+        boolean whole = endOffset <= upperBound;
         int limit = whole ? size : endBefore(segment, start, maxBytes, upperBound, size);
         int end = limit;
         if (limit - start.position() > maxBytes) {
             end = Math.max(start.position() + start.size(), boundary(segment, start.position(), start.position() + maxBytes, limit));
         }
-        long availableTo = whole ? next.getKey() : upperBound;
-        return new SegmentRead(segment, start.position(), end - start.position(), start.baseOffset(), limit, availableTo,
+        long availableTo = whole ? endOffset : upperBound;
+        return new SegmentRead(log.integrity(), segment, start.position(), end - start.position(), start.baseOffset(), limit, availableTo,
                 end < limit || availableTo < upperBound);
     }
 

@@ -48,6 +48,8 @@ final class SegmentedLog implements PartitionLog {
     private final LogFlushes flushes;
     private final LogRemovals removals;
     private final ReplicaCopy copy;
+    private final ManifestFile manifest;
+    private final LogIntegrity integrity;
     private final Object maintenance = new Object();
     private final Object lock = new Object();
     private volatile Uuid topicId;
@@ -62,7 +64,7 @@ final class SegmentedLog implements PartitionLog {
 
     SegmentedLog(LoadedLog loaded, FileLogDirectory directory, LogConfig config, BrokerClock clock) {
         this.partition = loaded.partition();
-        this.location = new LogLocation(directory, loaded.path());
+        this.location = new LogLocation(directory, loaded.path(), loaded.markers().isDense());
         this.topicId = loaded.topicId();
         this.config = config;
         this.clock = clock;
@@ -76,9 +78,11 @@ final class SegmentedLog implements PartitionLog {
                 segments.floorKey(Math.max(loaded.recoveryPoint(), segments.firstKey())), clock.millis());
         this.removals = new LogRemovals(this, segments, maintenance, lock);
         this.appender = new LogAppender(this, producers, tail);
-        this.tier = new RemoteTier(this, loaded.localFrom());
+        this.tier = new RemoteTier(this, loaded.localFrom(), loaded.markers().remote());
         this.reader = new LogReader(this, segments, tail);
         this.copy = new ReplicaCopy(location);
+        this.manifest = new ManifestFile(this, loaded.markers().manifest(), directory.checkpointedRecoveryPoint(partition));
+        this.integrity = new LogIntegrity(this, loaded.markers().hasKeptFiles());
         tail.reset(active.baseOffset());
         recountClosedBytes();
     }
@@ -245,10 +249,22 @@ final class SegmentedLog implements PartitionLog {
         return reader;
     }
 
+    ManifestFile manifest() {
+        return manifest;
+    }
+
+    LogIntegrity integrity() {
+        return integrity;
+    }
+
     /** The producers as of the base offset of a segment, as in a snapshot file. */
     byte[] producersAt(long baseOffset) throws IOException {
-        return new ProducerLoader(directory().disk(), partition, path(), segments, new ProducerStates(partition, directory().deletedSequences()))
-                .snapshotAt(baseOffset);
+        return producerLoader().snapshotAt(baseOffset);
+    }
+
+    /** One that leaves this log's producers as they are. */
+    ProducerLoader producerLoader() {
+        return new ProducerLoader(directory().disk(), partition, path(), segments, new ProducerStates(partition, directory().deletedSequences()));
     }
 
     @Override
@@ -449,21 +465,42 @@ final class SegmentedLog implements PartitionLog {
                 if (logEndOffset != expectedEnd || start.offset() <= expectedEnd) {
                     return false;
                 }
-                commitSkip(start);
                 try {
-                    List<LogSegment> removed = List.copyOf(segments.values());
-                    LogSegment first = new LogSegment(directory().files(), path(), start.offset(), true, clock.millis());
-                    first.create();
-                    segments.put(start.offset(), first);
-                    removals.detach(removed);
-                    endAt(start.logStartOffset(), start.offset());
-                    removals.discardFront(removed, clock.millis());
+                    manifest.changeSegments(() -> skipTo(start));
                     return true;
                 } catch (IOException e) {
                     throw directory().fail("moving " + partition + " to the end of its remote records", e);
                 }
             }
         }
+    }
+
+    private void skipTo(ReplicaStart start) throws IOException {
+        commitSkip(start);
+        List<LogSegment> removed = List.copyOf(segments.values());
+        LogSegment first = new LogSegment(directory().files(), path(), start.offset(), true, clock.millis());
+        first.create();
+        segments.put(start.offset(), first);
+        removals.detach(removed);
+        endAt(start.logStartOffset(), start.offset());
+        removals.discardFront(removed, clock.millis());
+    }
+
+    /** As a truncation to a segment's base offset, but the files are {@linkplain LogIntegrity#keep kept}. Holds both locks. */
+    void giveUpFrom(long baseOffset) {
+        ensureOpen();
+        boolean isAll = baseOffset == segments.firstKey() || baseOffset <= logStartOffset;
+        runTruncation(isAll ? 0 : baseOffset, () -> {
+            for (LogSegment segment : segments.tailMap(baseOffset).descendingMap().values()) { // so that a crash leaves no gap
+                LogIntegrity.keep(directory().disk(), segment.log().path());
+            }
+            directory().disk().syncDirectory(path());
+            if (isAll) {
+                clearAndStartAt(logStartOffset);
+            } else {
+                truncate(baseOffset, baseOffset);
+            }
+        });
     }
 
     /** Until the marker is written, recovery ignores the snapshot and the epochs, because they lie beyond the end of the log. */
@@ -481,19 +518,20 @@ final class SegmentedLog implements PartitionLog {
         }
     }
 
-    /** The part of a truncation that changes the segments. An I/O error in it takes the log directory offline. */
-    private interface TruncationStep {
-        void run() throws IOException;
-    }
-
-    /** @param retainedEnd the offset below which records are kept, or 0 if none are. The recovery point and cleaner checkpoint are lowered to it */
-    private void runTruncation(long retainedEnd, TruncationStep step) {
+    /**
+     * @param retainedEnd the offset below which records are kept, or 0 if none are. The recovery point and cleaner checkpoint are lowered to it
+     * @param step        changes the segments. An I/O error in it takes the log directory offline
+     */
+    private void runTruncation(long retainedEnd, ManifestFile.Change step) {
         FileLogDirectory directory = directory();
         flushes.truncating(retainedEnd); // lowers the recovery point in memory
         directory.checkpoints().lowerRecoveryPoint(this); // must come first, or the next start would find records missing below the recovery point
         try {
-            step.run();
+            manifest.truncate(retainedEnd, step);
             directory.truncated(partition, retainedEnd); // lowers the cleaner checkpoint
+        } catch (DamagedLogException e) {
+            integrity.abandon(e);
+            throw e;
         } catch (IOException e) {
             throw directory.fail("a truncation of " + partition, e);
         } finally {
@@ -569,6 +607,7 @@ final class SegmentedLog implements PartitionLog {
         logEndOffset = end;
         flushes.truncated(end, active.baseOffset());
         epochs.truncateFromEnd(start == end ? 0 : end);
+        epochs.setExactFrom(Math.min(epochs.exactFrom(), end));
         new ProducerLoader(directory().disk(), partition, path(), segments, producers).load(end, Long.MAX_VALUE);
     }
 
@@ -579,7 +618,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void expireProducers(long nowMs) {
-        producers.expire(nowMs, directory().producerExpirationMs());
+        producers.expire(clock.confirmed(nowMs), directory().producerExpirationMs());
     }
 
     @Override
@@ -611,6 +650,11 @@ final class SegmentedLog implements PartitionLog {
         return before == null ? null : before.getValue();
     }
 
+    /** Null if there is no later segment. */
+    Long baseOffsetAfter(long baseOffset) {
+        return segments.higherKey(baseOffset);
+    }
+
     boolean hasSegment(long baseOffset) {
         return segments.containsKey(baseOffset);
     }
@@ -633,6 +677,10 @@ final class SegmentedLog implements PartitionLog {
         return clock.millis();
     }
 
+    BrokerClock clock() {
+        return clock;
+    }
+
     boolean closed() {
         return closed;
     }
@@ -646,7 +694,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     boolean isOpen() {
-        return !closed && directory().online();
+        return !closed && directory().online() && integrity.copy() != LogIntegrity.Copy.REQUIRED;
     }
 
     OffsetGaps gaps() {
@@ -667,6 +715,9 @@ final class SegmentedLog implements PartitionLog {
         if (closed) {
             throw new KafkaStorageException("The log of " + partition + " has been closed");
         }
+        if (integrity.copy() == LogIntegrity.Copy.REQUIRED) {
+            throw new KafkaStorageException("The log of " + partition + " is damaged, and waits to be copied again");
+        }
     }
 
     /** Work that needs both locks. */
@@ -679,6 +730,13 @@ final class SegmentedLog implements PartitionLog {
             synchronized (lock) {
                 return work.run();
             }
+        }
+    }
+
+    /** Work that excludes all changes but appends. */
+    <T, E extends Exception> T maintain(Exclusive<T, E> work) throws E {
+        synchronized (maintenance) {
+            return work.run();
         }
     }
 

@@ -252,6 +252,7 @@ final class HistoryComparison {
     private ByteBuffer batchAt(long offset) {
         LogRead read = log.read(offset, 1, logEnd, true);
         try {
+            read.verify();
             ByteBuffer bytes = ByteBuffer.allocate(read.sizeInBytes());
             read.read(bytes, 0);
             return bytes.flip();

@@ -114,12 +114,12 @@ final class RemoteRetention {
     private long permittedStart(LogConfig config, RetentionPermit permit, Expiry expiry) throws IOException {
         long nowMs = environment.clock().millis();
         long oldStart = log.logStartOffset();
-        long start = expiry.firstRetained(nowMs, remote.tier().stableOffset());
+        long start = expiry.firstRetained(environment.clock().confirmed(nowMs), remote.tier().stableOffset());
         if (start <= oldStart || config.retentionGroups().isEmpty()) {
             return start;
         }
         if (permit != null && permit.config().equals(config) && Math.abs(nowMs - permit.nowMs()) <= PERMIT_MS) {
-            return expiry.firstRetained(permit.nowMs(), Math.min(start, permit.upperBound()));
+            return expiry.firstRetained(environment.clock().confirmed(permit.nowMs()), Math.min(start, permit.upperBound()));
         }
         remote.tier().requestRetentionPermit();
         return oldStart;
@@ -166,7 +166,7 @@ final class RemoteRetention {
         if (!mayDelete() || manifest.number() == 0) {
             return CompletableFuture.completedFuture(false);
         }
-        long nowMs = environment.clock().millis();
+        long nowMs = environment.clock().confirmed(environment.clock().millis());
         Set<String> due = manifest.garbage().stream().filter(garbage -> garbage.dueMs() <= nowMs).limit(DELETE_BATCH).map(Manifest.Garbage::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         if (due.isEmpty()) {

@@ -46,6 +46,9 @@ final class SegmentObject implements ObjectContent {
             }
             indexer.addChunk(readChunk(buffer, indexer.position, length - indexer.position));
         }
+        if (segment.isDense() && indexer.nextOffset < segment.endOffset()) {
+            throw damaged(length, "it ends at offset " + indexer.nextOffset);
+        }
         index = indexer.builder.build(segment.aborted(from));
         snapshot = segment.producerSnapshot();
         entry = new RemoteSegment(from, segment.endOffset(), leaderEpoch, objectId, length, RemoteSegment.Part.of(index),
@@ -68,8 +71,9 @@ final class SegmentObject implements ObjectContent {
     }
 
     private IOException damaged(int position, String what) {
+        segment.suspect();
         return new IOException("Segment " + segment + " is damaged at position " + (firstPosition + position) + " (" + what
-                + "), so it is not uploaded. Make another replica the leader. If there is none, delete the records up to the segment's end");
+                + "), so it is not uploaded until it is repaired. If there is no other replica, delete the records up to the segment's end");
     }
 
     /** Verifies the batches, and divides them into blocks and chunks. */
@@ -90,6 +94,10 @@ final class SegmentObject implements ObjectContent {
             int start = position;
             try {
                 for (RecordBatch batch : MemoryRecords.readableRecords(buffer).batches()) {
+                    String violation = segment.violation(buffer, position - start, nextOffset);
+                    if (violation != null) {
+                        throw damaged(position, violation);
+                    }
                     add(batch);
                 }
             } catch (KafkaException e) {

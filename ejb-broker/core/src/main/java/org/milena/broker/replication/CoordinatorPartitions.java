@@ -218,6 +218,7 @@ public final class CoordinatorPartitions implements CoordinatorLog {
             if (read.sizeInBytes() == 0) {
                 return end; // compaction left nothing at the end
             }
+            read.verify();
             ByteBuffer bytes = ByteBuffer.allocate(read.sizeInBytes());
             while (bytes.hasRemaining()) {
                 if (read.read(bytes, bytes.position()) <= 0) {

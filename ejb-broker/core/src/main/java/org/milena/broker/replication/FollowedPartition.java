@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.EpochEnd;
 import org.milena.broker.log.RemoteTier;
@@ -68,6 +69,8 @@ public final class FollowedPartition implements ReadableReplica {
     /** Whether the next fetch only asks where the leader ends this log's latest epoch; see {@link #mayMissMarkers}. */
     private volatile boolean needsEpochEnd;
     private volatile boolean ended;
+    /** Whether the log had all committed records at the leader's last response. */
+    private volatile boolean hasCaughtUp;
     /** Why the last fetch failed; null if it succeeded. */
     private volatile String failure;
 
@@ -267,6 +270,23 @@ public final class FollowedPartition implements ReadableReplica {
                 && log.activeProducers().stream().anyMatch(producer -> producer.currentTxnStartOffset() >= 0);
     }
 
+    boolean hasCaughtUp() {
+        return hasCaughtUp;
+    }
+
+    /** See {@link LogIntegrity#beginCopy}. Runs on the executor that {@link #execute} uses. */
+    void beginCopy(LogIntegrity integrity) {
+        if (!ended) {
+            hasCaughtUp = false;
+            needsEpochEnd = false;
+            integrity.beginCopy();
+            highWatermark = Math.min(highWatermark, log.logEndOffset());
+            if (mayMissMarkers()) {
+                askForEpochEnd();
+            }
+        }
+    }
+
     /** Called when a new leader epoch begins or the partition is removed. Later fetch responses are ignored. */
     void end() {
         ended = true;
@@ -316,7 +336,8 @@ public final class FollowedPartition implements ReadableReplica {
             prepareForFirstBatch(records.buffer(), response.logStartOffset());
             append(records.buffer());
         }
-        if (log.logEndOffset() >= response.highWatermark()) {
+        hasCaughtUp = log.logEndOffset() >= response.highWatermark();
+        if (hasCaughtUp) {
             compactedCopy.caughtUp();
             if (tier != null) { // A leader serves its followers only after it has looked at the bucket.
                 tier.trustFrom(leaderEpoch);

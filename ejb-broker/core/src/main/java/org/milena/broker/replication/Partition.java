@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -66,6 +67,8 @@ public final class Partition implements ReadableReplica {
     /** Fetches that wait for the log end offset to advance. */
     private final Waiters followers = new Waiters();
     private final CommitProtocol protocol;
+    /** The offset from which each follower was last sent records. */
+    private final Map<Integer, Long> lastFetchOffsets = new ConcurrentHashMap<>();
     private volatile ApiException endReason;
     private volatile Reconciliation reconciliation;
 
@@ -325,6 +328,11 @@ public final class Partition implements ReadableReplica {
         if (protocol instanceof IsrCommit isr) {
             isr.markActive(follower, lastFetchNanos);
         }
+    }
+
+    /** Notes that a follower is sent records from this offset. Returns whether it was sent them before, and so may have refused them. */
+    public boolean isRepeatedFetch(Follower follower, long offset) {
+        return Long.valueOf(offset).equals(lastFetchOffsets.put(follower.broker(), offset));
     }
 
     /** Whether a follower with this log end offset is throttled: see {@link ReplicationQuota}. */

@@ -41,7 +41,7 @@ import org.milena.broker.time.Timer;
 final class ReplicaFetcher {
 
     /** A Fetch version that has topic ids and the follower's broker epoch (KIP-903). */
-    private static final short VERSION = 17;
+    static final short VERSION = 17;
 
     /** The default of Kafka's {@code replica.fetch.wait.max.ms}. While all partitions are idle, requests are sent at this interval. */
     private static final int MAX_WAIT_MS = 500;

@@ -56,6 +56,9 @@ final class BatchScanner {
         if (size <= BatchCursor.MAGIC_OFFSET || size > left) {
             throw corrupt();
         }
+        if (read.isCold()) { // A share consumer rejects the records of a batch that it cannot read.
+            read.verify(position, size, lastOffset + 1);
+        }
         parse(at);
         return true;
     }

@@ -195,6 +195,7 @@ final class DeadLetterWriter {
                 }
                 letters.passTo(next.lastOffset()); // removed by compaction
             } else if (letters.admits(read.sizeInBytes())) {
+                read.verify();
                 letters.add(BatchScanner.readFully(read, ByteBuffer.allocate(read.sizeInBytes()), 0).flip());
             }
         } catch (IOException e) {

@@ -1,5 +1,7 @@
 package org.milena.broker.time;
 
+import java.util.OptionalLong;
+
 /**
  * The time as the broker sees it; handed in, so that a simulation can hold it. There are two clocks: the wall clock tells dates and may
  * be set at any moment; the monotonic one tells how long something takes, and means nothing to another process.
@@ -32,6 +34,15 @@ public interface BrokerClock {
      * the wall clock makes anything older or younger. A date in the future counts as now.
      */
     default long monotonicMillisOf(long dateMs) {
-        return monotonicMillis() - Math.max(0, millis() - dateMs);
+        return monotonicMillis() - Math.max(0, confirmed(millis()) - dateMs);
+    }
+
+    /** A reading of the wall clock, lowered to what a second clock confirms. Whatever is deleted by its age counts from this. */
+    default long confirmed(long nowMs) {
+        return nowMs;
+    }
+
+    /** Passes on what the second clock reads now, if there is one. */
+    default void onHeartbeat(OptionalLong storeTimeMs) {
     }
 }

@@ -39,6 +39,8 @@ final class MarkerWriter {
     private final Function<String, Result<Void>> completed;
     private final Supplier<CompletableFuture<Void>> flushState;
     private final Map<String, Set<TopicPartition>> outstanding = new HashMap<>();
+    /** Those of the outstanding ids whose markers are flushed although they are no XA branches. */
+    private final Set<String> flushed = new HashSet<>();
 
     /**
      * @param onShardThread called from any thread; runs an operation while the shard's life lasts, and drops it afterwards
@@ -58,10 +60,14 @@ final class MarkerWriter {
     /**
      * @param decided committed to the log: nothing may follow from a decision that can still be lost. That on an XA branch is put on
      *                disk first: a power cut must not take it back while its markers stay (rules 13)
+     * @param isFlushed the same holds for this transaction, which is one of {@link FlushedTransactions}
      */
-    void start(String transactionalId, TransactionMetadata decided) {
+    void start(String transactionalId, TransactionMetadata decided, boolean isFlushed) {
         outstanding.put(transactionalId, new HashSet<>(decided.partitions()));
-        if (decided.branch() == null) {
+        if (isFlushed) {
+            flushed.add(transactionalId);
+        }
+        if (decided.branch() == null && !isFlushed) {
             writeAll(transactionalId, decided);
         } else {
             flush(transactionalId, decided, FIRST_RETRY_MS);
@@ -74,7 +80,8 @@ final class MarkerWriter {
                 writeAll(transactionalId, decided);
                 return Result.of(null);
             }
-            LOG.log(Level.WARNING, "The decision on branch " + decided.branch().xid() + " of transactional id " + transactionalId
+            LOG.log(Level.WARNING, "The decision on " + (decided.branch() == null ? "the transaction" : "branch " + decided.branch().xid())
+                    + " of transactional id " + transactionalId
                     + " could not be flushed to disk. Retrying in " + retryMs + " ms; no transaction marker is written until then", error);
             timer.schedule("decision of " + transactionalId, retryMs, () -> {
                 flush(transactionalId, decided, BACKOFF.nextDelayMs(retryMs));
@@ -100,7 +107,7 @@ final class MarkerWriter {
         CompletableFuture<Void> written;
         try {
             written = markers.write(partition, decided.producerId(), decided.producerEpoch(), coordinatorEpoch, decided.isCommit(),
-                    decided.clientTransactionVersion(), decided.branch() != null);
+                    decided.clientTransactionVersion(), decided.branch() != null || flushed.contains(transactionalId));
         } catch (RuntimeException e) {
             written = CompletableFuture.failedFuture(e);
         }
@@ -133,6 +140,7 @@ final class MarkerWriter {
 
     private Result<Void> finished(String transactionalId) {
         outstanding.remove(transactionalId);
+        flushed.remove(transactionalId);
         return completed.apply(transactionalId);
     }
 }

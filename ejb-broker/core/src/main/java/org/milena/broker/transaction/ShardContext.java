@@ -5,6 +5,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.milena.broker.coordinator.Inheritance;
 import org.milena.broker.coordinator.Result;
@@ -21,8 +22,10 @@ import org.milena.broker.time.BrokerClock;
  *                         which a producer id may be needed
  * @param producerIdSeen   every producer id that the log holds
  * @param flushState       puts all records of the shard's partition on disk
+ * @param isFlushed        see {@link FlushedTransactions#includes}
  */
 record ShardContext(int coordinatorEpoch, Supplier<TransactionConfig> config, BrokerClock clock, ShardTimer timer, TransactionMarkers markers,
                     Consumer<Function<TransactionCoordinatorShard, Result<Void>>> again, BiConsumer<String, TransactionMetadata> timedOut,
-                    LongConsumer producerIdSeen, Supplier<CompletableFuture<Void>> flushState, Inheritance inheritance) {
+                    LongConsumer producerIdSeen, Supplier<CompletableFuture<Void>> flushState, Inheritance inheritance,
+                    Predicate<TransactionMetadata> isFlushed) {
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -53,6 +54,7 @@ public final class TransactionCoordinator implements TransactionAdmission {
     private final TransactionQueries queries;
     private final OtherCoordinators others;
     private final BranchCoordinator branches;
+    private final FlushedTransactions flushed;
     private final AtomicLong highestProducerId = new AtomicLong(-1);
 
     /**
@@ -75,19 +77,25 @@ public final class TransactionCoordinator implements TransactionAdmission {
         this.metadata = metadata;
         this.markers = markers;
         this.producerIds = producerIds;
+        this.flushed = new FlushedTransactions(durability);
         var settings = new CoordinatorRuntime.Settings(TransactionTopic.NAME, () -> TransactionConfig.WRITE_TIMEOUT_MS, () -> CompressionType.NONE,
                 true);
         this.runtime = new CoordinatorRuntime<>(log, threads, timer, clock, settings, (partition, leaderEpoch, shardTimer) ->
                 new TransactionCoordinatorShard(new ShardContext(leaderEpoch, config, clock, shardTimer, markers,
                         operation -> again(partition, operation), this::timeOut,
                         id -> highestProducerId.accumulateAndGet(id, Math::max), () -> durability.flushState(partition),
-                        Inheritance.of(metadata.get(), TransactionTopic.NAME))));
+                        Inheritance.of(metadata.get(), TransactionTopic.NAME), flushed::includes)));
         this.others = others;
         this.queries = new TransactionQueries(runtime, this::partitionFor, clock, partition -> durability.flushState(partition), others);
         this.branches = new BranchCoordinator(this, queries, durability, others);
     }
 
     // ---- life
+
+    /** Names the topics that flush every record. See {@link FlushedTransactions}. */
+    public void setFlushedTopics(Predicate<String> isFlushed) {
+        flushed.setFlushedTopics(isFlushed);
+    }
 
     /** This broker leads a partition of {@code __transaction_state} since this epoch. */
     public void onElection(int partition, int leaderEpoch) {
@@ -190,8 +198,16 @@ public final class TransactionCoordinator implements TransactionAdmission {
             return CompletableFuture.completedFuture(Errors.INVALID_REQUEST);
         }
         Set<TopicPartition> added = Set.copyOf(partitions);
-        return writeUnlessFull(transactionalId, shard ->
-                shard.addPartitions(transactionalId, producerId, producerEpoch, added, transactionVersion)).exceptionally(TransactionCoordinator::error);
+        return writeUnlessFull(transactionalId, shard -> shard.addPartitions(transactionalId, producerId, producerEpoch, added, transactionVersion)
+                .answering(transactionVersion < TransactionMetadata.EPOCH_BUMP && shard.followsFlushedTransaction(transactionalId)))
+                .thenCompose(mustFlush -> flushStateIf(mustFlush, transactionalId, Errors.NONE)).exceptionally(TransactionCoordinator::error);
+    }
+
+    private <T> CompletableFuture<T> flushStateIf(boolean mustFlush, String transactionalId, T response) {
+        if (!mustFlush) {
+            return CompletableFuture.completedFuture(response);
+        }
+        return flushed.flushState(partitionFor(transactionalId)).thenApply(done -> response);
     }
 
     @Override
@@ -234,10 +250,37 @@ public final class TransactionCoordinator implements TransactionAdmission {
         if (!isTransactionalId(id)) {
             return CompletableFuture.completedFuture(new EndTxnResponseData().setErrorCode(Errors.INVALID_REQUEST.code()));
         }
-        return withFreshProducerId(fresh -> write(id, shard -> shard.end(id, request.producerId(), request.producerEpoch(),
-                request.committed(), transactionVersion, fresh)))
+        return end(request, transactionVersion, Set.of())
                 .thenApply(after -> new EndTxnResponseData().setProducerId(after.producerId()).setProducerEpoch(after.producerEpoch()))
                 .exceptionally(e -> new EndTxnResponseData().setErrorCode(error(e).code()));
+    }
+
+    /**
+     * @param after     null if {@code unflushed} has to be flushed first
+     * @param isFlushed the transaction is one of {@link FlushedTransactions}
+     */
+    private record Ending(TransactionMetadata after, boolean isFlushed, Set<TopicPartition> unflushed) {
+    }
+
+    private CompletableFuture<TransactionMetadata> end(EndTxnRequestData request, short version, Set<TopicPartition> onDisk) {
+        String id = request.transactionalId();
+        CompletableFuture<Ending> ending = withFreshProducerId(fresh -> write(id, shard -> {
+            TransactionMetadata current = shard.transaction(id);
+            boolean isFlushed = flushed.includes(current);
+            if (isFlushed && commitsNow(current, request) && !onDisk.containsAll(current.partitions())) {
+                return Result.of(new Ending(null, true, current.partitions()));
+            }
+            Result<TransactionMetadata> result = shard.end(id, request.producerId(), request.producerEpoch(), request.committed(), version, fresh);
+            return result.answering(new Ending(result.response(), isFlushed, Set.of()));
+        }));
+        return ending.thenCompose(step -> step.after() != null ? flushStateIf(step.isFlushed(), id, step.after())
+                : flushed.flushRecords(step.unflushed(), request.producerId(), request.producerEpoch())
+                        .thenCompose(done -> end(request, version, step.unflushed())));
+    }
+
+    private static boolean commitsNow(TransactionMetadata current, EndTxnRequestData request) {
+        boolean isOwnTransaction = current.producerId() == request.producerId() && current.producerEpoch() == request.producerEpoch();
+        return request.committed() && isOwnTransaction && current.state() == TransactionState.ONGOING && current.branch() == null;
     }
 
     /**

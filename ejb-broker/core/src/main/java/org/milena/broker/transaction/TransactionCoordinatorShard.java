@@ -36,6 +36,8 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
     private final MarkerWriter markers;
     /** Open transactions that this life of the shard did not see begin. */
     private final Set<String> inherited = new HashSet<>();
+    /** The ids whose last transaction was one of {@link FlushedTransactions}. */
+    private final Set<String> afterFlushed = new HashSet<>();
     private final ShardBranches branches;
     private final TransactionAges ages;
     private final RestoredTransactions restored;
@@ -65,6 +67,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         }
         if (change.value() == null) {
             transactions.remove(change.transactionalId());
+            afterFlushed.remove(change.transactionalId());
         } else {
             transactions.put(change.transactionalId(), change.value());
         }
@@ -103,7 +106,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         transactions.forEach((id, transaction) -> {
             ages.onLoaded(id, transaction);
             if (transaction.state().isDecided()) {
-                markers.start(id, transaction);
+                startMarkers(id, transaction);
             } else if (transaction.state() == TransactionState.ONGOING && !transaction.isInDoubt()) {
                 inherited.add(id);
             }
@@ -146,10 +149,28 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
     private void committed(String transactionalId, TransactionMetadata to) {
         pending.committed(transactionalId);
         if (to.state().isDecided()) {
-            markers.start(transactionalId, to);
+            startMarkers(transactionalId, to);
         } else {
             pending.release(transactionalId);
         }
+    }
+
+    private void startMarkers(String transactionalId, TransactionMetadata decided) {
+        boolean isFlushed = decided.branch() == null && context.isFlushed().test(decided);
+        if (isFlushed) {
+            afterFlushed.add(transactionalId);
+        } else {
+            afterFlushed.remove(transactionalId);
+        }
+        markers.start(transactionalId, decided, isFlushed);
+    }
+
+    /**
+     * If so, the id's state must be on disk before its next transaction gets records. Without rising epochs, the earlier decision would otherwise be
+     * the last one after a power failure, and apply to those records too.
+     */
+    boolean followsFlushedTransaction(String transactionalId) {
+        return afterFlushed.contains(transactionalId);
     }
 
     // ---- requests; each throws the error it is answered with

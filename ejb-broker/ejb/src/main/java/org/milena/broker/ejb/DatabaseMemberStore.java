@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -79,12 +80,12 @@ public final class DatabaseMemberStore implements MemberStore {
     private static ClusterState state(EntityManager entities) {
         Controller controller = new ClusterRepository(entities).controller();
         return new ClusterState(controller.getBroker(), controller.getEpoch(), controller.getChanges(),
-                new ClusterRepository(entities).level(), new MemberRepository(entities).members());
+                new ClusterRepository(entities).level(), new MemberRepository(entities).members(), OptionalLong.empty());
     }
 
     private ClusterView view(ClusterState state) {
         return new ClusterView(state.controller(), state.controllerEpoch(), state.changes(), state.level(),
-                state.members().stream().map(this::member).toList());
+                state.members().stream().map(this::member).toList(), state.timeMs());
     }
 
     private Member member(RegisteredMember row) {

@@ -60,6 +60,10 @@ public record BrokerProblem(Kind kind, String group, String topic, String subjec
         DEAD_LETTERS_BLOCKED,
         /** The share group has skipped {@code amount} deleted offsets of the topic, the latest within a day. */
         SHARE_RECORDS_SKIPPED,
+        /** The log of the partition {@code subject} is damaged at the offsets {@code detail}, which is empty if they are not known. */
+        LOG_DAMAGED,
+        /** The broker's clock differs from the metadata database's by {@code amount} milliseconds. */
+        CLOCK_DIFFERS,
         /** A broker of a later release has reported the kind {@code subject}. */
         OTHER
     }

@@ -122,14 +122,14 @@ class LogCleanerTest {
         clean();
 
         Path file = DIRECTORY.resolve("cleaner-offset-checkpoint");
-        assertThat(new String(disk.readAll(file), StandardCharsets.UTF_8)).isEqualTo("0\n1\ntable 0 2\n");
+        assertThat(new String(disk.readAll(file), StandardCharsets.UTF_8)).matches("0\n2\n#crc32c 0 \\d+\ntable 0 2\n");
         cleaner = cleaner(SETTINGS);
         assertThat(clean()).isFalse();
 
         cleaner.truncated(new TopicPartition("table", 0), 1);
-        assertThat(new String(disk.readAll(file), StandardCharsets.UTF_8)).isEqualTo("0\n1\ntable 0 1\n");
+        assertThat(new String(disk.readAll(file), StandardCharsets.UTF_8)).matches("0\n2\n#crc32c 0 \\d+\ntable 0 1\n");
         cleaner.deleted(new TopicPartition("table", 0));
-        assertThat(new String(disk.readAll(file), StandardCharsets.UTF_8)).isEqualTo("0\n0\n");
+        assertThat(new String(disk.readAll(file), StandardCharsets.UTF_8)).matches("0\n1\n#crc32c 0 \\d+\n");
     }
 
     @Test

@@ -71,8 +71,9 @@ public final class Failover {
         private final Set<PartitionKey> missing = new HashSet<>();
         /** Partitions whose disk has no space for produce requests. */
         private final Set<PartitionKey> diskFull = new HashSet<>();
-        /** Partitions that the broker cannot even follow, because their disk has no space at all or has failed. */
+        /** Partitions that the broker cannot even follow, because their disk has no space at all or has failed; and the damaged ones. */
         private final Set<PartitionKey> unableToReplicate = new HashSet<>();
+        private final Set<PartitionKey> damaged = new HashSet<>();
         /** The broker does not lead the partition in this leader epoch or an earlier one, although its previous incarnation may have. */
         private final Map<PartitionKey, Integer> notLeadingInEpoch = new HashMap<>();
         /** The logs of those partitions whose metadata is older than the logs. */
@@ -177,6 +178,13 @@ public final class Failover {
             }
             if (!log.canReplicate()) {
                 replicas.unableToReplicate.add(key);
+            }
+            if (log.isDamaged()) {
+                replicas.damaged.add(key);
+            }
+            if (log.isIncomplete()) {
+                replicas.missing.add(key);
+                return;
             }
             if (log.ledEpoch() != p.leaderEpoch()) {
                 replicas.notLeadingInEpoch.put(key, p.leaderEpoch());
@@ -328,7 +336,7 @@ public final class Failover {
         List<Integer> isr = partition.isr().stream().filter(completeReplicas::contains).toList();
         List<Integer> availableIsr = ableToReplicate(isr.stream().filter(member -> isAvailable(member, key)).toList(), key);
         Comparator<Integer> byFitness = Comparator.<Integer, Boolean>comparing(member -> lacksTieredStorage(member, topic))
-                .thenComparing(member -> isDiskFull(member, key));
+                .thenComparing(member -> isDiskFull(member, key)).thenComparing(member -> isDamaged(member, key));
         boolean hasFitter = availableIsr.stream().filter(reports::containsKey).anyMatch(member -> byFitness.compare(member, partition.leader()) < 0);
         if (availableIsr.contains(partition.leader()) && partition.leader() != uncleanBroker && isLeading(partition, key) && !hasFitter) {
             return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(),
@@ -423,6 +431,10 @@ public final class Failover {
         return reports.containsKey(broker) && reports.get(broker).unableToReplicate.contains(key);
     }
 
+    private boolean isDamaged(int broker, PartitionKey key) {
+        return reports.containsKey(broker) && reports.get(broker).damaged.contains(key);
+    }
+
     private boolean isDiskFull(int broker, PartitionKey key) {
         return reports.containsKey(broker) && reports.get(broker).diskFull.contains(key);
     }
@@ -490,6 +502,9 @@ public final class Failover {
         PartitionKey key = new PartitionKey(topic, partition);
         if (!liveBrokers.containsKey(broker)) {
             return "is offline";
+        }
+        if (isDamaged(broker, key)) {
+            return "has a damaged log";
         }
         if (cannotReplicate(broker, key) || isDiskFull(broker, key)) {
             return isDiskFull(broker, key) ? "is out of disk space" : "has an offline log directory";

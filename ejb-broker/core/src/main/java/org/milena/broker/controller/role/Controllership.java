@@ -109,6 +109,11 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         reporter.onLogDirChanged();
     }
 
+    /** Reports this broker's replicas again. Completes when the image shows what the controller has made of that report. */
+    public CompletableFuture<Void> reportReplicas() {
+        return reporter.onLogDirChanged().thenCompose(accepted -> catchUp());
+    }
+
     /** The number of the latest metadata change that this broker has read or written. The metadata store numbers its changes in order. */
     public long lastKnownChange() {
         return metadata.lastKnownChange();

@@ -1,8 +1,10 @@
 package org.milena.broker.controller.role;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.cluster.ClusterView;
@@ -37,6 +39,7 @@ final class ReplicaReporter implements PartitionReports {
     /** The response to a report is ignored if this number has changed since the report was sent. */
     private int logDirChanges;
     private boolean isLastStopReported;
+    private final List<CompletableFuture<Void>> waitingForAcceptance = new ArrayList<>();
 
     ReplicaReporter(AdminContext context, BrokerStart start, ControllerStateMachine machine, MetadataFollower metadata, ControllerChannel channel,
             InterBrokerSender peers, Runnable requestHeartbeat) {
@@ -62,15 +65,23 @@ final class ReplicaReporter implements PartitionReports {
         }
     }
 
-    /** A log directory has failed, is full or has space again. If the report cannot be sent now, the next heartbeat sends it. */
-    void onLogDirChanged() {
+    /**
+     * A log directory has failed, is full or has space again, or a log is damaged or repaired. If the report cannot be sent now, the next heartbeat
+     * sends it.
+     *
+     * @return completes when a controller has accepted a report from after this call
+     */
+    CompletableFuture<Void> onLogDirChanged() {
+        CompletableFuture<Void> accepted = new CompletableFuture<>();
         context.executeUnlessStopping(() -> {
+            waitingForAcceptance.add(accepted);
             isAccepted = false;
             logDirChanges++;
             if (machine.state().epoch() != ControllerState.NO_EPOCH) {
                 report();
             }
         });
+        return accepted;
     }
 
     private void report() {
@@ -101,6 +112,8 @@ final class ReplicaReporter implements PartitionReports {
 
     private void onAccepted() {
         isAccepted = true;
+        waitingForAcceptance.forEach(waiting -> waiting.complete(null));
+        waitingForAcceptance.clear();
         if (start.formerRoles().onReportAccepted() && !machine.isActive()) {
             metadata.rewind();
             requestHeartbeat.run();

@@ -10,8 +10,10 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.log.DamagedLogException;
 import org.milena.broker.log.DeletionHistory;
 import org.milena.broker.log.LentBytes;
+import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.EpochEnd;
@@ -78,12 +80,22 @@ final class PartitionReader {
             return readOrThrow(partition, request, maxBytes, minOneBatch);
         } catch (RemoteReadException e) {
             return (e instanceof RemotePendingException ? nothing(partition) : PartitionResult.failed(e)).with(e);
+        } catch (DamagedLogException e) {
+            return PartitionResult.failed(mayBeRepaired(partition, e) ? new KafkaStorageException(e.getMessage(), e) : e);
         } catch (ApiException e) {
             return PartitionResult.failed(e);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "Fetch from " + partition.topicPartition() + " at offset " + request.fetchOffset() + " failed", e);
             return PartitionResult.failed(e);
         }
+    }
+
+    /** Then the client gets an error that it retries, and its application notices nothing. */
+    private static boolean mayBeRepaired(ReadableReplica partition, DamagedLogException damage) {
+        if (damage.isIndex() || !(partition instanceof Partition leader)) {
+            return true;
+        }
+        return !leader.isAlone() && !LogIntegrity.of(leader.log()).map(LogIntegrity::isUnrepairable).orElse(true);
     }
 
     private PartitionResult readOrThrow(ReadableReplica partition, FetchPartition request, int maxBytes, boolean minOneBatch) {
@@ -131,6 +143,9 @@ final class PartitionReader {
         }
         LogRead read = log.read(offset, maxBytes, bound, minOneBatch);
         try {
+            if (follower != null && read.sizeInBytes() > 0 && (led.isRepeatedFetch(follower, offset) || read.isCold() || offset < highWatermark)) {
+                read.verify(); // A follower checks the CRCs, but cannot know the offsets and leader epochs.
+            }
             return result(partition, read, readCommitted ? log.abortedTransactions(offset, read, bound) : null, null, lastStable, highWatermark);
         } catch (RuntimeException e) {
             read.release();

@@ -20,6 +20,16 @@ public interface CleanableSegment {
     /** Reads from the {@code .log} file until {@code into} is full or the segment ends. Blocks on the disk. */
     void read(ByteBuffer into, int position) throws IOException;
 
+    /**
+     * Reads the whole segment, and checks what the CRCs of its batches do not cover. Compaction would make such damage look sound.
+     *
+     * @return the number of bytes that were read
+     * @throws org.milena.broker.log.DamagedLogException the log then repairs the segment
+     */
+    default int verify() throws IOException {
+        return 0;
+    }
+
     /** Path of the {@code .log} file, for messages. */
     String name();
 }

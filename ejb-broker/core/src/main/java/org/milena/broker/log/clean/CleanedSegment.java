@@ -1,5 +1,7 @@
 package org.milena.broker.log.clean;
 
+import org.milena.broker.log.SegmentChecksums;
+
 /**
  * A compacted segment whose files are complete and on disk.
  *
@@ -8,5 +10,5 @@ package org.milena.broker.log.clean;
  * @param largestTimestamp     milliseconds, -1 when no record has a timestamp
  * @param offsetOfLargest      last offset of the batch with the largest timestamp, -1 when there is none
  */
-public record CleanedSegment(long baseOffset, int size, long largestTimestamp, long offsetOfLargest) {
+public record CleanedSegment(long baseOffset, int size, long largestTimestamp, long offsetOfLargest, SegmentChecksums checksums) {
 }

@@ -9,6 +9,8 @@ import java.util.Map;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.broker.log.Disk;
+import org.milena.broker.log.FileChecksum;
+import org.milena.broker.log.SegmentChecksums;
 
 /** Writes the four {@code .cleaned} files of a compacted segment. Reads back nothing; owned by one cleaning. */
 final class CleanedSegmentWriter implements Closeable {
@@ -25,6 +27,7 @@ final class CleanedSegmentWriter implements Closeable {
     private ByteBuffer times = ByteBuffer.allocate(64 * TIME_ENTRY_BYTES);
     private ByteBuffer transactions = ByteBuffer.allocate(4 * TXN_ENTRY_BYTES);
     private int size;
+    private long checksum;
     private int bytesSinceEntry;
     private long largestTimestamp = RecordBatch.NO_TIMESTAMP;
     private long offsetOfLargest = -1;
@@ -52,6 +55,7 @@ final class CleanedSegmentWriter implements Closeable {
         int position = size;
         for (RecordBatch batch : MemoryRecords.readableRecords(batches.slice()).batches()) {
             index(batch, position);
+            checksum += SegmentChecksums.ofBatch(batch.lastOffset(), (int) batch.checksum());
             position += batch.sizeInBytes();
         }
         files.get(SegmentSwap.LOG).write(batches, size);
@@ -92,6 +96,7 @@ final class CleanedSegmentWriter implements Closeable {
     /** Writes the indexes and returns once all four files are on disk, closed. */
     CleanedSegment finish() throws IOException {
         timeEntry();
+        SegmentChecksums checksums = new SegmentChecksums(checksum, checksumOf(offsets), checksumOf(times), checksumOf(transactions));
         files.get(SegmentSwap.INDEX).write(offsets.flip(), 0);
         files.get(SegmentSwap.TIME_INDEX).write(times.flip(), 0);
         files.get(SegmentSwap.TXN_INDEX).write(transactions.flip(), 0);
@@ -100,7 +105,11 @@ final class CleanedSegmentWriter implements Closeable {
         }
         close();
         disk.syncDirectory(directory);
-        return new CleanedSegment(baseOffset, size, largestTimestamp, offsetOfLargest);
+        return new CleanedSegment(baseOffset, size, largestTimestamp, offsetOfLargest, checksums);
+    }
+
+    private static FileChecksum checksumOf(ByteBuffer index) {
+        return FileChecksum.of(index.array(), index.position());
     }
 
     /** Removes the files again; for a cleaning that was given up. */

@@ -2,8 +2,10 @@ package org.milena.broker.log.clean;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
@@ -25,6 +27,8 @@ final class Cleaning {
     private final SegmentBatches reader;
     private final byte[] piece = new byte[RecordStream.SCRATCH_BYTES];
     private final ByteBuffer out;
+    /** The base offsets of the segments that have been checked. */
+    private final Set<Long> verified = new HashSet<>();
 
     Cleaning(Disk disk, CleaningPlan plan, OffsetMap offsets, CleanerSettings settings, Throttle throttle) {
         this.disk = disk;
@@ -64,6 +68,7 @@ final class Cleaning {
         }
         CleanedTransactions transactions = new CleanedTransactions(log.abortedTransactions(dirty.get(0).baseOffset(), plan.firstUncleanable()));
         for (int i = 0; i < dirty.size(); i++) {
+            verify(dirty.get(i));
             boolean whole = reader.read(dirty.get(i), batches -> {
                 ensureWanted();
                 for (RecordBatch batch : batches.batches()) {
@@ -77,6 +82,12 @@ final class Cleaning {
                 return;
             }
             offsets.updateLatestOffset(plan.endOf(dirty, i) - 1);
+        }
+    }
+
+    private void verify(CleanableSegment segment) throws IOException, InterruptedException {
+        if (verified.add(segment.baseOffset())) {
+            throttle.account(segment.verify());
         }
     }
 
@@ -136,6 +147,7 @@ final class Cleaning {
         try {
             transactions.retainInto(writer::append);
             for (CleanableSegment segment : group) {
+                verify(segment);
                 reader.read(segment, batches -> copy(batches, filter, writer));
             }
             cleaned = writer.finish();

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.CorruptRecordException;
+import org.milena.broker.log.DamagedLogException;
 import org.milena.broker.log.Disk;
 import org.milena.broker.time.BrokerClock;
 
@@ -87,7 +88,7 @@ public final class LogCleaner {
     private CleaningPlan plan(CleanableLog log) throws IOException {
         Long clean = cleanUpTo(log);
         try {
-            return CleaningPlan.of(log, clean, clock.millis());
+            return CleaningPlan.of(log, clean, clock.confirmed(clock.millis()));
         } catch (IOException | RuntimeException e) {
             failed(log, e);
             return null;
@@ -99,7 +100,7 @@ public final class LogCleaner {
         CleanerSettings now = settings.get();
         OffsetMap offsets = new OffsetMap(now.dedupeBufferSize(), now.loadFactor());
         try {
-            long cleanUpTo = new Cleaning(disk, plan, offsets, now, throttle).run(clock.millis());
+            long cleanUpTo = new Cleaning(disk, plan, offsets, now, throttle).run(clock.confirmed(clock.millis()));
             if (cleanUpTo <= plan.firstDirty()) {
                 setAside(plan.log(), tooLarge -> uncleanable.put(tooLarge, now.dedupeBufferSize()), "the batch at offset " + plan.firstDirty()
                     + " holds more keys than log.cleaner.dedupe.buffer.size=" + now.dedupeBufferSize() + " has room for", null);
@@ -123,6 +124,8 @@ public final class LogCleaner {
             setAside(log, postponed::add, "an I/O error occurred. It will be retried after the other partitions", e);
         } else if (e instanceof OutOfMemoryError) {
             setAside(log, postponed::add, "the JVM ran out of memory. It will be retried after the other partitions", e);
+        } else if (e instanceof DamagedLogException) {
+            setAside(log, postponed::add, e.getMessage(), null); // Once the scrub has confirmed it, the log is not offered until it is repaired.
         } else if (e instanceof CorruptRecordException) {
             setAside(log, this::leaveAlone, e.getMessage(), null);
         } else {

@@ -24,6 +24,7 @@ import org.milena.broker.handler.transaction.BranchListener;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.PendingCommitReports;
 import org.milena.broker.log.LogAppendInfo;
+import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metrics.FlushListener;
@@ -44,6 +45,7 @@ import org.milena.broker.resource.DescriptorBudget;
 import org.milena.broker.resource.DiskSpaceGuard;
 import org.milena.broker.share.SharePartitionStatistics;
 import org.milena.broker.time.BrokerClock;
+import org.milena.broker.time.ClusterClock;
 
 /**
  * The broker's metrics, under the names that the usual rules of Prometheus' JMX exporter give to Apache Kafka's.
@@ -185,6 +187,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
             });
             return out.build();
         });
+    }
+
+    public void observeDamage(List<LogDirectory> directories, ClusterClock clock) {
+        registry.register(new DamageMetrics(directories, clock));
     }
 
     public void observe(Monitoring monitoring) {

@@ -51,6 +51,7 @@ final class RecordPageReader {
         }
         if (batches != null) {
             for (MutableRecordBatch batch : batches.batches()) {
+                batch.ensureValid();
                 if (batchFilter.accept(batch) && !add(batch)) {
                     return new RecordPage(records, nextOffset, end);
                 }

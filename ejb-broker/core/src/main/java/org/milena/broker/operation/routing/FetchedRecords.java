@@ -37,6 +37,7 @@ final class FetchedRecords {
     }
 
     private static MemoryRecords copy(LogRead read) {
+        read.verify();
         ByteBuffer bytes = ByteBuffer.allocate(read.sizeInBytes());
         try {
             while (bytes.hasRemaining()) {

@@ -1,0 +1,197 @@
+package org.milena.broker.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One log whose files are damaged, without another replica. Its segments begin at the offsets 0, 10, 20 and 30, and the first has an abort. */
+class DamagedLogTest {
+
+    private static final Path LOGS = Path.of("/logs");
+    private static final Path DIRECTORY = LOGS.resolve("orders-0");
+    private static final long WEEK_MS = 604_800_000;
+
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final LogFixture fixture = new LogFixture(disk, LOGS);
+    private List<String> written;
+
+    @BeforeEach
+    void fill() {
+        fixture.open();
+        LogFixture.admitted(log(), fixture.transactional(1, 0, 0, "aborted"));
+        fixture.abort(1, 0, 0);
+        while (log().logEndOffset() < 35) {
+            if (log().logEndOffset() % 10 == 0) {
+                fixture.now.addAndGet(WEEK_MS + 1);
+                log().rollIfDue(fixture.now.get());
+            }
+            fixture.append("value " + log().logEndOffset() + "x".repeat(100));
+        }
+        written = LogFixture.contents(log());
+        fixture.close();
+    }
+
+    private SegmentedLog log() {
+        return fixture.log();
+    }
+
+    private static Path segment(long baseOffset, String suffix) {
+        return LogSegment.file(DIRECTORY, baseOffset, suffix);
+    }
+
+    private int positionOf(Path file, String text) {
+        return new String(disk.content(file), StandardCharsets.ISO_8859_1).indexOf(text);
+    }
+
+    private void scrub() {
+        Scrub scrub = log().directory().scrub().orElseThrow();
+        for (int step = 0; step < 12; step++) {
+            scrub.step(WEEK_MS);
+        }
+    }
+
+    private void assertDamaged(long firstOffset, long endOffset) {
+        assertThat(log().integrity().damage()).extracting(DamagedRange::firstOffset, DamagedRange::endOffset)
+                .containsExactly(tuple(firstOffset, endOffset));
+        assertThatThrownBy(() -> log().read(firstOffset, 1 << 20, 35, true)).isInstanceOf(DamagedLogException.class);
+        assertThat(LogFixture.contents(log(), endOffset)).isEqualTo(written.subList((int) endOffset, 35));
+    }
+
+    private void acceptLoss() throws IOException {
+        fixture.close();
+        disk.replace(DIRECTORY.resolve("milena-accept-loss"), new byte[0], true);
+        fixture.open();
+    }
+
+    /** Those of the base offset, the length, the leader epoch, the magic, the CRC and a value. */
+    @ParameterizedTest
+    @ValueSource(ints = {7, 11, 15, 16, 18, 90})
+    void theScrubFindsAFlippedBitInAnyFieldAndARestartRemembersIt(int field) {
+        Path file = segment(10, LogSegment.LOG);
+        disk.flipBit(file, disk.content(file).length / 2 + field, 0);
+        fixture.open();
+        scrub();
+        assertDamaged(15, 16);
+        assertThat(LogFixture.fetch(log(), 10, 1 << 20, 35).batches()).extracting(RecordBatch::baseOffset).containsExactly(10L, 11L, 12L, 13L, 14L);
+
+        disk.kill();
+        fixture.open();
+        assertDamaged(15, 16);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 10, 20})
+    void aLostSegmentIsNoticedAtTheStartAndRepairedInPlace(long baseOffset) {
+        byte[] original = disk.content(segment(baseOffset, LogSegment.LOG));
+        disk.lose(segment(baseOffset, LogSegment.LOG));
+        fixture.open();
+        assertThat(log().logStartOffset()).isZero();
+        assertDamaged(baseOffset, baseOffset + 10);
+
+        DamagedRange range = log().integrity().damage().get(0);
+        assertThat(log().integrity().patch(range, ByteBuffer.wrap(original))).isPresent();
+        log().integrity().checkAgain(range);
+        assertThat(log().integrity().isSound()).isTrue();
+        assertThat(LogFixture.contents(log())).isEqualTo(written);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"00000000000000000000.txnindex", "00000000000000000000.index", "00000000000000000010.timeindex",
+        "00000000000000000030.index", "leader-epoch-checkpoint", "partition.metadata", ManifestFile.NAME})
+    void aSmallFileWithAFlippedBitIsRebuilt(String name) {
+        Path file = DIRECTORY.resolve(name);
+        disk.flipBit(file, disk.content(file).length - 4, 0);
+        fixture.open();
+        scrub();
+
+        assertThat(log().integrity().isSound()).isTrue();
+        assertThat(LogFixture.contents(log(), 6)).isEqualTo(written.subList(6, 35));
+        assertThat(log().abortedTransactions(0, 10)).singleElement().satisfies(aborted -> assertThat(aborted.firstOffset()).isZero());
+        assertThat(log().epochForOffset(0)).hasValue(0);
+    }
+
+    @Test
+    void aFlippedStartOffsetDeletesNothing() {
+        fixture.open();
+        log().advanceLogStart(11);
+        fixture.close();
+        Path file = LOGS.resolve(LogNames.LOG_STARTS);
+        disk.flipBit(file, positionOf(file, "orders 0 11") + 9, 1);
+        fixture.open();
+        assertThat(log().logStartOffset()).isEqualTo(11);
+    }
+
+    @Test
+    void aLogOfAnEarlierReleaseGetsItsChecksumsAndItsLostTransactionIndexFromTheScrub() {
+        disk.lose(DIRECTORY.resolve(ManifestFile.NAME));
+        disk.lose(segment(0, LogSegment.TXN_INDEX));
+        fixture.open();
+        scrub();
+        assertThat(log().abortedTransactions(0, 10)).hasSize(1);
+        fixture.close();
+
+        disk.lose(segment(0, LogSegment.LOG));
+        fixture.open();
+        assertDamaged(0, 10);
+    }
+
+    @Test
+    void withoutAManifestAMissingSegmentIsStillNotSkipped() {
+        disk.lose(DIRECTORY.resolve(ManifestFile.NAME));
+        disk.lose(segment(10, LogSegment.LOG));
+        fixture.open();
+        assertThatThrownBy(() -> log().read(10, 1 << 20, 35, true)).isInstanceOf(DamagedLogException.class);
+        scrub();
+        assertDamaged(10, 20);
+    }
+
+    @Test
+    void anOperatorAcceptsTheLossOfExactlyTheDamagedBatches() throws IOException {
+        disk.flipBit(segment(10, LogSegment.LOG), positionOf(segment(10, LogSegment.LOG), "value 15"), 0);
+        fixture.open();
+        scrub();
+        acceptLoss();
+        scrub();
+
+        assertThat(log().integrity().isSound()).isTrue();
+        assertThat(LogFixture.contents(log())).isEqualTo(written.stream().filter(record -> !record.startsWith("15=")).toList());
+        assertThat(disk.exists(DIRECTORY.resolve("milena-accept-loss"))).isFalse();
+    }
+
+    @Test
+    void anAcceptedLossKeepsTheMarkerOfAnAbort() throws IOException {
+        disk.lose(segment(0, LogSegment.LOG));
+        fixture.open();
+        acceptLoss();
+
+        assertThat(LogFixture.fetch(log(), 0, 1 << 20, 35).batches()).extracting(RecordBatch::baseOffset, RecordBatch::isControlBatch)
+                .containsExactly(tuple(1L, true));
+    }
+
+    @Test
+    void aLogThatHasLostItsEndStaysOfflineAndAssignsNoOffsetTwiceOnceThatIsAccepted() throws IOException {
+        Path file = segment(30, LogSegment.LOG);
+        disk.corrupt(file, Arrays.copyOf(disk.content(file), disk.content(file).length / 5 * 2));
+        Map<Path, byte[]> before = disk.image();
+        fixture.open();
+        assertThat(fixture.manager.failure(LogFixture.TP)).get().asString().contains("ends at offset 32", "below 35");
+        assertThat(disk.content(file)).isEqualTo(before.get(file));
+
+        acceptLoss();
+        assertThat(LogFixture.contents(log())).isEqualTo(written.subList(0, 32));
+        assertThat(fixture.append("next").firstOffset()).isEqualTo(35);
+    }
+}

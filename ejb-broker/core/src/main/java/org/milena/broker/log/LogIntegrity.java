@@ -1,0 +1,299 @@
+package org.milena.broker.log;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The damage of one open log, and the two ways to repair it (docs/decisions/0102-a-manifest-and-repair-in-place.md). A {@link DamagedRange} is
+ * overwritten with another replica's batches, while the rest of the log stays in use. If those do not fit, the log gives up its records from the
+ * damaged segment on, and is copied again; its old files are kept until then.
+ *
+ * <p>The methods that only return state do no I/O. All others block on the log's disk.
+ */
+public final class LogIntegrity {
+
+    /** The suffix of the segment files that are kept while the log is copied again. */
+    static final String KEPT = ".damaged";
+
+    private static final System.Logger LOG = System.getLogger(LogIntegrity.class.getName());
+
+    /** The steps of copying a log again. A replica counts as lacking committed records in all but the first. */
+    public enum Copy {
+        NONE,
+        /** The log still has its records, and waits until it cannot be elected. */
+        REQUESTED,
+        /** As {@link #REQUESTED}, but the log serves nothing, because a truncation ended halfway or a copy has met more damage. */
+        REQUIRED,
+        /** The log fetches the records that it has given up. This step survives a restart. */
+        RUNNING
+    }
+
+    private final SegmentedLog log;
+    private volatile Copy copy;
+    private volatile boolean hasHadDamage;
+    private volatile boolean isUnrepairable;
+    /** The log end offsets at the last two checkpoints. */
+    private volatile long coldBelow;
+    private long nextColdBelow;
+
+    LogIntegrity(SegmentedLog log, boolean hasKeptFiles) {
+        this.log = log;
+        this.copy = hasKeptFiles ? Copy.RUNNING : Copy.NONE;
+        this.coldBelow = log.logEndOffset();
+        this.nextColdBelow = coldBelow;
+    }
+
+    /** Empty for a log that is not on a disk. */
+    public static Optional<LogIntegrity> of(PartitionLog log) {
+        return log instanceof SegmentedLog segmented ? Optional.of(segmented.integrity()) : Optional.empty();
+    }
+
+    // ---- state
+
+    public boolean isSound() {
+        return copy == Copy.NONE && damage().isEmpty();
+    }
+
+    public Copy copy() {
+        return copy;
+    }
+
+    /** Whether no other replica has taken over from this damaged leader for a long time. */
+    public boolean isUnrepairable() {
+        return isUnrepairable;
+    }
+
+    public void setUnrepairable(boolean value) {
+        isUnrepairable = value;
+    }
+
+    /** The damaged ranges above the log start offset, ascending. */
+    public List<DamagedRange> damage() {
+        if (!hasHadDamage) {
+            return List.of();
+        }
+        long start = log.logStartOffset();
+        return log.segments().stream().flatMap(segment -> segment.damage().stream()).filter(range -> range.endOffset() > start).toList();
+    }
+
+    /** Whether the records at this offset are old enough to come from the disk, rather than from the page cache that they were written to. */
+    boolean isCold(long offset) {
+        return offset < coldBelow;
+    }
+
+    void onCheckpoint() {
+        coldBelow = nextColdBelow;
+        nextColdBelow = log.logEndOffset();
+    }
+
+    SegmentCheck.Rules rules(LogSegment segment) {
+        long logEndOffset = log.logEndOffset(); // First, because the segment may roll meanwhile.
+        Long next = log.baseOffsetAfter(segment.baseOffset());
+        return new SegmentCheck.Rules(segment.baseOffset(), next == null ? logEndOffset : next, log.gaps().isDense(), log.epochs());
+    }
+
+    // ---- findings
+
+    /** Takes over what the start has found. */
+    void opened() {
+        if (copy != Copy.NONE || log.segments().stream().anyMatch(segment -> !segment.damage().isEmpty())) {
+            watch();
+        }
+        checkSuspects();
+    }
+
+    private void watch() {
+        hasHadDamage = true;
+        log.directory().damage().watch(log);
+    }
+
+    /** Checks the segments in which a reader has met damage. */
+    void checkSuspects() {
+        for (LogSegment segment : log.segments()) {
+            if (segment.takeSuspicion()) {
+                check(segment);
+            }
+        }
+    }
+
+    /** Checks the segment of a range again, after a repair or in case the disk has recovered. */
+    public void checkAgain(DamagedRange range) {
+        log.segmentsFrom(range.segment()).stream().findFirst().ifPresent(this::check);
+    }
+
+    private void check(LogSegment segment) {
+        advance(scrub(segment), Long.MAX_VALUE);
+    }
+
+    void checkManifest() {
+        try {
+            log.maintain(() -> {
+                if (log.isOpen()) {
+                    log.manifest().check();
+                }
+                return null;
+            });
+        } catch (IOException e) {
+            throw log.directory().failed("writing the manifest of " + log.topicPartition(), e);
+        }
+    }
+
+    SegmentScrub scrub(LogSegment segment) {
+        return log.exclusively(() -> new SegmentScrub(log, segment));
+    }
+
+    /** Returns the number of bytes that were read. */
+    long advance(SegmentScrub scrub, long maxBytes) {
+        try {
+            return scrub.advance(maxBytes);
+        } catch (IOException e) {
+            if (!scrub.isCurrent()) {
+                return 0;
+            }
+            throw log.directory().failed("the scrub of " + log.topicPartition(), e);
+        }
+    }
+
+    /** Stores the result of a segment's check. The maintenance lock is held. */
+    void record(LogSegment segment, List<DamagedRange> found) throws IOException {
+        List<DamagedRange> before = segment.damage();
+        if (found.equals(before)) {
+            return;
+        }
+        segment.setDamage(found);
+        watch();
+        if (found.isEmpty()) {
+            isUnrepairable = false;
+            log.directory().damage().onRepair();
+            LOG.log(Level.INFO, "Repaired {0}: all its batches are sound again", segment);
+        } else if (before.isEmpty()) {
+            log.directory().damage().onFinding();
+            found.forEach(range -> report(segment, range));
+            closeIfActive(segment);
+        }
+        log.manifest().updateIfPossible();
+    }
+
+    private void report(LogSegment segment, DamagedRange range) {
+        LOG.log(Level.ERROR, "Partition {0} is damaged at {1}: {2} has {3} at position {4,number,#}. These offsets are not served from this broker "
+                + "until they are copied from another replica. Check the disk. If there is no other replica, see \"A log is damaged\" in the manual",
+                log.topicPartition(), range.offsets(), segment, range.cause(), range.position());
+    }
+
+    /** With a roll comes a producer snapshot, so that no start has to read the damaged batches. */
+    private void closeIfActive(LogSegment segment) throws IOException {
+        if (log.directory().full()) {
+            return;
+        }
+        log.exclusively(() -> {
+            if (log.active() == segment) {
+                log.roll(log.logEndOffset(), log.nowMs());
+            }
+            return null;
+        });
+        log.flush();
+    }
+
+    /** A truncation has met damage after it had begun. */
+    void abandon(DamagedLogException cause) {
+        copy = Copy.REQUIRED;
+        watch();
+        log.directory().damage().onFinding();
+        LOG.log(Level.ERROR, "The log of {0} cannot be truncated, and is copied again from its leader: {1}", log.topicPartition(),
+                cause.getMessage());
+    }
+
+    // ---- repair in place
+
+    /**
+     * Overwrites the beginning of a damaged range with another replica's batches.
+     *
+     * @return the rest of the range, which has no bytes if the whole range was written; empty if the batches are not those that were there
+     */
+    public Optional<DamagedRange> patch(DamagedRange range, ByteBuffer batches) {
+        try {
+            return log.maintain(() -> {
+                log.ensureOpen();
+                LogSegment segment = log.segmentsFrom(range.segment()).stream().findFirst().orElseThrow();
+                boolean isStillDamaged = segment.baseOffset() == range.segment() && !segment.damage().isEmpty();
+                return isStillDamaged ? new SegmentPatch(segment, rules(segment), range).apply(batches) : Optional.of(SegmentPatch.done(range));
+            });
+        } catch (IOException e) {
+            throw log.directory().failed("a repair of " + log.topicPartition(), e);
+        }
+    }
+
+    // ---- copying again
+
+    /** During a copy, the log is incomplete already, and must stay so. */
+    public void requestCopy() {
+        if (copy == Copy.NONE) {
+            copy = Copy.REQUESTED;
+        } else if (copy == Copy.RUNNING) {
+            copy = Copy.REQUIRED;
+        }
+    }
+
+    public void cancelRequestedCopy() {
+        if (copy == Copy.REQUESTED) {
+            copy = Copy.NONE;
+        }
+    }
+
+    /**
+     * Gives up the records from the first damaged segment on. The replica must not be electable. A compacted log gives up all: replicas remove
+     * tombstones at different times, so parts of two of them do not make a whole.
+     */
+    public void beginCopy() {
+        log.exclusively(() -> {
+            long first = log.segments().iterator().next().baseOffset();
+            boolean keepsBeginning = copy != Copy.REQUIRED && log.gaps().isDense() && !log.config().cleanupCompact();
+            long from = log.segments().stream().filter(segment -> keepsBeginning && !segment.damage().isEmpty())
+                    .mapToLong(LogSegment::baseOffset).findFirst().orElse(first);
+            copy = Copy.RUNNING;
+            log.giveUpFrom(from);
+            return null;
+        });
+        LOG.log(Level.WARNING, "Replica {0} is copied again from offset {1,number,#}, because its damaged batches cannot be replaced in place",
+                log.topicPartition(), log.logEndOffset());
+    }
+
+    /** The replica has caught up with its leader. */
+    public void finishCopy() {
+        log.flush();
+        try {
+            log.maintain(() -> {
+                deleteKeptFiles(log.directory().disk(), log.path());
+                return null;
+            });
+        } catch (IOException e) {
+            throw log.directory().failed("deleting the damaged files of " + log.topicPartition(), e);
+        }
+        copy = Copy.NONE;
+        log.directory().damage().onRepair();
+        LOG.log(Level.INFO, "Repaired {0}: it was copied again from its leader", log.topicPartition());
+    }
+
+    /** Renames a file so that it stays until the copy has finished. A file that an earlier attempt has kept has more of the original. */
+    static void keep(Disk disk, Path file) throws IOException {
+        Path kept = file.resolveSibling(file.getFileName() + KEPT);
+        if (disk.exists(file) && !disk.exists(kept)) {
+            disk.rename(file, kept);
+        } else if (!disk.exists(kept)) {
+            disk.open(kept, Disk.Mode.CREATE).close();
+        }
+    }
+
+    private static void deleteKeptFiles(Disk disk, Path directory) throws IOException {
+        for (Path file : disk.list(directory)) {
+            if (file.getFileName().toString().endsWith(KEPT)) {
+                disk.delete(file);
+            }
+        }
+        disk.syncDirectory(directory);
+    }
+}

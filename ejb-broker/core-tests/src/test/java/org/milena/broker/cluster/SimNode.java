@@ -1,11 +1,14 @@
 package org.milena.broker.cluster;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +101,8 @@ final class SimNode {
     SimBucket bucket;
     Map<String, String> configOverrides = Map.of();
     boolean isStandalone;
+    /** How far the machine's wall clock is ahead of the metadata store's. */
+    long clockOffsetMs;
     /** Whether the next call to the bucket fails while this node imports a recovery point. */
     BooleanSupplier importFaults = () -> false;
 
@@ -160,9 +165,10 @@ final class SimNode {
         startedNanos = cluster.world.nanoTime();
         store.decideAs(0); // The store object is reused, so reset the controller epoch that the previous process left in it.
         threads = new SimThreads(cluster.world);
+        threads.clockOffsetMs = () -> clockOffsetMs;
         SimPlatform platform = new SimPlatform(this, cluster, threads);
         MetadataStore metadata = slowStore.proxyFor(platform.scheduler("metadata"), MetadataStore.class);
-        MemberStore members = slowStore.proxyFor(platform.scheduler("membership"), MemberStore.class);
+        MemberStore members = withClock(slowStore.proxyFor(platform.scheduler("membership"), MemberStore.class));
         broker = new Broker(new BrokerEnvironment(config(), platform, () -> metadata,
                 () -> isStandalone ? Optional.empty() : Optional.of(members), null));
         broker.metadata().addListener((before, after) -> cluster.trace(() -> "broker " + id + " sees controller " + after.controllerId() + ", topics "
@@ -174,6 +180,23 @@ final class SimNode {
         replicas = broker.replicas();
         topics = broker.topics();
         threads.afterTask = () -> cluster.afterTask.accept(this);
+    }
+
+    /** Adds the time to the result of each heartbeat, as PostgreSQL does. */
+    private MemberStore withClock(MemberStore members) {
+        return (MemberStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MemberStore.class}, (proxy, method, arguments) -> {
+            Object result;
+            try {
+                result = method.invoke(members, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+            if (method.getName().equals("heartbeat") && result instanceof ClusterView view) {
+                return new ClusterView(view.controller(), view.controllerEpoch(), view.changeNumber(), view.level(), view.members(),
+                        OptionalLong.of(cluster.world.millis()));
+            }
+            return result;
+        });
     }
 
     /** The static configs of the next process. */

@@ -3,6 +3,7 @@ package org.milena.broker.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.group.SimWorld;
 import org.milena.broker.log.DirectoryExecutor;
@@ -22,6 +23,9 @@ final class SimThreads implements Executor, Timer, DirectoryExecutor, BrokerCloc
 
     /** Runs after each task that the process has survived. */
     Runnable afterTask = () -> { };
+
+    /** How far the machine's wall clock is ahead. */
+    LongSupplier clockOffsetMs = () -> 0;
 
     SimThreads(SimWorld world) {
         this.world = world;
@@ -83,7 +87,7 @@ final class SimThreads implements Executor, Timer, DirectoryExecutor, BrokerCloc
 
     @Override
     public long millis() {
-        return world.millis();
+        return world.millis() + clockOffsetMs.getAsLong();
     }
 
     @Override

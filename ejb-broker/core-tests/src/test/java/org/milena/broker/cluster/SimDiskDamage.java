@@ -1,0 +1,100 @@
+package org.milena.broker.cluster;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.milena.broker.log.SimulatedDisk;
+
+/** Damages the files of simulated brokers, as disks and file systems do. */
+final class SimDiskDamage {
+
+    enum Kind { FLIPPED_BIT, ZEROED_BLOCK, STALE_BLOCK, MISPLACED_BLOCK, LOST_FILE, SHORTENED_FILE, READ_ERROR }
+
+    /** Smaller than a real sector, because the simulated files are small. */
+    private static final int MAX_BLOCK_BYTES = 256;
+
+    /** How often each kind of damage, and damage to each type of file, has happened. */
+    final Map<String, Long> counts = new TreeMap<>();
+
+    private final SimCluster cluster;
+    private final Random random;
+    private final Map<SimNode, SimulatedDisk> earlierDisks = new HashMap<>();
+
+    SimDiskDamage(SimCluster cluster) {
+        this.cluster = cluster;
+        this.random = cluster.random;
+    }
+
+    /** Stale blocks come from the disks as they are now. */
+    void rememberDisks() {
+        cluster.nodes.forEach(node -> earlierDisks.put(node, node.backUp()));
+    }
+
+    /** Damages one of the files that pass the test. Each type of file is equally likely, except that segments are the most likely. */
+    void damageOne(SimNode node, Predicate<Path> test) {
+        Map<String, List<Path>> byType = node.disk().files().stream().filter(SimDiskDamage::isInUse).filter(test)
+                .filter(file -> !type(file).equals("reserve")).collect(Collectors.groupingBy(SimDiskDamage::type, TreeMap::new, Collectors.toList()));
+        if (!byType.isEmpty()) {
+            String type = byType.containsKey("log") && random.nextInt(3) == 0 ? "log" : any(List.copyOf(byType.keySet()));
+            damage(node, any(byType.get(type)), any(List.of(Kind.values())));
+        }
+    }
+
+    /** The identity of a directory and the markers of its last stop are no part of a log. */
+    private static boolean isInUse(Path file) {
+        String name = file.getFileName().toString();
+        boolean isOfLog = file.getParent().toString().matches(".*-\\d+") && (!name.endsWith(".deleted") || name.startsWith("milena-"));
+        return isOfLog || name.endsWith("-checkpoint") || name.equals("milena-scrub");
+    }
+
+    private static String type(Path file) {
+        return file.getFileName().toString().replaceFirst("^\\d+\\.", "");
+    }
+
+    void damage(SimNode node, Path file, Kind kind) {
+        SimulatedDisk disk = node.disk();
+        byte[] bytes = disk.content(file);
+        if (bytes.length == 0 && kind != Kind.LOST_FILE) {
+            return;
+        }
+        int from = bytes.length == 0 ? 0 : random.nextInt(random.nextInt(4) == 0 ? Math.min(bytes.length, 24) : bytes.length);
+        int to = Math.min(bytes.length, from + 1 + random.nextInt(MAX_BLOCK_BYTES));
+        cluster.trace(() -> kind + " at " + from + " to " + to + " of " + bytes.length + " in " + file + " of broker " + node.id);
+        counts.merge(kind.name(), 1L, Long::sum);
+        counts.merge(type(file), 1L, Long::sum);
+        switch (kind) {
+            case FLIPPED_BIT -> {
+                bytes[from] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+                disk.corrupt(file, bytes);
+            }
+            case ZEROED_BLOCK -> disk.corrupt(file, withBlock(bytes, from, to, new byte[0]));
+            case STALE_BLOCK -> {
+                SimulatedDisk earlier = earlierDisks.get(node);
+                disk.corrupt(file, withBlock(bytes, from, to, earlier.exists(file) ? earlier.content(file) : new byte[0]));
+            }
+            case MISPLACED_BLOCK -> {
+                List<Path> alike = disk.files().stream().filter(other -> isInUse(other) && type(other).equals(type(file))).toList();
+                disk.corrupt(file, withBlock(bytes, from, to, disk.content(any(alike))));
+            }
+            case LOST_FILE -> disk.lose(file);
+            case SHORTENED_FILE -> disk.corrupt(file, Arrays.copyOf(bytes, from));
+            case READ_ERROR -> disk.makeUnreadable(file, from);
+        }
+    }
+
+    /** The block comes from the same place of the source, which reads as zeros beyond its end. */
+    private static byte[] withBlock(byte[] bytes, int from, int to, byte[] source) {
+        System.arraycopy(Arrays.copyOf(source, Math.max(source.length, to)), from, bytes, from, to - from);
+        return bytes;
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

@@ -104,6 +104,22 @@ groups:
         annotations:
           summary: "{{ $value }} log directories of {{ $labels.instance }} are offline."
           runbook: docs/operate/troubleshooting.md#a-log-directory-is-offline
+      - alert: MilenaLogDamaged
+        expr: milena_log_directory_damaged_logs{job=~"milena.*"} > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} logs in {{ $labels.directory }} on {{ $labels.instance }} are damaged and not repaired yet."
+          runbook: docs/operate/troubleshooting.md#a-log-is-damaged
+      - alert: MilenaClockDiffers
+        expr: abs(milena_clock_offset_seconds{job=~"milena.*"}) > 60
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from that of the metadata database by {{ $value | humanizeDuration }}."
+          runbook: docs/operate/troubleshooting.md#a-clock-is-wrong
       - alert: MilenaLogDirectoryNotWritable
         expr: milena_log_directory_writable{job=~"milena.*"} == 0
         for: 1m

@@ -46,7 +46,8 @@ class AlertStatesTest {
 
     static Stream<Play<?>> quick() {
         return Stream.of(new Play<>(ClientScenes::stage, ClientScenes.all()), new Play<>(TieredScenes::stage, TieredScenes.all()),
-                new Play<>(Cluster::new, ClusterScenes.quick()), new Play<>(Machine::new, List.of(Machine.disksAndDescriptors())),
+                new Play<>(Cluster::new, ClusterScenes.quick()),
+                new Play<>(Machine::new, List.of(Machine.damageAndClock(), Machine.disksAndDescriptors())),
                 new Play<>(BackupScenes::stage, BackupScenes.all()));
     }
 

@@ -4,14 +4,24 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.log.DamagedRange;
+import org.milena.broker.log.LogIntegrity;
+import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.resource.FileDescriptors;
@@ -61,6 +71,36 @@ final class Machine implements Stage, AutoCloseable {
                 State.of(Machine.class, "MilenaDiskFillingUp", "", "At the rate of the last hour, log directory .* is full in")
                         .prepare(machine -> machine.fill(0)).keepUp(machine -> machine.fill(0.005)).growing("milena_log_directory_usable_bytes"),
                 State.of(Machine.class, "MilenaFileDescriptorsLow", "", "file descriptors").enter(Machine::leak).leave(Machine::closeLeaked)));
+    }
+
+    static AlertScene<Machine> damageAndClock() {
+        return new AlertScene<>("a flipped bit and a wrong clock", Duration.ZERO, Duration.ZERO, List.of(
+                State.of(Machine.class, "MilenaLogDamaged", "", "The log of orders-0 on .* is damaged .offsets: 0-0").prepare(Machine::writeRecord)
+                        .enter(Machine::flipBit).leave(Machine::flipBit),
+                State.of(Machine.class, "MilenaClockDiffers", "", "The clock of .* differs from that of the metadata database")
+                        .enter(machine -> machine.setDatabaseClock(Duration.ofHours(-2))).leave(machine -> machine.setDatabaseClock(Duration.ZERO))));
+    }
+
+    private void writeRecord() {
+        CreateTopicsRequestData request = new CreateTopicsRequestData();
+        request.topics().add(new CreateTopicsRequestData.CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) 1));
+        broker.topics().createTopics(request).join();
+        broker.replicas().partition("orders", 0).append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(clock.millis(), new byte[10]))
+                .buffer(), AppendOrigin.CLIENT, 1, error -> { });
+    }
+
+    /** Flips the last bit of the record, and has the segment checked. */
+    private void flipBit() throws IOException {
+        PartitionLog log = broker.replicas().partition("orders", 0).log();
+        Path segment = log.directory().path().resolve("orders-0/00000000000000000000.log");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(segment, bytes, StandardOpenOption.WRITE);
+        LogIntegrity.of(log).orElseThrow().checkAgain(new DamagedRange(0, 0, 0, 0, 0, ""));
+    }
+
+    private void setDatabaseClock(Duration offset) {
+        broker.clock().onHeartbeat(OptionalLong.of(clock.millis() + offset.toMillis()));
     }
 
     /** Takes more than a minute of real time, because the time of the collections is real. */

@@ -34,4 +34,9 @@
   <Match><Class name="org.milena.sql.engine.expression.guard.GuardedOperator"/><Bug pattern="SE_TRANSIENT_FIELD_NOT_RESTORED"/></Match>
   <!-- The servlet is registered as an instance, and never serialized. -->
   <Match><Class name="org.milena.sql.web.HealthServlet"/><Bug pattern="SE_TRANSIENT_FIELD_NOT_RESTORED"/></Match>
+  <!-- One thread steps through a pass. Other threads read only the two volatile fields. -->
+  <Match>
+    <Class name="org.milena.broker.log.Scrub"/>
+    <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
+  </Match>
 </FindBugsFilter>

@@ -7,6 +7,9 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
@@ -31,6 +35,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.api.Configuration.Setting;
+import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.command.RecoveryCommands;
 import org.milena.broker.log.NioDisk;
@@ -116,7 +121,7 @@ final class UpgradedBrokers implements AutoCloseable {
                 settings.brokerConfig().logDirs())
                 .choose(settings.nodeId());
         Broker broker = new Broker(new BrokerEnvironment(settings.brokerConfig(id), new JvmPlatform(Thread::new, clock, new NioDisk()),
-                () -> metadata, () -> Optional.<MemberStore>of(members).filter(MemberStore::shared), null));
+                () -> metadata, () -> Optional.of(withFixtureTime(members)).filter(MemberStore::shared), null));
         brokers.add(broker);
         broker.openLogs();
         assertThat(broker.importRestore(() -> new DatabaseAccessStore(database))).isEmpty();
@@ -126,6 +131,24 @@ final class UpgradedBrokers implements AutoCloseable {
         broker.keepHouse();
         broker.admit(new DatabaseAccessStore(database), settings.consolePath());
         broker.listen();
+    }
+
+    /** The database's clock is shifted too, because nothing expires until both clocks say so. */
+    private MemberStore withFixtureTime(MemberStore store) {
+        InvocationHandler shifting = (proxy, method, arguments) -> {
+            try {
+                Object result = method.invoke(store, arguments);
+                return result instanceof ClusterView view && view.storeTimeMs().isPresent() ? shifted(view) : result;
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (MemberStore) Proxy.newProxyInstance(MemberStore.class.getClassLoader(), new Class<?>[] {MemberStore.class}, shifting);
+    }
+
+    private ClusterView shifted(ClusterView view) {
+        return new ClusterView(view.controller(), view.controllerEpoch(), view.changeNumber(), view.level(), view.members(),
+                OptionalLong.of(view.storeTimeMs().getAsLong() + shiftMs));
     }
 
     /** Restores the database of a cluster's fixture, starts its three brokers and waits until they are in sync. */

@@ -28,7 +28,8 @@ public interface LogRead extends org.apache.kafka.common.record.internal.BaseRec
     long transferTo(long position, long length, java.nio.channels.WritableByteChannel target) throws java.io.IOException;
 
     /**
-     * Reads the whole range and checks its batches: their CRCs, offsets and leader epochs. Whoever interprets or stores the records calls it first.
+     * Reads the whole range and checks its batches: their CRCs, offsets and leader epochs.
+     * Must be called before the records are parsed or stored.
      * Remote records were checked when they were downloaded.
      *
      * @throws DamagedLogException the scrub then checks the segment at once

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 
 /**
  * A broker's clock, checked against that of the metadata database. Something is old only if both clocks say so, and so neither can delete it early by
- * being ahead. Between two readings the database's time is continued on the monotonic clock, which nobody sets. Thread-safe.
+ * being ahead. Between two heartbeats, the database's time is extrapolated with the monotonic clock. Thread-safe.
  */
 public final class ClusterClock implements BrokerClock {
 

@@ -285,7 +285,7 @@ final class ProducerStates {
         entry.sealed = false;
         entry.unconfirmed = false;
         // With rising epochs the marker bears the epoch of the next transaction, which may have begun to ask already.
-        guards.computeIfPresent(entry.producerId, (id, guard) -> guard.epochRises && guard.epoch == epoch ? guard : null);
+        guards.computeIfPresent(entry.producerId, (id, guard) -> guard.epochRises && guard.epoch >= epoch ? guard : null);
         if (start < 0) {
             return null;
         }

@@ -170,6 +170,34 @@ class TransactionalProduceTest {
         replicas.partition("t", 0).endTransaction(new TransactionEnd(7, (short) epoch, 0, commit, (short) 2), false, error -> { });
     }
 
+    /** INVALID_TXN_STATE would be fatal for the producer. */
+    @Test
+    void aPartitionThatIsLedHereOnlyAfterTheQuestionMustBeSentItsBatchAgain() {
+        ProduceRequestData request = new ProduceRequestData().setAcks((short) -1).setTransactionalId("tx");
+        for (String topic : List.of("late", "t")) {
+            request.topicData().add(new TopicProduceData().setName(topic)
+                    .setPartitionData(List.of(new PartitionProduceData().setIndex(0).setRecords(transactional(0, 0)))));
+        }
+        handler.handle(context("c", VERSION_2, "first"), request);
+        List<PartitionImage> partitions = List.of(new PartitionImage(0, 1, 0, List.of(1), List.of(1)));
+        Leaders.lead(replicas, new TopicImage(new Uuid(4, 4), "late", false, partitions, Map.of(), false), partitions,
+                replicas.partition("t", 0).log().config());
+
+        answer(Errors.NONE);
+
+        assertThat(answers).singleElement().asString().startsWith("first NOT_LEADER_OR_FOLLOWER");
+    }
+
+    @Test
+    void aLateMarkerOfAnEarlierTransactionDoesNotVoidTheQuestion() {
+        produce("c", VERSION_2, "first", "tx", transactional(5, 0));
+        end(4, true);
+
+        answer(Errors.NONE);
+
+        assertThat(answers).containsExactly("first at 1");
+    }
+
     @Test
     void theCoordinatorIsAskedOnceForATransactionInItsPartitions() {
         produce("c", VERSION_2, "first", "tx", transactional(0, 0), transactional(0, 0));

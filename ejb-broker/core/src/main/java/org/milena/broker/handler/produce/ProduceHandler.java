@@ -3,8 +3,6 @@ package org.milena.broker.handler.produce;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.util.Map;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidMetadataException;
@@ -131,7 +129,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                 context.fail(new TransactionalIdAuthorizationException("A produce request with transactional records must have a transactional id"));
                 return;
             }
-            append(operation, request, Map.of());
+            append(operation, request, null);
             return;
         }
         TransactionAdmissions admissions = new TransactionAdmissions(context, request.transactionalId());
@@ -145,11 +143,11 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             return;
         }
         if (admissions.nothingToAsk()) {
-            append(operation, request, admissions.outcome());
+            append(operation, request, admissions);
             return;
         }
         turns.hold(context);
-        admissions.ask(admission, outcome -> turns.resume(context, guarded(context, () -> append(operation, request, outcome))));
+        admissions.ask(admission, () -> turns.resume(context, guarded(context, () -> append(operation, request, admissions))));
     }
 
     private static boolean isTransactional(ProduceRequestData request) {
@@ -167,9 +165,8 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         for (TopicProduceData topic : request.topicData()) {
             for (PartitionProduceData data : topic.partitionData()) {
                 try {
-                    if (data.records() instanceof MemoryRecords records) {
-                        admissions.add(find(operation, topic, data.index()), records.buffer());
-                    }
+                    MemoryRecords records = data.records() instanceof MemoryRecords sent ? sent : MemoryRecords.EMPTY;
+                    admissions.add(find(operation, topic, data.index()), records.buffer());
                 } catch (InvalidMetadataException | InvalidTopicException | AuthorizationException e) {
                     // the append will say so
                 }
@@ -177,14 +174,15 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         }
     }
 
-    private void append(ProduceOperation operation, ProduceRequestData request, Map<TopicPartition, TransactionAdmissions.Admitted> admitted) {
+    /** @param admissions null without a transactional id */
+    private void append(ProduceOperation operation, ProduceRequestData request, TransactionAdmissions admissions) {
         for (TopicProduceData topic : request.topicData()) {
             TopicProduceResponse answers = new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
             operation.response().responses().add(answers);
             for (PartitionProduceData data : topic.partitionData()) {
                 PartitionProduceResponse answer = new PartitionProduceResponse().setIndex(data.index());
                 answers.partitionResponses().add(answer);
-                append(operation, topic, data, answer, admitted);
+                append(operation, topic, data, answer, admissions);
             }
         }
         operation.done();
@@ -215,7 +213,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     private void append(ProduceOperation operation, TopicProduceData topic, PartitionProduceData data, PartitionProduceResponse answer,
-                        Map<TopicPartition, TransactionAdmissions.Admitted> admitted) {
+                        TransactionAdmissions admissions) {
         Partition partition;
         try {
             partition = find(operation, topic, data.index());
@@ -224,7 +222,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             operation.failed(answer, e);
             return;
         }
-        TransactionAdmissions.Admitted transaction = admitted.isEmpty() ? null : admitted.get(partition.topicPartition());
+        TransactionAdmissions.Admitted transaction = admissions == null ? null : admissions.outcome(partition);
         ApiException refusal = transaction == null ? null : transaction.refused();
         if (refusal == null && schemas != null) {
             refusal = schemas.refusal(operation.validation(), partition.topicPartition().topic(), data);

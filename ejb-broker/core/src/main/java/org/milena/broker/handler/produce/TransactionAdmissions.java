@@ -3,13 +3,15 @@ package org.milena.broker.handler.produce;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.log.TransactionGuard;
@@ -36,6 +38,8 @@ final class TransactionAdmissions {
     private final String transactionalId;
     private final Map<TopicPartition, Admitted> outcome = new HashMap<>();
     private final Map<TopicPartition, TransactionGuard> asked = new HashMap<>();
+    /** A partition has one object for each leader epoch. */
+    private final Set<Partition> seen = new HashSet<>();
     private long producerId = -1;
     private short producerEpoch = -1;
 
@@ -46,6 +50,7 @@ final class TransactionAdmissions {
 
     /** Looks at what a partition is sent. What is no sound batch is left to the append to refuse. */
     void add(Partition partition, ByteBuffer records) {
+        seen.add(partition);
         BatchCursor batch = new BatchCursor().reset(records);
         if (!batch.next() || batch.magic() != 2 || !batch.isTransactional() || !batch.hasProducerId()) {
             return;
@@ -73,12 +78,16 @@ final class TransactionAdmissions {
         return asked.isEmpty();
     }
 
-    Map<TopicPartition, Admitted> outcome() {
-        return outcome;
+    /** Returns null if there was nothing to ask. A partition whose leadership has begun since {@link #add} has to be sent its batch again. */
+    Admitted outcome(Partition partition) {
+        if (!seen.contains(partition)) {
+            return new Admitted(null, new NotLeaderOrFollowerException("The leader changed while the request was being served"));
+        }
+        return outcome.get(partition.topicPartition());
     }
 
     /** Asks, and tells {@code done} on the connection's event loop, never within this call. */
-    void ask(TransactionAdmission admission, Consumer<Map<TopicPartition, Admitted>> done) {
+    void ask(TransactionAdmission admission, Runnable done) {
         Collection<TopicPartition> partitions = asked.keySet();
         CompletableFuture<Map<TopicPartition, Errors>> answer;
         try {
@@ -89,7 +98,7 @@ final class TransactionAdmissions {
         answer.whenComplete((errors, failure) -> context.executor().execute(() -> {
             Map<TopicPartition, Errors> all = failure == null ? errors : everywhere(partitions, Errors.forException(Errors.maybeUnwrapException(failure)));
             asked.forEach((tp, guard) -> outcome.put(tp, new Admitted(guard, refusal(all.getOrDefault(tp, Errors.INVALID_TXN_STATE)))));
-            done.accept(outcome);
+            done.run();
         }));
     }
 

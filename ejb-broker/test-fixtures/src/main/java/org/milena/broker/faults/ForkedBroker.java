@@ -12,13 +12,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.milena.broker.log.Disk;
+import org.milena.broker.log.NioDisk;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.UnsyncedDisk;
 import org.milena.testing.CheapJvm;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
 /** The whole broker in a JVM of its own, so that it can be killed, or be given little memory. */
 public final class ForkedBroker implements AutoCloseable {
+
+    private static final String FSYNC_PROPERTY = "forked.broker.fsync";
+    /** The JVM option that makes the broker call fsync, which it otherwise skips. */
+    static final String WITH_FSYNC = "-D" + FSYNC_PROPERTY + "=true";
 
     private final Path dir;
     private final int port = Ports.reserve();
@@ -47,7 +54,8 @@ public final class ForkedBroker implements AutoCloseable {
             int at = args[i].indexOf('=');
             settings.put(args[i].substring(0, at), args[i].substring(at + 1));
         }
-        EmbeddedBroker broker = EmbeddedBroker.start(dir.resolve("data"), new FileMetadataStore(dir.resolve("metadata")), settings);
+        Disk disk = Boolean.getBoolean(FSYNC_PROPERTY) ? new NioDisk() : new UnsyncedDisk();
+        EmbeddedBroker broker = EmbeddedBroker.start(dir.resolve("data"), new FileMetadataStore(dir.resolve("metadata")), settings, disk);
         broker.delayMarkers(10); // its tests run hundreds of consecutive transactions
         while (System.in.read() >= 0) {
             // until the test closes it

@@ -33,15 +33,20 @@ final class BranchSearch {
 
     private final Guard guard;
     private final Xid xid;
+    private final long sinceMs;
     /** Used only by the search's thread. */
     private final List<Database> answered = new ArrayList<>();
     private final Map<Login, Request> unanswered = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
 
-    /** @param xid of any branch of the transaction */
-    BranchSearch(Guard guard, Xid xid) {
+    /**
+     * @param xid     of any branch of the transaction
+     * @param sinceMs since when its commit has been pending
+     */
+    BranchSearch(Guard guard, Xid xid, long sinceMs) {
         this.guard = guard;
         this.xid = xid;
+        this.sinceMs = sinceMs;
     }
 
     CompletableFuture<Void> done() {
@@ -59,7 +64,8 @@ final class BranchSearch {
     }
 
     List<Map<String, String>> describe() {
-        return unanswered.values().stream().flatMap(request -> request.progress().describe(xid, request.database()).stream()).toList();
+        return unanswered.values().stream().filter(request -> !guard.hasBranchIn(request.database(), xid))
+                .flatMap(request -> request.progress().describe(xid, request.database()).stream()).toList();
     }
 
     /** Each login is asked, because PostgreSQL's driver lists only the branches of its own roles. */
@@ -87,6 +93,7 @@ final class BranchSearch {
     private boolean searchIn(Database database) {
         boolean isFirst = !unanswered.containsKey(database.login());
         Request request = unanswered.computeIfAbsent(database.login(), login -> new Request(database, new Progress()));
+        request.progress().pendingSince(sinceMs);
         try {
             for (Xid prepared : database.preparedBranches()) {
                 if (Xa.sameTransaction(prepared, xid)) {

@@ -49,6 +49,7 @@ final class CommitHistory {
     private final LossReports reports;
     private final HistoryFile timelineFile;
     private final HistoryFile lastCommitFile;
+    private final PendingNotes pending;
     private final AtomicBoolean isSaveDue = new AtomicBoolean();
     private final AtomicReferenceArray<Commit> commits = new AtomicReferenceArray<>(CAPACITY);
     private final AtomicLong nextSequence = new AtomicLong();
@@ -70,12 +71,17 @@ final class CommitHistory {
         this.reports = reports;
         this.timelineFile = HistoryFile.ofTimeline(url);
         this.lastCommitFile = HistoryFile.ofLastCommit(url);
+        this.pending = new PendingNotes(url);
         this.timeline = timelineFile.read();
         this.isWritten = timeline != null;
-        LastCommit last = LastCommit.parse(lastCommitFile.read());
+        LastCommit last = LastCommit.parse(lastCommitFile.readWords());
         if (last != null) {
             commits.set(0, new Commit(nextSequence.getAndIncrement(), last.xid(), last.id(), last.timeMs()));
         }
+    }
+
+    PendingNotes pending() {
+        return pending;
     }
 
     /** Whether this or an earlier process has prepared a branch on a primary, so that the data source is not meant for a standby. */
@@ -128,7 +134,7 @@ final class CommitHistory {
             isSaveDue.set(false);
             Comparator<Commit> uncheckedLast = Comparator.comparing(commit -> !commit.id().server().equals(latestServerId));
             Optional<Commit> latest = kept().stream().max(uncheckedLast.thenComparingLong(Commit::sequence));
-            lastCommitFile.write(latest.map(commit -> new LastCommit(commit.xid(), commit.id(), commit.timeMs()).text()).orElse(""));
+            lastCommitFile.writeWords(latest.map(commit -> new LastCommit(commit.xid(), commit.id(), commit.timeMs()).words()).orElse(List.of()));
         }
     }
 

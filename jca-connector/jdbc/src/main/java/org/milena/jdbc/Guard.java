@@ -71,7 +71,7 @@ final class Guard implements BiFunction<Xid, Boolean, CompletableFuture<Void>>, 
     @Override
     public CompletableFuture<Void> apply(Xid xid, Boolean recovered) {
         try {
-            return recovered ? search(xid) : commitKnown(xid);
+            return recovered ? search(xid, System.currentTimeMillis()) : commitKnown(xid);
         } catch (LinkageError e) {
             System.getLogger(Guard.class.getName()).log(Level.DEBUG, "This guard has been undeployed, so it commits nothing", e);
             return CompletableFuture.completedFuture(null);
@@ -86,9 +86,17 @@ final class Guard implements BiFunction<Xid, Boolean, CompletableFuture<Void>>, 
         return all;
     }
 
-    private CompletableFuture<Void> search(Xid xid) {
+    /** Continues the commits that an earlier process has left pending in this database. Their transaction manager has decided them. */
+    void resumeCommitsIn(Database database) {
+        if (database.mayWrite()) {
+            PendingNotes notes = database.history().pending();
+            notes.resume((xid, sinceMs) -> search(xid, sinceMs).thenRun(() -> notes.remove(xid)));
+        }
+    }
+
+    private CompletableFuture<Void> search(Xid xid, long sinceMs) {
         GlobalId transaction = new GlobalId(xid);
-        BranchSearch search = new BranchSearch(this, xid);
+        BranchSearch search = new BranchSearch(this, xid, sinceMs);
         BranchSearch running = searches.putIfAbsent(transaction, search);
         if (running != null) {
             return running.done();

@@ -27,6 +27,7 @@ final class GuardedConnection implements XAConnection {
     static XAConnection open(Database database) throws SQLException {
         KnownDatabases known = Guard.INSTANCE.databases();
         known.requested(database);
+        Guard.INSTANCE.resumeCommitsIn(database);
         try {
             Session session = database.connector().connect();
             GuardedConnection connection = new GuardedConnection(database, session);

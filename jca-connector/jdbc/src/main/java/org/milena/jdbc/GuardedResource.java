@@ -94,7 +94,7 @@ final class GuardedResource implements XAResource {
             id = session.beforePrepare();
             database.history().preparing();
             latest = new Branch(xid, Phase.PREPARING, id, null);
-            session.runReplicated(() -> driver.prepare(xid));
+            id = session.prepare(xid, id);
             latest = new Branch(xid, Phase.PREPARED, id, Guard.INSTANCE.keep(new PreparedBranch(database, xid, id, session)));
             return XA_OK;
         } catch (UnreplicatedException e) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -39,6 +40,32 @@ final class HistoryFile {
     /** A restore leaves the timeline unchanged, so only a {@link LastCommit} that is missing shows it. */
     static HistoryFile ofLastCommit(String url) {
         return new HistoryFile(url, ".commit");
+    }
+
+    static HistoryFile ofPendingCommits(String url) {
+        return new HistoryFile(url, ".pending");
+    }
+
+    /** Returns what {@link #writeWords} has written, and nothing if that is damaged. */
+    List<String> readWords() {
+        String line = read();
+        if (line == null) {
+            return List.of();
+        }
+        String content = line.substring(line.indexOf(' ') + 1);
+        if (!line.equals(withChecksum(content))) {
+            LOG.log(Level.WARNING, "The guard's note " + directory.resolve(name) + " is damaged, so the commits in it are ignored: " + line);
+            return List.of();
+        }
+        return List.of(content.split(" "));
+    }
+
+    void writeWords(List<String> words) {
+        write(words.isEmpty() ? "" : withChecksum(String.join(" ", words)));
+    }
+
+    private static String withChecksum(String content) {
+        return Integer.toHexString(content.hashCode()) + " " + content;
     }
 
     /** Returns null if nothing is known. */

@@ -28,14 +28,15 @@ final class MariaDbSession implements Session {
     private static final String START_TIME =
             "(SELECT UNIX_TIMESTAMP() - CAST(VARIABLE_VALUE AS SIGNED) FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'UPTIME')";
     private static final String DESCRIBE = "SELECT @@server_id, " + IS_READ_ONLY + ", @@gtid_slave_pos <> '', GET_LOCK(?, 0), " + START_TIME;
-    /** A compound statement returns the commit's GTID in the same round trip. */
-    private static final String COMMIT =
-            "BEGIN NOT ATOMIC XA COMMIT X'%s',X'%s',%s; SELECT IF(@@log_bin AND @@sql_log_bin, @@last_gtid, NULL); END";
+    private static final String STATUS_VARIABLE = "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = ?";
+    /** A compound statement returns the GTID of a prepare or commit in the same round trip. */
+    private static final String XA_WITH_GTID =
+            "BEGIN NOT ATOMIC XA %s X'%s',X'%s',%s; SELECT IF(@@log_bin AND @@sql_log_bin, @@last_gtid, NULL); END";
 
     /**
      * @param lock   null for a session of another process
      * @param server the {@code server_id} and the start time, separated by "@"
-     * @param gtid   of the commit; null if it is unknown, and empty if the session has written nothing
+     * @param gtid   of the prepare, and later of the commit; null if it is unknown, and empty if the session has written nothing
      */
     private record Id(String lock, String server, String gtid) implements TransactionId {
 
@@ -148,13 +149,24 @@ final class MariaDbSession implements Session {
     }
 
     @Override
+    public TransactionId prepare(Xid xid, TransactionId id) throws SQLException {
+        return new Id(own.lock(), server.id(), executeForGtid("PREPARE", xid));
+    }
+
+    @Override
     public TransactionId commit(Xid xid, TransactionId id) throws SQLException {
         requireDetached((Id) id);
+        return new Id(null, server.id(), executeForGtid("COMMIT", xid));
+    }
+
+    /** Returns null without a binary log. */
+    private String executeForGtid(String verb, Xid xid) throws SQLException {
         HexFormat hex = HexFormat.of();
-        String command = COMMIT.formatted(hex.formatHex(xid.getGlobalTransactionId()), hex.formatHex(xid.getBranchQualifier()), xid.getFormatId());
+        String command = XA_WITH_GTID.formatted(verb, hex.formatHex(xid.getGlobalTransactionId()), hex.formatHex(xid.getBranchQualifier()),
+                xid.getFormatId());
         try (Statement statement = jdbc.createStatement(); ResultSet row = statement.executeQuery(command)) {
             row.next();
-            return new Id(null, server.id(), row.getString(1));
+            return row.getString(1);
         }
     }
 
@@ -165,7 +177,7 @@ final class MariaDbSession implements Session {
     }
 
     private void requireDetached(Id id) throws SQLException {
-        if (!id.equals(own) && endSession(id)) {
+        if (!own.lock().equals(id.lock()) && endSession(id)) {
             throw new SQLException("The session that has prepared the branch still holds it, and is being ended");
         }
     }
@@ -193,7 +205,7 @@ final class MariaDbSession implements Session {
         if (Arrays.stream(preparedBranches()).noneMatch(prepared -> Xa.same(prepared, xid))) {
             return null;
         }
-        return new Id(known instanceof Id id ? id.lock() : null, server.id(), null);
+        return known instanceof Id id ? new Id(id.lock(), server.id(), id.gtid()) : new Id(null, server.id(), null);
     }
 
     /** A branch cannot be started while any session has one with the same Xid. */
@@ -215,31 +227,40 @@ final class MariaDbSession implements Session {
         return false;
     }
 
-    /** On the server that had the branch, the attempt that got no response has committed it. A former replica may never have had it. */
+    /** On a server that had the branch, the attempt that got no response has committed it. After a restart, only a GTID shows that it had. */
     @Override
     public Status status(TransactionId known) throws SQLException {
         Id id = (Id) known;
         if (id.server().equals(server.id())) {
             return Status.COMMITTED;
         }
-        if (id.gtid() == null) {
-            return id.serverId().equals(own.serverId()) ? Status.COMMITTED : Status.UNKNOWN;
-        }
-        return hasReplicated(id) ? Status.COMMITTED : Status.UNKNOWN;
+        return id.gtid() != null && hasReplicated(id) ? Status.COMMITTED : Status.UNKNOWN;
     }
 
-    /** A promoted replica assigns the sequence numbers again, so only those count that a server with the commit has assigned. */
+    /**
+     * A promoted replica or a restored copy assigns the sequence numbers again. So only those count that a server with the commit has assigned, and
+     * of this server's only those from before its start.
+     */
     private boolean hasReplicated(Id id) throws SQLException {
         if (id.gtid().isEmpty()) {
             return true;
         }
         Gtid commit = Gtid.parse(id.gtid());
+        long commitsSinceStart = query(STATUS_VARIABLE, "BINLOG_COMMITS"); // First, so that a concurrent commit causes no false report.
+        List<Gtid> latest = latestGtidsOf(commit.domain());
+        long sequenceAtStart = latest.stream().mapToLong(Gtid::sequence).max().orElse(0) - commitsSinceStart;
+        return latest.stream()
+                .filter(last -> last.server().equals(commit.server()) || last.server().equals(id.serverId()))
+                .filter(last -> !last.server().equals(own.serverId()) || sequenceAtStart >= commit.sequence())
+                .anyMatch(last -> Long.compareUnsigned(last.sequence(), commit.sequence()) >= 0);
+    }
+
+    private List<Gtid> latestGtidsOf(String domain) throws SQLException {
         try (Statement statement = jdbc.createStatement();
              ResultSet row = statement.executeQuery("SELECT CONCAT(@@gtid_slave_pos, ',', @@gtid_binlog_state)")) {
             row.next();
             return Arrays.stream(row.getString(1).split(",")).filter(text -> !text.isBlank()).map(Gtid::parse)
-                    .filter(last -> last.server().equals(commit.server()) || last.server().equals(id.serverId()))
-                    .anyMatch(last -> last.domain().equals(commit.domain()) && Long.compareUnsigned(last.sequence(), commit.sequence()) >= 0);
+                    .filter(last -> last.domain().equals(domain)).toList();
         }
     }
 
@@ -248,9 +269,11 @@ final class MariaDbSession implements Session {
         return new Id(null, fields.get(0), fields.size() > 1 ? fields.get(1) : null);
     }
 
+    /** An id with a lock has the GTID of the prepare, which a later server may have without the commit. */
     @Override
-    public TransactionId adopt(TransactionId id) {
-        return new Id(null, server.id(), ((Id) id).gtid());
+    public TransactionId adopt(TransactionId known) {
+        Id id = (Id) known;
+        return new Id(null, server.id(), id.lock() == null ? id.gtid() : null);
     }
 
     @Override

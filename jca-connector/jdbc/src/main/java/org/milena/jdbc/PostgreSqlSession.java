@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -50,18 +51,39 @@ final class PostgreSqlSession implements Session {
     private static final String IDENTIFY = "SELECT pg_catalog.txid_current(), pg_catalog.pg_backend_pid(), current_user, ";
     private static final String IDENTIFY_BY_LOG = IDENTIFY + LOG_POSITION + ", " + Replication.RAISE_SETTINGS;
     private static final String IDENTIFY_WITHOUT_LOG = IDENTIFY + NO_POSITION + ", " + Replication.RAISE_SETTINGS;
+    private static final String MAKE_WITNESS = "BEGIN; SELECT pg_catalog.txid_current(), pg_catalog.pg_current_wal_insert_lsn()::text; ROLLBACK";
+    private static final long WITNESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * An empty transaction that the guard has rolled back, within a second of a commit. A restored copy that has assigned the lost ids again shows
+     * it as committed, also after later checkpoints and restarts have hidden where the copy's own log begins.
+     */
+    private record Witness(long transaction, String lsn) {
+    }
 
     /**
      * @param process 0 if it is unknown
      * @param owner   the role that has prepared the branch, which alone may complete it
      * @param lsn     a position in the timeline after the transaction's writes, or null if the server does not show its log
+     * @param witness null before the commit, and if there is none
      */
-    private record Id(long transaction, int process, String owner, String server, String timeline, String lsn) implements TransactionId {
+    private record Id(long transaction, int process, String owner, String server, String timeline, String lsn, Witness witness)
+            implements TransactionId {
+
+        Id with(Witness latest) {
+            return new Id(transaction, process, owner, server, timeline, lsn, latest);
+        }
 
         @Override
         public List<String> fields() {
             String number = Long.toString(transaction);
-            return lsn == null ? List.of(number, server) : List.of(number, server, timeline, lsn);
+            if (lsn == null) {
+                return List.of(number, server);
+            }
+            if (witness == null) {
+                return List.of(number, server, timeline, lsn);
+            }
+            return List.of(number, server, timeline, lsn, Long.toString(witness.transaction()), witness.lsn());
         }
     }
 
@@ -86,6 +108,9 @@ final class PostgreSqlSession implements Session {
     private volatile int queryTimeoutSeconds;
     /** Older drivers begin the transaction with its first statement. */
     private volatile boolean begunAtStart;
+    /** Null until this session has made one. */
+    private volatile Witness witness;
+    private volatile long witnessNanos;
 
     private PostgreSqlSession(BaseConnection jdbc) throws SQLException {
         this.jdbc = jdbc;
@@ -198,8 +223,14 @@ final class PostgreSqlSession implements Session {
         try (PreparedStatement query = jdbc.prepareStatement(showsLog ? IDENTIFY_BY_LOG : IDENTIFY_WITHOUT_LOG);
              ResultSet row = query.executeQuery()) {
             row.next();
-            return new Id(row.getLong(1), row.getInt(2), row.getString(3), server.id(), row.getString(4), row.getString(5));
+            return new Id(row.getLong(1), row.getInt(2), row.getString(3), server.id(), row.getString(4), row.getString(5), null);
         }
+    }
+
+    @Override
+    public TransactionId prepare(Xid xid, TransactionId id) throws SQLException, XAException {
+        runReplicated(() -> pooled.prepare(xid));
+        return id;
     }
 
     @Override
@@ -213,13 +244,33 @@ final class PostgreSqlSession implements Session {
     public TransactionId commit(Xid xid, TransactionId id) throws SQLException {
         try {
             completeAsOwner("COMMIT PREPARED '" + gid(xid) + "'", (Id) id);
-            return id;
+            return ((Id) id).with(recentWitness());
         } catch (SQLException e) {
             if (BUSY.equals(e.getSQLState())) {
                 throw new SQLException("An earlier commit of the branch is still running, and probably waits for the synchronous standby", BUSY, e);
             }
             throw e;
         }
+    }
+
+    /** Returns null if there is none. A failure does not affect the commit, which is done. */
+    private Witness recentWitness() {
+        boolean isRecent = witness != null && System.nanoTime() - witnessNanos < WITNESS_INTERVAL_NANOS;
+        if (isRecent || !showsLog) {
+            return witness;
+        }
+        try (BaseStatement statement = (BaseStatement) jdbc.createStatement()) {
+            statement.executeWithFlags(MAKE_WITNESS, QueryExecutor.QUERY_SUPPRESS_BEGIN);
+            statement.getMoreResults();
+            ResultSet row = statement.getResultSet();
+            row.next();
+            witness = new Witness(row.getLong(1), row.getString(2));
+            witnessNanos = System.nanoTime();
+        } catch (SQLException e) {
+            LOG.log(Level.DEBUG, "A connection is closed, so that no application gets it in a failed transaction", e);
+            Abort.now(jdbc);
+        }
+        return witness;
     }
 
     @Override
@@ -296,7 +347,7 @@ final class PostgreSqlSession implements Session {
                 }
                 long next = row.getLong(2);
                 int distance = (int) (row.getLong(1) - next);
-                return new Id(next + distance, 0, row.getString(3), server.id(), row.getString(4), row.getString(5));
+                return new Id(next + distance, 0, row.getString(3), server.id(), row.getString(4), row.getString(5), null);
             }
         }
     }
@@ -344,7 +395,7 @@ final class PostgreSqlSession implements Session {
             return Status.LOST;
         }
         if (id.timeline().equals(server.timeline())) {
-            return status;
+            return isReassigned(id.witness()) ? Status.LOST : status;
         }
         if (status == Status.ROLLED_BACK) {
             return Status.LOST;
@@ -353,18 +404,25 @@ final class PostgreSqlSession implements Session {
         return isNextTimeline && logStart().isFork() ? status : Status.UNKNOWN;
     }
 
+    /** A crash alone can lose a witness at the log's end, because no rollback waits for the disk. */
+    private boolean isReassigned(Witness earlier) throws SQLException {
+        return earlier != null && Long.compareUnsigned(logStart().position(), parseLsn(earlier.lsn())) > 0
+                && statusOf(earlier.transaction(), Status.UNKNOWN) == Status.COMMITTED;
+    }
+
     @Override
     public TransactionId restore(List<String> fields) {
         boolean hasPosition = fields.size() > 2;
         String timeline = hasPosition ? fields.get(2) : null;
         String lsn = hasPosition ? fields.get(3) : null;
-        return new Id(Long.parseLong(fields.get(0)), 0, role, fields.get(1), timeline, lsn);
+        Witness earlier = fields.size() > 4 ? new Witness(Long.parseLong(fields.get(4)), fields.get(5)) : null;
+        return new Id(Long.parseLong(fields.get(0)), 0, role, fields.get(1), timeline, lsn, earlier);
     }
 
     @Override
     public TransactionId adopt(TransactionId known) {
         Id id = (Id) known;
-        return new Id(id.transaction(), 0, id.owner(), server.id(), server.timeline(), showsLog ? id.lsn() : null);
+        return new Id(id.transaction(), 0, id.owner(), server.id(), server.timeline(), showsLog ? id.lsn() : null, recentWitness());
     }
 
     /** @param expired the result for an id that is so old that the server has discarded its status */

@@ -70,7 +70,10 @@ final class PreparedBranch {
     }
 
     private void repeat(Exception failure) {
+        PendingNotes notes = database.history().pending();
+        progress.get().pendingSince(notes.add(xid, progress.get().sinceMs()));
         Completion.commit(database, xid, id, progress.get(), failure).whenComplete((status, error) -> {
+            notes.remove(xid);
             if (error != null) {
                 abandon(error);
             } else {

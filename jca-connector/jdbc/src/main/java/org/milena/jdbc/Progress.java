@@ -11,8 +11,8 @@ final class Progress {
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final String NO_RESPONSE = "The database has not responded yet, and may be waiting for its synchronous standby";
 
-    private final long sinceMs = System.currentTimeMillis();
     private final long sinceNanos = System.nanoTime();
+    private volatile long sinceMs = System.currentTimeMillis();
     /** Null until an attempt has failed. */
     private volatile String cause;
     private volatile long failedNanos;
@@ -20,6 +20,15 @@ final class Progress {
     void failed(Throwable failure) {
         failedNanos = System.nanoTime();
         cause = Xa.reason(failure);
+    }
+
+    long sinceMs() {
+        return sinceMs;
+    }
+
+    /** Notes that the commit was already pending at that time, perhaps in an earlier process. */
+    void pendingSince(long earlierMs) {
+        sinceMs = Math.min(sinceMs, earlierMs);
     }
 
     long elapsedNanos() {

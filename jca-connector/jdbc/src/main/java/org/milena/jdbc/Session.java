@@ -83,6 +83,9 @@ interface Session extends AutoCloseable {
     /** @throws UnreplicatedException if the driver's call has succeeded, but only on the primary */
     void runReplicated(Work driverCall) throws SQLException, XAException;
 
+    /** Prepares the open transaction, and returns its id from then on. It returns only if that is as durable as the database promises. */
+    TransactionId prepare(Xid xid, TransactionId id) throws SQLException, XAException;
+
     /** Commits a prepared branch. It returns only if the commit is as durable as the database promises, with the id for {@link #status}. */
     TransactionId commit(Xid xid, TransactionId id) throws SQLException, XAException;
 

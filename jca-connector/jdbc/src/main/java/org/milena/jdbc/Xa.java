@@ -9,6 +9,9 @@ import javax.transaction.xa.Xid;
 /** What the XA interfaces lack: equality and text for Xids, and exceptions with both a code and a message. */
 final class Xa {
 
+    private record ParsedXid(int getFormatId, byte[] getGlobalTransactionId, byte[] getBranchQualifier) implements Xid {
+    }
+
     private Xa() {
     }
 
@@ -23,6 +26,12 @@ final class Xa {
     static String text(Xid xid) {
         HexFormat hex = HexFormat.of();
         return xid.getFormatId() + ":" + hex.formatHex(xid.getGlobalTransactionId()) + ":" + hex.formatHex(xid.getBranchQualifier());
+    }
+
+    /** The reverse of {@link #text}. */
+    static Xid parse(String text) {
+        String[] parts = text.split(":", -1);
+        return new ParsedXid(Integer.parseInt(parts[0]), HexFormat.of().parseHex(parts[1]), HexFormat.of().parseHex(parts[2]));
     }
 
     static boolean isRollback(XAException failure) {

@@ -1,6 +1,7 @@
 package org.milena.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.milena.jdbc.Orders.assertFails;
 import static org.milena.jdbc.Orders.sql;
 
@@ -10,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
@@ -65,6 +67,7 @@ class LostCommitTest {
     }
 
     private void awaitReplay() throws SQLException {
+        sql(primary, "SELECT lo_unlink(lo_create(0))"); // Flushes the rollback that follows a commit.
         String position = sql(primary, "SELECT pg_current_wal_flush_lsn()");
         Wait.until("the standby has caught up", () -> sql(standby, "SELECT pg_last_wal_replay_lsn() >= '" + position + "'").equals("t"));
     }
@@ -182,9 +185,53 @@ class LostCommitTest {
         Files.delete(signal);
         standby.restart();
         assignIdsAgain();
+        standby.restart(); // The copy no longer shows where its own log begins.
 
         assertThat(reportsOfNextProcess(standby)).singleElement().asString().contains("may lack 1 transaction(s)", "and earlier ones");
         assertThat(reportsOfNextProcess(standby)).isEmpty();
+    }
+
+    /** The URL is new to this process, so the guard knows only the file. */
+    @Test
+    void theCommitsThatAnEarlierProcessHasLeftPendingAreListedWithTheirAgeAndCompleted() throws Exception {
+        Orders earlier = new Orders(new PGXADataSource(), Orders.url(primary));
+        PendingNotes notes = new PendingNotes(url());
+        try (earlier) {
+            earlier.prepare();
+        }
+        notes.add(earlier.xid, 1_000);
+        Orders later = new Orders(new PGXADataSource(), Orders.url(primary));
+        try (later) {
+            later.prepare();
+        }
+        notes.add(later.xid, 2_000);
+        primary.stop();
+
+        assertThatExceptionOfType(SQLException.class).isThrownBy(this::connect);
+
+        Wait.until("both are listed", () -> !earlier.pending().isEmpty() && !later.pending().isEmpty());
+        assertThat(earlier.pending()).extracting(commit -> commit.get("since")).containsOnly("1000");
+        assertThat(later.pending()).extracting(commit -> commit.get("since")).containsOnly("2000");
+        primary.restart();
+        connect().close(); // Otherwise the searches of later tests would wait for this data source.
+        Wait.until("the notes are removed", () -> HistoryFile.ofPendingCommits(url()).readWords().isEmpty());
+        assertThat(earlier.hasRowIn(primary)).isTrue();
+        assertThat(later.hasRowIn(primary)).isTrue();
+    }
+
+    @Test
+    @LongRun
+    void aCommitIsNotedWhileItIsRepeated() throws Exception {
+        try (Orders orders = connect()) {
+            orders.prepare();
+            primary.stop();
+            CompletableFuture<Void> commit = orders.commitForConnector(false);
+
+            assertThat(HistoryFile.ofPendingCommits(url()).readWords()).containsExactly(Xa.text(orders.xid), orders.pending().get(0).get("since"));
+            primary.restart();
+            commit.get();
+            assertThat(HistoryFile.ofPendingCommits(url()).readWords()).isEmpty();
+        }
     }
 
     /** Some managed services do not show their write-ahead log. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mariadb.jdbc.MariaDbDataSource;
 import org.mariadb.jdbc.MariaDbXid;
 import org.milena.jdbc.GuardedMariaDbDataSource;
 import org.milena.testing.LongRun;
@@ -146,12 +147,47 @@ class ReplicatedMariaDbIT {
         commitOne(() -> { });
         primary.stopAtOnce();
         primary.start();
+        primary.sql("INSERT INTO entries VALUES (UUID())");
         assertThat(causesAfterScan()).isEmpty();
 
-        replica.sql("SET GLOBAL server_id = 1, read_only = 0");
-        address.redirect(replica.port());
+        replica.sql("SET GLOBAL server_id = 1");
 
-        assertThat(causesAfterScan()).singleElement().asString().contains("may lack 1 transaction(s)");
+        assertThat(promoteReplica()).singleElement().asString().contains("may lack 1 transaction(s)");
+    }
+
+    @Test
+    void withoutABinaryLogARestartIsReportedBecauseItMayHaveBeenARestore(@TempDir Path directory) throws Exception {
+        try (MariaDbServer plain = MariaDbServer.startOrSkip(directory)) {
+            address.redirect(plain.port());
+            commitOne(() -> { });
+            plain.stopCleanly();
+            plain.start();
+
+            assertThat(causesAfterScan()).singleElement().asString().contains("may lack 1 transaction(s)");
+        }
+    }
+
+    @Test
+    void aBranchThatIsGoneAfterARestartCountsAsCommittedOnlyIfTheServerHadItsPrepare() throws Exception {
+        commitOne(() -> {
+            primary.stopAtOnce();
+            primary.start();
+            commitByHand(primary);
+        });
+        stopReplication();
+        replica.sql("SET GLOBAL server_id = 1, read_only = 0");
+
+        assertThatExceptionOfType(XAException.class).isThrownBy(() -> commitOne(() -> {
+            address.redirect(replica.port());
+            address.disconnect();
+        })).withMessageContaining("unknown outcome");
+    }
+
+    /** As an attempt that has got no response. */
+    private static void commitByHand(MariaDbServer server) throws SQLException, XAException {
+        XAConnection other = new MariaDbDataSource("jdbc:mariadb://127.0.0.1:" + server.port() + "/orders").getXAConnection("orders", "orders");
+        other.getXAResource().commit(other.getXAResource().recover(XAResource.TMSTARTRSCAN)[0], false);
+        other.close();
     }
 
     @Test

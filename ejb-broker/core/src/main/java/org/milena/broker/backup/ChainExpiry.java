@@ -26,7 +26,7 @@ final class ChainExpiry {
     }
 
     private long horizonMs() {
-        return environment.clock().millis() - BackupKeys.retentionMs(environment.config());
+        return environment.clock().confirmed(environment.clock().millis()) - BackupKeys.retentionMs(environment.config());
     }
 
     /**

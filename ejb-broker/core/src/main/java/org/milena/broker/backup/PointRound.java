@@ -94,7 +94,7 @@ final class PointRound {
     private CompletableFuture<Void> hold(long limitMs) {
         List<CompletableFuture<Decoder>> holds = brokers.stream().map(broker -> send(broker, Step.HOLD, new Encoder().number(limitMs))).toList();
         return BackupEnvironment.all(holds).handle((held, error) -> error == null).thenCompose(isHeld -> {
-            timeMs = environment.clock().millis();
+            timeMs = environment.clock().stampMillis();
             during = metadata.image();
             List<CompletableFuture<Boolean>> releases = brokers.stream()
                     .map(broker -> send(broker, Step.RELEASE, new Encoder()).handle((response, error) -> error == null && response.flag())).toList();

@@ -96,7 +96,7 @@ final class WriteQueue {
     /** @throws RecordTooLargeException the records don't fit into one batch (each part of a divisible result into its own) */
     List<PendingWrite> encode(Result<?> result, Producer producer) {
         int max = log.maxBatchBytes();
-        long now = clock.millis();
+        long now = clock.stampMillis();
         List<PendingWrite> writes = new ArrayList<>(1);
         PendingWrite current = new PendingWrite(producer);
         writes.add(current);

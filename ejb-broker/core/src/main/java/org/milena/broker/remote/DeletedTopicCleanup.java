@@ -91,18 +91,18 @@ final class DeletedTopicCleanup {
     }
 
     private ObjectContent marker(Uuid topicId) {
-        return ObjectContent.of((topicId + " " + environment.clock().millis()).getBytes(StandardCharsets.UTF_8));
+        return ObjectContent.of((topicId + " " + environment.clock().stampMillis()).getBytes(StandardCharsets.UTF_8));
     }
 
     /** The backup's retention counts from the marker's own time, because restarts would otherwise postpone its end forever. */
     private boolean isInRecoveryPoints(Uuid topicId) {
         return BackupKeys.isEnabled(environment.config())
-                && environment.clock().millis() - deletedAtMs.get(topicId) < environment.garbageDelayMs();
+                && environment.clock().confirmed(environment.clock().millis()) - deletedAtMs.get(topicId) < environment.garbageDelayMs();
     }
 
     private void marked(Uuid topicId) {
         markedMs.putIfAbsent(topicId, environment.clock().monotonicMillis());
-        deletedAtMs.putIfAbsent(topicId, environment.clock().millis());
+        deletedAtMs.putIfAbsent(topicId, environment.clock().stampMillis());
     }
 
     private CompletableFuture<Void> createMarkers() {

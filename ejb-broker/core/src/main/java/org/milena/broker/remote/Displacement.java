@@ -54,7 +54,7 @@ final class Displacement {
     /** @param nextEnd where the leader's uploads begin */
     private CompletableFuture<Manifest> displace(long first, long nextEnd) {
         List<RemoteSegment> segments = manifest.overlapping(first, manifest.endOffset());
-        long nowMs = environment.clock().millis();
+        long nowMs = environment.clock().stampMillis();
         long dueMs = nowMs + environment.garbageDelayMs();
         CompletableFuture<Manifest> keeping = segments.isEmpty() ? CompletableFuture.completedFuture(manifest)
                 : remote.manifests().writePage(segments).thenApply(page -> manifest.with(new Manifest.Displaced(page, first, nowMs)));

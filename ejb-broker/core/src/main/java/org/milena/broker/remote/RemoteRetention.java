@@ -59,7 +59,7 @@ final class RemoteRetention {
     }
 
     long dueMs() {
-        return environment.clock().millis() + environment.garbageDelayMs();
+        return environment.clock().stampMillis() + environment.garbageDelayMs();
     }
 
     /** Applies retention and DeleteRecords to the manifest. Blocks on the disk before it returns. */

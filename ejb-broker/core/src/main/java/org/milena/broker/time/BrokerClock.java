@@ -42,6 +42,11 @@ public interface BrokerClock {
         return nowMs;
     }
 
+    /** The date for what expires by its age later. It is the wall clock's, unless a second clock shows that to be far behind. */
+    default long stampMillis() {
+        return millis();
+    }
+
     /** Passes on what the second clock reads now, if there is one. */
     default void onHeartbeat(OptionalLong storeTimeMs) {
     }

@@ -12,6 +12,8 @@ public final class ClusterClock implements BrokerClock {
 
     /** Clocks that differ by less are not wrong. */
     public static final long TOLERANCE_MS = 60_000;
+    /** A clock that is further behind would stamp records that other brokers delete early. */
+    private static final long STAMP_TOLERANCE_MS = 3_600_000;
 
     private static final System.Logger LOG = System.getLogger(ClusterClock.class.getName());
 
@@ -44,6 +46,14 @@ public final class ClusterClock implements BrokerClock {
         return known.isEmpty() ? nowMs : Math.min(nowMs, known.getAsLong() + own.monotonicMillis() + TOLERANCE_MS);
     }
 
+    @Override
+    public long stampMillis() {
+        long nowMs = own.millis();
+        OptionalLong known = reference;
+        long referenceMs = known.isEmpty() ? nowMs : known.getAsLong() + own.monotonicMillis();
+        return referenceMs - nowMs > STAMP_TOLERANCE_MS ? referenceMs : nowMs;
+    }
+
     /** This broker joins a cluster. Nothing counts as old until its first heartbeat. */
     public void awaitReference() {
         awaitsReference = true;
@@ -55,8 +65,8 @@ public final class ClusterClock implements BrokerClock {
         awaitsReference = false;
         boolean isWrong = isWrong();
         if (isWrong && !isReportedWrong) {
-            LOG.log(Level.WARNING, "The clock of this broker is {0} {1} that of the metadata database. Retention follows the earlier of the two, but "
-                    + "new timestamps are this broker''s. Synchronize both clocks", Duration.ofSeconds(Math.abs(offsetMs()) / 1_000),
+            LOG.log(Level.WARNING, "The clock of this broker is {0} {1} that of the metadata database. Retention follows the earlier of the two. "
+                    + "Synchronize both clocks", Duration.ofSeconds(Math.abs(offsetMs()) / 1_000),
                     offsetMs() > 0 ? "ahead of" : "behind");
         } else if (!isWrong && isReportedWrong) {
             LOG.log(Level.INFO, "The clock of this broker agrees with that of the metadata database again");

@@ -395,7 +395,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
     }
 
     private long now() {
-        return context.clock().millis();
+        return context.clock().stampMillis();
     }
 
     // ---- questions

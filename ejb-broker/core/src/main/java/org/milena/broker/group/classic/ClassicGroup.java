@@ -171,7 +171,7 @@ public final class ClassicGroup implements Group {
 
     void transitionTo(ClassicGroupState next, BrokerClock clock) {
         state = next;
-        stateTimestamp = clock.millis();
+        stateTimestamp = clock.stampMillis();
         stateSinceMs = clock.monotonicMillis();
     }
 

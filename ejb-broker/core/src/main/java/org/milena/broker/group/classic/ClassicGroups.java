@@ -230,7 +230,8 @@ public final class ClassicGroups implements ClassicProtocol {
 
     /** All members go at once. Whoever has an id, but has not joined yet, may still come in. */
     public Result<Void> removeAll(ClassicGroup group, String reason) {
-        GroupMetadataValue empty = new GroupMetadataValue(group.protocolType(), group.generationId() + 1, null, null, context.clock().millis(), List.of());
+        GroupMetadataValue empty = new GroupMetadataValue(group.protocolType(), group.generationId() + 1, null, null,
+                context.clock().stampMillis(), List.of());
         return Result.<Void>of(null, List.of(new GroupRecord(new GroupKey.GroupMetadata(group.groupId()), empty)))
                 .whenReplayed(() -> rebalances.removeAll(group, reason));
     }

@@ -56,7 +56,7 @@ public final class OffsetCommits {
         Group.CommitPartitionValidator validator = validate(info, request);
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         List<GroupRecord> records = new ArrayList<>();
-        long now = context.clock().millis();
+        long now = context.clock().stampMillis();
         for (OffsetCommitRequestTopic topic : request.topics()) {
             OffsetCommitResponseTopic answered = new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
             response.topics().add(answered);
@@ -122,7 +122,7 @@ public final class OffsetCommits {
      */
     public Map<TopicPartition, Long> reset(OffsetReset reset, List<GroupRecord> records) {
         Map<TopicPartition, Long> before = new HashMap<>();
-        long now = context.clock().millis();
+        long now = context.clock().stampMillis();
         reset.offsets().forEach((tp, place) -> {
             ApiException refusal = sealed.refusal(reset.groupId(), tp);
             if (refusal != null) {

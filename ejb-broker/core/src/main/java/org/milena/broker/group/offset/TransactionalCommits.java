@@ -47,7 +47,7 @@ public final class TransactionalCommits {
     public Result<TxnOffsetCommitResponseData> commit(RequestInfo info, TxnOffsetCommitRequestData request) {
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
         List<GroupRecord> records = new ArrayList<>();
-        long now = context.clock().millis();
+        long now = context.clock().stampMillis();
         sealed.checkGrowth(request.producerId());
         try {
             Group.CommitPartitionValidator validator = validate(info, request);

@@ -112,6 +112,14 @@ groups:
         annotations:
           summary: "{{ $value }} logs in {{ $labels.directory }} on {{ $labels.instance }} are damaged and not repaired yet."
           runbook: docs/operate/troubleshooting.md#a-log-is-damaged
+      - alert: MilenaScrubOverdue
+        expr: milena_log_directory_scrub_overdue_seconds{job=~"milena.*"} > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The scrub of {{ $labels.directory }} on {{ $labels.instance }} is {{ $value | humanizeDuration }} overdue."
+          runbook: docs/operate/troubleshooting.md#the-scrub-is-overdue
       - alert: MilenaClockDiffers
         expr: abs(milena_clock_offset_seconds{job=~"milena.*"}) > 60
         for: 1m

@@ -75,6 +75,7 @@ record BrokerPoints(int localBroker) {
             case UNCLEAN_ELECTIONS -> new Point(text(kind, brokers, amount), Pages.brokers(), false);
             case LOG_DIRECTORY_OFFLINE -> new Point(text(kind, brokers, subjects, first.detail()), Pages.brokers(), true);
             case LOG_DAMAGED -> new Point(text(kind, brokers, subjects, first.detail().isEmpty() ? "?" : first.detail()), topic, true);
+            case SCRUB_OVERDUE -> new Point(text(kind, brokers, subjects, Format.duration(first.amount())), health, false);
             case CLOCK_DIFFERS -> new Point(text(kind, brokers, Format.duration(first.amount())), health, false);
             case DISK_FULL, DISK_LOW -> new Point(text(kind, brokers, subjects, Format.bytes(first.amount())) + DiskAdvice.thresholds(first.limit()),
                     largestTopics, kind == Kind.DISK_FULL);

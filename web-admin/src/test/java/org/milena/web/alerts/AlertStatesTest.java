@@ -48,6 +48,7 @@ class AlertStatesTest {
         return Stream.of(new Play<>(ClientScenes::stage, ClientScenes.all()), new Play<>(TieredScenes::stage, TieredScenes.all()),
                 new Play<>(Cluster::new, ClusterScenes.quick()),
                 new Play<>(Machine::new, List.of(Machine.damageAndClock(), Machine.disksAndDescriptors())),
+                new Play<>(Machine::new, List.of(Machine.overdueScrub())),
                 new Play<>(BackupScenes::stage, BackupScenes.all()));
     }
 

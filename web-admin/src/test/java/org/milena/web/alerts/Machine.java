@@ -81,6 +81,13 @@ final class Machine implements Stage, AutoCloseable {
                         .enter(machine -> machine.setDatabaseClock(Duration.ofHours(-2))).leave(machine -> machine.setDatabaseClock(Duration.ZERO))));
     }
 
+    /** The next pass ends the state within a second, so the clock skips again and again. */
+    static AlertScene<Machine> overdueScrub() {
+        return new AlertScene<>("a scrub that has not run", Duration.ZERO, Duration.ZERO, List.of(
+                State.of(Machine.class, "MilenaScrubOverdue", "", "The scrub has not read all of log directory")
+                        .keepUp(machine -> machine.skip(Duration.ofDays(8).toMillis()))));
+    }
+
     private void writeRecord() {
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(new CreateTopicsRequestData.CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) 1));

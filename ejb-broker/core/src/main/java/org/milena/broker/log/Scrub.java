@@ -20,7 +20,7 @@ import org.milena.broker.time.BrokerClock;
  * names. Its position is stored in the directory, so that a broker which restarts often still reaches every segment. Segments in which a reader has
  * met damage come first, and are not throttled.
  *
- * <p>One thread calls {@link #step} about once a second. Any thread may call {@link #ageMs}.
+ * <p>One thread calls {@link #step} about once a second. Any thread may call {@link #ageMs} and {@link #overdueMs}.
  */
 public final class Scrub {
 
@@ -54,6 +54,7 @@ public final class Scrub {
     private Long passBeganMonotonicMs;
     private long steps;
     private volatile long checkedSinceMs;
+    private volatile long latestIntervalMs;
     private volatile boolean hasCompletedPass;
 
     Scrub(FileLogDirectory directory, Supplier<List<SegmentedLog>> logs, BrokerClock clock) {
@@ -65,7 +66,13 @@ public final class Scrub {
 
     /** The time within which every segment was read or written. Before the first complete pass, it counts from the first start. */
     public long ageMs() {
-        return Math.max(0, clock.millis() - checkedSinceMs);
+        return Math.max(0, clock.confirmed(clock.millis()) - checkedSinceMs);
+    }
+
+    /** How far the age exceeds the configured interval; 0 if it does not, or the scrub is off. */
+    public long overdueMs() {
+        long intervalMs = latestIntervalMs;
+        return intervalMs == 0 ? 0 : Math.max(0, ageMs() - intervalMs);
     }
 
     /** Whether this process has completed a pass that began at or after this time. */
@@ -75,6 +82,7 @@ public final class Scrub {
 
     /** @param intervalMs the time within which every segment is to be read; 0 to check only what readers have found */
     public void step(long intervalMs) {
+        latestIntervalMs = intervalMs;
         try {
             if (directory.files().takeSuspicion()) {
                 sortedLogs().forEach(log -> log.integrity().checkSuspects());

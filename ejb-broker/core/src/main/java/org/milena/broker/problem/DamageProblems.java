@@ -12,7 +12,7 @@ import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.time.ClusterClock;
 
-/** The logs that are damaged and not repaired yet, and a clock that differs from the metadata database's. */
+/** The logs that are damaged and not repaired yet, an overdue scrub, and a clock that differs from the metadata database's. */
 public final class DamageProblems implements ProblemFinder {
 
     private static final int MAX_RANGES = 5;
@@ -31,7 +31,12 @@ public final class DamageProblems implements ProblemFinder {
         Stream<BrokerProblem> unopened = directories.stream().flatMap(directory -> directory.damage().unopened().stream()).map(DamageProblems::of);
         Stream<BrokerProblem> time = clock.isWrong() ? Stream.of(BrokerProblem.of(Kind.CLOCK_DIFFERS).withAmount(Math.abs(clock.offsetMs())))
                 : Stream.of();
-        return Stream.of(open, unopened, time).flatMap(problems -> problems);
+        return Stream.of(open, unopened, directories.stream().flatMap(DamageProblems::ofScrub), time).flatMap(problems -> problems);
+    }
+
+    private static Stream<BrokerProblem> ofScrub(LogDirectory directory) {
+        return directory.scrub().stream().filter(scrub -> scrub.overdueMs() > 0)
+                .map(scrub -> BrokerProblem.of(Kind.SCRUB_OVERDUE).withSubject(directory.path().toString()).withAmount(scrub.ageMs()));
     }
 
     private static BrokerProblem of(PartitionLog log) {

@@ -64,6 +64,8 @@ public record BrokerProblem(Kind kind, String group, String topic, String subjec
         LOG_DAMAGED,
         /** The broker's clock differs from the metadata database's by {@code amount} milliseconds. */
         CLOCK_DIFFERS,
+        /** The scrub has not read all of the log directory {@code subject} for {@code amount} milliseconds, which exceeds its interval. */
+        SCRUB_OVERDUE,
         /** A broker of a later release has reported the kind {@code subject}. */
         OTHER
     }

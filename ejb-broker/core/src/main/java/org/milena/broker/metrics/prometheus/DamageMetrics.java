@@ -26,6 +26,8 @@ record DamageMetrics(List<LogDirectory> directories, ClusterClock clock) impleme
                     "directory", path);
             directory.scrub().ifPresent(scrub -> out.gauge("milena_log_directory_scrub_age_seconds",
                     "Time within which every segment was read by the scrub, or written", scrub.ageMs() / MILLIS_PER_SECOND, "directory", path));
+            directory.scrub().ifPresent(scrub -> out.gauge("milena_log_directory_scrub_overdue_seconds",
+                    "How far the scrub's age exceeds milena.log.scrub.interval.ms", scrub.overdueMs() / MILLIS_PER_SECOND, "directory", path));
         }
         out.gauge("milena_clock_offset_seconds", "How far the broker's clock is ahead of the metadata database's; 0 on a standalone broker",
                 clock.offsetMs() / MILLIS_PER_SECOND);

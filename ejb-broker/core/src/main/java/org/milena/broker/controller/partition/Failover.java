@@ -35,6 +35,8 @@ import org.milena.broker.replication.IsrProposal;
  * <li>Elections are clean: the leader is a member of the ISR or, if none is available, an eligible replica (KIP-966).
  * <li>Every election bumps the leader epoch, even if the same broker is elected again.
  * <li>A broker is elected only after it has reported its replicas, because it may have restarted without some logs or without their last records.
+ * <li>Where the leader has restarted, or there is none, the longest log is elected. A killed broker cannot know whether its disk has kept the records
+ * that it had not flushed.
  * </ul>
  *
  * <p>After a restore from a backup, a partition's metadata can be <em>older than its logs</em>: a log has a higher leader epoch than the metadata,
@@ -47,6 +49,8 @@ public final class Failover {
 
     private static final System.Logger LOG = System.getLogger(Failover.class.getName());
 
+    /** For so many heartbeats, a live broker that has not reported yet may hold up the choice of the longest log. */
+    private static final int REPORT_WAIT_HEARTBEATS = 10;
     private static final Comparator<HeldReplica> BY_EPOCH_AND_LENGTH = Comparator.comparingInt(HeldReplica::latestEpoch)
             .thenComparingLong(HeldReplica::logEndOffset);
 
@@ -74,6 +78,7 @@ public final class Failover {
         /** Partitions that the broker cannot even follow, because their disk has no space at all or has failed; and the damaged ones. */
         private final Set<PartitionKey> unableToReplicate = new HashSet<>();
         private final Set<PartitionKey> damaged = new HashSet<>();
+        private final Map<PartitionKey, Long> logEndOffsets = new HashMap<>();
         /** The broker does not lead the partition in this leader epoch or an earlier one, although its previous incarnation may have. */
         private final Map<PartitionKey, Integer> notLeadingInEpoch = new HashMap<>();
         /** The logs of those partitions whose metadata is older than the logs. */
@@ -96,6 +101,8 @@ public final class Failover {
     private Map<Integer, Long> liveBrokers = Map.of();
     /** Brokers that have restarted since their last report, and have not reported again yet. */
     private final Set<Integer> restarted = new HashSet<>();
+    /** The live brokers without a report, each with the number of heartbeats for which it has been one. */
+    private final Map<Integer, Integer> heartbeatsWithoutReport = new HashMap<>();
     /** The live brokers have changed since the last review. */
     private boolean isReviewDue;
 
@@ -114,6 +121,7 @@ public final class Failover {
 
     /** Sets the live brokers, each with its incarnation. The next report or {@link #reviewIfDue} acts on a change. */
     public void setLiveBrokers(Map<Integer, Long> brokers) {
+        countMissingReports(brokers);
         if (brokers.equals(liveBrokers)) {
             return;
         }
@@ -128,6 +136,17 @@ public final class Failover {
             return hasRestarted;
         });
         isReviewDue = true;
+    }
+
+    private void countMissingReports(Map<Integer, Long> brokers) {
+        heartbeatsWithoutReport.keySet().retainAll(brokers.keySet());
+        brokers.forEach((broker, incarnation) -> {
+            if (hasReported(broker, incarnation)) {
+                heartbeatsWithoutReport.remove(broker);
+            } else if (heartbeatsWithoutReport.merge(broker, 1, Integer::sum) == REPORT_WAIT_HEARTBEATS) {
+                isReviewDue = true;
+            }
+        });
     }
 
     /** Adapts leaders and ISRs to the live brokers, unless a report has done so since they changed. */
@@ -186,6 +205,7 @@ public final class Failover {
                 replicas.missing.add(key);
                 return;
             }
+            replicas.logEndOffsets.put(key, log.logEndOffset());
             if (log.ledEpoch() != p.leaderEpoch()) {
                 replicas.notLeadingInEpoch.put(key, p.leaderEpoch());
             }
@@ -200,7 +220,7 @@ public final class Failover {
         // An unclean shutdown counts only in the first report of an incarnation: the broker may have caught up since.
         boolean mayLackRecords = !report.lostNoRecords() && !hasReported(broker, incarnation);
         if (broker == context.config().get().nodeId() && !hasReported(broker, incarnation)) {
-            storeHiddenLeaders(replicas.missing);
+            storeHiddenLeaders(broker, replicas.missing);
         }
         reports.put(broker, replicas);
         restarted.remove(broker);
@@ -209,16 +229,19 @@ public final class Failover {
     }
 
     /**
-     * A restarted controller's own image hides its former leaderships, so a review would not store that a partition has lost its leader together with
-     * the log. The broker would then find itself the leader at its next reload, and create an empty log.
+     * A restarted controller's own image hides its former leaderships, so a review would not store that a partition stays without a leader, because
+     * the log is lost or a report is missing. The broker would then find itself the leader at its next reload, in the old epoch.
      */
-    private void storeHiddenLeaders(Set<PartitionKey> missing) {
-        PartitionBatch changes = new PartitionBatch(context, this, Level.DEBUG, (topic, before, after) -> "the controller has lost its log");
-        for (PartitionKey key : missing) {
-            TopicImage topic = context.image().topic(key.topic);
-            PartitionImage partition = topic.partitions().get(key.partition);
-            if (partition.leader() < 0 && isrAndEligible(partition).equals(List.of(context.config().get().nodeId()))) {
-                changes.store(topic, partition, partition);
+    private void storeHiddenLeaders(int self, Set<PartitionKey> missing) {
+        PartitionBatch changes = new PartitionBatch(context, this, Level.DEBUG, (topic, before, after) -> "the controller has restarted");
+        for (TopicImage topic : context.image().topicsById().values()) {
+            for (PartitionImage partition : topic.partitions()) {
+                List<Integer> members = partition.leader() < 0 ? isrAndEligible(partition) : List.of();
+                boolean isLost = members.equals(List.of(self)) && missing.contains(new PartitionKey(topic.id(), partition.index()));
+                boolean waits = members.contains(self) && members.stream().anyMatch(member -> member != self && isAboutToReport(member));
+                if (isLost || waits) {
+                    changes.store(topic, partition, partition);
+                }
             }
         }
         changes.commit();
@@ -265,11 +288,19 @@ public final class Failover {
         // A replica that joins the ISR must be able to replicate, must be live and not shutting down, and must not have restarted since it caught up.
         boolean isIsrAllowed = proposal.isr().stream().allMatch(member -> current.replicas().contains(member.broker())
                 && reports.containsKey(member.broker())
-                && (current.isr().contains(member.broker()) || !cannotReplicate(member.broker(), key))
+                && (current.isr().contains(member.broker()) || isFitToJoin(member.broker(), current, key))
                 && (current.isr().contains(member.broker()) || liveBrokers.containsKey(member.broker())
                 && member.incarnation() == reports.get(member.broker()).incarnation));
         return isIsrAllowed && proposal.isr().stream().anyMatch(member -> member.broker() == current.leader())
                 ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
+    }
+
+    /** A damaged log is as fit as an ISR whose members are all damaged. Without it, producers might lack their minimum of in-sync replicas. */
+    private boolean isFitToJoin(int broker, PartitionImage partition, PartitionKey key) {
+        if (!cannotReplicate(broker, key)) {
+            return true;
+        }
+        return isDamaged(broker, key) && !isLogMissing(broker, key) && partition.isr().stream().allMatch(member -> isDamaged(member, key));
     }
 
     /**
@@ -344,10 +375,14 @@ public final class Failover {
         }
         List<Integer> candidates = availableIsr.isEmpty()
                 ? completeReplicas.stream().filter(member -> isAvailable(member, key)).toList() : availableIsr;
-        int leader = partition.replicas().stream().filter(member -> candidates.contains(member) && reports.containsKey(member))
-                .min(byFitness).orElse(-1); // Among equals, the first in assignment order.
-        if (leader < 0) { // No candidate is available, or none has reported its replicas yet.
-            int retainedLeader = candidates.contains(partition.leader()) ? partition.leader() : -1;
+        boolean hasLeaderRestarted = liveBrokers.containsKey(partition.leader()) && !isLeading(partition, key);
+        boolean followsRestart = partition.leader() < 0 || hasLeaderRestarted;
+        Comparator<Integer> order = followsRestart ? byFitness.thenComparingLong(member -> -reportedEndOffset(member, key)) : byFitness;
+        boolean isReportAwaited = followsRestart && completeReplicas.stream().anyMatch(this::isAboutToReport);
+        int leader = isReportAwaited ? -1 : partition.replicas().stream().filter(member -> candidates.contains(member) && reports.containsKey(member))
+                .min(order).orElse(-1); // Among equals, the first in assignment order.
+        if (leader < 0) { // No candidate is available, or a report is missing.
+            int retainedLeader = candidates.contains(partition.leader()) && !hasLeaderRestarted ? partition.leader() : -1;
             return changes.change(topic, partition, retainedLeader, partition.leaderEpoch(), partition.replicas(), isr, completeReplicas);
         }
         int epoch = nextLeaderEpoch(topic.id(), partition);
@@ -358,6 +393,15 @@ public final class Failover {
             return changes.electIncomplete(topic, partition, leader, epoch, nextIsr, completeReplicas);
         }
         return changes.change(topic, partition, leader, epoch, partition.replicas(), nextIsr, completeReplicas);
+    }
+
+    private boolean isAboutToReport(int broker) {
+        return awaitsReport(broker) && heartbeatsWithoutReport.getOrDefault(broker, 0) < REPORT_WAIT_HEARTBEATS;
+    }
+
+    /** A log that was created after the report has not been through a restart, so it counts as the longest. */
+    private long reportedEndOffset(int broker, PartitionKey key) {
+        return reports.get(broker).logEndOffsets.getOrDefault(key, Long.MAX_VALUE);
     }
 
     /** The leader epoch for an election: higher than the epoch in the metadata and in every reported log. */
@@ -493,8 +537,18 @@ public final class Failover {
 
     /** Whether the partition's ISR is unknown, because the metadata or the logs of its last members were restored. */
     boolean isOlderThanLogs(Uuid topic, PartitionImage partition) {
-        return partition.leader() < 0 && isrAndEligible(partition).isEmpty()
-                || highestEpochOfNewerLogs(new PartitionKey(topic, partition.index())) > partition.leaderEpoch();
+        if (partition.leader() < 0 && isrAndEligible(partition).isEmpty()) {
+            return true;
+        }
+        PartitionKey key = new PartitionKey(topic, partition.index());
+        return highestEpochOfNewerLogs(key) > partition.leaderEpoch() && !isOnlyDamageNewer(partition, key);
+    }
+
+    /** No CRC covers a batch's leader epoch. So that of a single damaged log does not count against another replica with all committed records. */
+    private boolean isOnlyDamageNewer(PartitionImage partition, PartitionKey key) {
+        List<Integer> newer = newerLogsByBroker(key).entrySet().stream().filter(log -> log.getValue().latestEpoch() > partition.leaderEpoch())
+                .map(Map.Entry::getKey).toList();
+        return newer.size() == 1 && isDamaged(newer.get(0), key) && !newer.containsAll(isrAndEligible(partition));
     }
 
     /** Describes why a review has taken the leadership from a broker or removed it from the ISR. The text follows "broker N" in the log. */

@@ -93,7 +93,9 @@ final class DamageSimulation {
             Round kind = Round.values()[random.nextInt(Round.values().length)];
             counts.merge(kind.name(), 1L, Long::sum);
             inject(kind, cluster.randomNode());
+            disturbNetwork();
             work(random.nextInt(20));
+            cluster.heal();
             awaitRepair();
         }
         SimNode last = cluster.randomNode();
@@ -112,6 +114,9 @@ final class DamageSimulation {
             }
             case WHILE_KILLED -> {
                 node.kill();
+                if (random.nextInt(3) == 0) {
+                    damage.flipEpoch(node, topics.get(random.nextInt(topics.size())).partition.toString());
+                }
                 damageAndStart(node);
             }
             case POWER_CUT -> {
@@ -120,10 +125,20 @@ final class DamageSimulation {
             }
             case EVERY_REPLICA -> damageEveryReplica();
             case CLOCK -> {
-                node.clockOffsetMs = TimeUnit.DAYS.toMillis(8);
-                idle(5_000); // Records that it stamped would be refused as too old.
+                node.clockOffsetMs = TimeUnit.DAYS.toMillis(random.nextBoolean() ? 8 : -8);
+                idle(1_000); // Until its next heartbeat, it does not know.
+                work(30);
                 node.clockOffsetMs = 0;
             }
+        }
+    }
+
+    private void disturbNetwork() {
+        switch (random.nextInt(8)) {
+            case 0 -> cluster.delayMessages(cluster.randomNode().id);
+            case 1 -> cluster.duplicateMessages(cluster.randomNode().id);
+            case 2 -> cluster.cut(cluster.randomNode().id, cluster.randomNode().id);
+            default -> { }
         }
     }
 
@@ -141,11 +156,11 @@ final class DamageSimulation {
         node.start();
     }
 
-    /** A log that loses its manifest has nothing to compare its other files with, so it gets no other damage. */
+    /** A log that loses both its manifest and the marker of that looks like one of an earlier release. */
     private void damageSome(SimNode node) {
-        boolean isManifest = random.nextInt(10) == 0;
+        boolean sparesManifests = random.nextBoolean();
         for (int left = 1 + random.nextInt(3); left > 0; left--) {
-            damage.damageOne(node, file -> file.getFileName().toString().startsWith("milena-manifest") == isManifest);
+            damage.damageOne(node, file -> !file.getFileName().toString().startsWith(sparesManifests ? "milena-manifest." : "milena-manifest-"));
         }
     }
 

@@ -15,6 +15,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemoteReadException;
@@ -141,7 +142,7 @@ final class SimCheckedTopic {
         SimNode node = cluster.randomNode();
         PartitionLog log = node.running() ? node.findLog(partition).orElse(null) : null;
         long end = log == null ? 0 : Math.min(log.highWatermark(), committed.size());
-        if (log == null || isCompacted || log.localStartOffset() >= end) {
+        if (log == null || isCompacted || log.localStartOffset() >= end || LogIntegrity.of(log).orElseThrow().isSuspect()) {
             return;
         }
         long offset = random.nextLong(log.localStartOffset(), end);

@@ -1,6 +1,8 @@
 package org.milena.broker.cluster;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +11,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.milena.broker.log.SimulatedDisk;
 
 /** Damages the files of simulated brokers, as disks and file systems do. */
@@ -18,6 +21,8 @@ final class SimDiskDamage {
 
     /** Smaller than a real sector, because the simulated files are small. */
     private static final int MAX_BLOCK_BYTES = 256;
+    /** In a batch, after its base offset and length. */
+    private static final int EPOCH_POSITION = 12;
 
     /** How often each kind of damage, and damage to each type of file, has happened. */
     final Map<String, Long> counts = new TreeMap<>();
@@ -46,6 +51,25 @@ final class SimDiskDamage {
         }
     }
 
+    /** Flips a high bit of a leader epoch in the last segment of a log. No CRC covers it, and a random position hardly ever hits it. */
+    void flipEpoch(SimNode node, String log) {
+        Path file = node.disk().files().stream().filter(each -> each.toString().matches(".*/" + log + "/\\d+\\.log")).max(Path::compareTo)
+                .orElse(null);
+        byte[] bytes = file == null ? new byte[0] : node.disk().content(file);
+        ByteBuffer batches = ByteBuffer.wrap(bytes);
+        List<Integer> positions = new ArrayList<>();
+        for (int at = 0; at + DefaultRecordBatch.RECORD_BATCH_OVERHEAD <= bytes.length; at += EPOCH_POSITION + batches.getInt(at + Long.BYTES)) {
+            positions.add(at + EPOCH_POSITION);
+        }
+        if (!positions.isEmpty()) {
+            int position = any(positions);
+            batches.putInt(position, batches.getInt(position) ^ 1 << random.nextInt(Byte.SIZE, Integer.SIZE));
+            cluster.trace(() -> "the epoch at " + position + " becomes " + batches.getInt(position) + " in " + file + " of broker " + node.id);
+            counts.merge("flipped epochs", 1L, Long::sum);
+            node.disk().corrupt(file, bytes);
+        }
+    }
+
     /** The identity of a directory and the markers of its last stop are no part of a log. */
     private static boolean isInUse(Path file) {
         String name = file.getFileName().toString();
@@ -54,7 +78,7 @@ final class SimDiskDamage {
     }
 
     private static String type(Path file) {
-        return file.getFileName().toString().replaceFirst("^\\d+\\.", "");
+        return file.getFileName().toString().replaceFirst("^\\d+\\.", "").replaceFirst("^(milena-manifest|milena-epoch)-.*", "$1-marker");
     }
 
     void damage(SimNode node, Path file, Kind kind) {

@@ -45,6 +45,7 @@ class DamagedDeletionTest {
         disk.kill();
         Map<Path, byte[]> image = disk.image();
         image.put(place().resolve(PartitionMetadataFile.NAME), "version: 0\ntopic_id: ???\n".getBytes(StandardCharsets.UTF_8));
+        image.keySet().removeIf(file -> ManifestMarker.hasName(file.getFileName().toString())); // It has the topic id too.
         disk.restore(image);
         fixture.open();
         deleteAndCreateAnew();

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,7 +112,7 @@ class DamagedLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"00000000000000000000.txnindex", "00000000000000000000.index", "00000000000000000010.timeindex",
-        "00000000000000000030.index", "leader-epoch-checkpoint", "partition.metadata", ManifestFile.NAME})
+        "00000000000000000030.index", "leader-epoch-checkpoint", "partition.metadata"})
     void aSmallFileWithAFlippedBitIsRebuilt(String name) {
         Path file = DIRECTORY.resolve(name);
         disk.flipBit(file, disk.content(file).length - 4, 0);
@@ -121,6 +123,106 @@ class DamagedLogTest {
         assertThat(LogFixture.contents(log(), 6)).isEqualTo(written.subList(6, 35));
         assertThat(log().abortedTransactions(0, 10)).singleElement().satisfies(aborted -> assertThat(aborted.firstOffset()).isZero());
         assertThat(log().epochForOffset(0)).hasValue(0);
+    }
+
+    @Test
+    void aLogWithADamagedManifestStaysSuspectUntilItIsTrusted() {
+        disk.flipBit(DIRECTORY.resolve(ManifestFile.NAME), 20, 0);
+        fixture.open();
+        fixture.close();
+        fixture.open();
+        assertThat(log().integrity().isSuspect()).isTrue();
+
+        log().integrity().trust();
+        disk.kill();
+        fixture.open();
+
+        assertThat(log().integrity().isSound()).isTrue();
+        assertThat(LogFixture.contents(log())).isEqualTo(written);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogWithoutAManifestYetIsSuspectOnlyIfItHasLostItsBeginning(boolean isLost) {
+        TopicPartition partition = new TopicPartition("orders", 1);
+        fixture.open();
+        fixture.log(partition).append(fixture.batch("first"), AppendOrigin.CLIENT, 0);
+        fixture.log(partition).rollIfDue(fixture.now.addAndGet(WEEK_MS + 1));
+        fixture.log(partition).append(fixture.batch("second"), AppendOrigin.CLIENT, 0);
+        disk.kill();
+        if (isLost) {
+            disk.lose(LogSegment.file(LOGS.resolve("orders-1"), 0, LogSegment.LOG));
+        }
+        fixture.open();
+
+        assertThat(LogIntegrity.of(fixture.log(partition)).orElseThrow().isSuspect()).isEqualTo(isLost);
+    }
+
+    @Test
+    void aCrashAfterATruncationLeavesNoSuspicion() {
+        fixture.open();
+        log().truncateTo(15);
+        disk.kill();
+        fixture.open();
+
+        assertThat(log().integrity().isSound()).isTrue();
+        assertThat(LogFixture.contents(log())).isEqualTo(written.subList(0, 15));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUnflushedEpochAboveTheMetadatasIsSuspectOnlyIfItWasNotWritten(boolean isFlipped) {
+        fixture.open();
+        log().append(fixture.batch("last"), AppendOrigin.CLIENT, 7);
+        Path file = log().active().log().path();
+        int position = log().active().size() - fixture.batch("last").remaining();
+        disk.kill();
+        if (isFlipped) {
+            disk.flipBit(file, position + 14, 0);
+        }
+        fixture.open();
+
+        log().integrity().compareEpoch(6);
+
+        assertThat(log().integrity().isSuspect()).isEqualTo(isFlipped);
+    }
+
+    @Test
+    void aCopyTakesBackFromTheOldFilesWhatItsLeaderCannotRead() {
+        disk.flipBit(segment(10, LogSegment.LOG), positionOf(segment(10, LogSegment.LOG), "value 15"), 0);
+        fixture.open();
+        scrub();
+        log().integrity().requestCopy();
+        log().integrity().beginCopy();
+
+        log().append(log().integrity().keptBatches(0), AppendOrigin.REPLICATION, 0);
+
+        assertThat(LogFixture.contents(log())).isEqualTo(written.subList(0, 15));
+        assertThat(log().integrity().keptBatches(0).hasRemaining()).isFalse();
+    }
+
+    @Test
+    void aBadSectorThatAReaderMeetsIsDamageAndLeavesTheDirectoryOnline() {
+        fixture.open();
+        disk.makeUnreadable(segment(10, LogSegment.LOG), 0);
+
+        assertThatThrownBy(() -> log().read(10, 1 << 20, 35, true)).isInstanceOf(DamagedLogException.class);
+        log().integrity().checkSuspects();
+
+        assertThat(log().directory().online()).isTrue();
+        assertThat(log().integrity().damage()).first().satisfies(range -> assertThat(range.firstOffset()).isEqualTo(10));
+    }
+
+    @Test
+    void aDamagedCopyOfTheTopicsConfigsIsIgnored() throws IOException {
+        Path file = DIRECTORY.resolve(TopicConfigsFile.NAME);
+        TopicConfigsFile.write(disk, DIRECTORY, Map.of("retention.ms", "9000"));
+        assertThat(TopicConfigsFile.read(disk, DIRECTORY)).contains(Map.of("retention.ms", "9000"));
+
+        disk.flipBit(file, positionOf(file, "=9000") + 1, 3);
+        assertThat(TopicConfigsFile.read(disk, DIRECTORY)).isEmpty();
+        disk.corrupt(file, new byte[0]);
+        assertThat(TopicConfigsFile.read(disk, DIRECTORY)).isEmpty();
     }
 
     @Test
@@ -135,10 +237,11 @@ class DamagedLogTest {
     }
 
     @Test
-    void aLogOfAnEarlierReleaseGetsItsChecksumsAndItsLostTransactionIndexFromTheScrub() {
-        disk.lose(DIRECTORY.resolve(ManifestFile.NAME));
+    void aLogOfAnEarlierReleaseGetsItsChecksumsAndItsLostTransactionIndexFromTheScrub() throws IOException {
+        ManifestFile.forget(disk, DIRECTORY);
         disk.lose(segment(0, LogSegment.TXN_INDEX));
         fixture.open();
+        assertThat(log().integrity().isSuspect()).isFalse();
         scrub();
         assertThat(log().abortedTransactions(0, 10)).hasSize(1);
         fixture.close();
@@ -164,6 +267,8 @@ class DamagedLogTest {
         fixture.open();
         scrub();
         acceptLoss();
+        assertThat(log().integrity().acceptedLoss()).hasValue(15);
+        log().integrity().trust();
         scrub();
 
         assertThat(log().integrity().isSound()).isTrue();
@@ -178,7 +283,66 @@ class DamagedLogTest {
         acceptLoss();
 
         assertThat(LogFixture.fetch(log(), 0, 1 << 20, 35).batches()).extracting(RecordBatch::baseOffset, RecordBatch::isControlBatch)
-                .containsExactly(tuple(1L, true));
+                .containsExactly(tuple(1L, true), tuple(9L, false));
+    }
+
+    /** Producer 2 ends a transaction at offset 36, and then one with the other outcome. Producer 3 stays open. */
+    private void writeTransactions(boolean commitsFirst) {
+        fixture.open();
+        LogFixture.admitted(log(), fixture.transactional(2, 0, 0, "first"));
+        log().rollIfDue(fixture.now.addAndGet(WEEK_MS + 1));
+        end(commitsFirst);
+        LogFixture.admitted(log(), fixture.transactional(3, 0, 0, "open"));
+        log().rollIfDue(fixture.now.addAndGet(WEEK_MS + 1));
+        LogFixture.admitted(log(), fixture.transactional(2, 0, 1, "second"));
+        end(!commitsFirst);
+        fixture.close();
+    }
+
+    private void end(boolean isCommit) {
+        if (isCommit) {
+            fixture.commit(2, 0, 0);
+        } else {
+            fixture.abort(2, 0, 0);
+        }
+    }
+
+    /** As a replica that copies the log sees them. */
+    private List<Long> firstOffsetsOfAborted() throws IOException {
+        SalvagedTransactions replica = new SalvagedTransactions(disk, DIRECTORY, LogFixture.TP, 0);
+        List<Long> offsets = new ArrayList<>();
+        for (LogSegment segment : log().segmentsFrom(30)) {
+            ByteBuffer bytes = ByteBuffer.wrap(disk.content(segment.log().path()));
+            replica.replay(visitor -> {
+                for (int at = 0; at < bytes.limit(); at += BatchHeader.size(bytes, at)) {
+                    visitor.batch(bytes, at, at, BatchHeader.size(bytes, at));
+                }
+            }).forEach(entry -> offsets.add(entry.firstOffset()));
+        }
+        assertThat(log().abortedTransactions(30, 40)).extracting(aborted -> aborted.firstOffset()).isEqualTo(offsets);
+        return offsets;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAcceptedLossOfAMarkerKeepsTheOutcomeOfItsTransaction(boolean isCommit) throws IOException {
+        writeTransactions(isCommit);
+        disk.flipBit(segment(36, LogSegment.LOG), 70, 0);
+        fixture.open();
+        acceptLoss();
+
+        assertThat(firstOffsetsOfAborted()).containsExactly(isCommit ? 38L : 35L);
+    }
+
+    @Test
+    void aTransactionWhoseMarkerIsLostWithItsIndexIsNotExposed() throws IOException {
+        writeTransactions(false);
+        disk.lose(segment(36, LogSegment.LOG));
+        disk.lose(segment(36, LogSegment.TXN_INDEX));
+        fixture.open();
+        acceptLoss();
+
+        assertThat(firstOffsetsOfAborted()).containsExactly(35L);
     }
 
     @Test
@@ -192,6 +356,7 @@ class DamagedLogTest {
 
         acceptLoss();
         assertThat(LogFixture.contents(log())).isEqualTo(written.subList(0, 32));
+        assertThat(LogFixture.fetch(log(), 32, 1 << 20, 35).batches()).extracting(RecordBatch::nextOffset).containsExactly(35L);
         assertThat(fixture.append("next").firstOffset()).isEqualTo(35);
     }
 }

@@ -145,8 +145,8 @@ final class LogFixture implements AutoCloseable {
                 if (record.offset() >= next) {
                     found.add(record.offset() + "=" + StandardCharsets.UTF_8.decode(record.value()));
                 }
-                next = Math.max(next, record.offset() + 1);
             }
+            next = Math.max(next, records.lastBatch().orElseThrow().nextOffset());
         }
         return found;
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.log.SimulatedDisk.Operation;
 
-/** A truncation lowers the stored recovery point first, and its fsyncs do not grow with the number of partitions. */
+/** A truncation lowers the stored recovery point first, and many truncations share that write. */
 class TruncationCheckpointTest {
 
     private static final Path DIRECTORY = Path.of("/logs");
@@ -54,15 +54,16 @@ class TruncationCheckpointTest {
         return OffsetCheckpoint.read(disk, DIRECTORY.resolve(LogNames.RECOVERY_POINTS));
     }
 
+    /** Those of the whole directory. A log that is truncated below the end of its manifest also writes its own files. */
     private List<String> forcedCheckpoints() {
-        return forced.stream().map(Path::toString).filter(file -> file.contains("checkpoint")).toList();
+        return forced.stream().map(Path::toString).filter(file -> file.contains("offset-checkpoint")).toList();
     }
 
     @Test
     void aTruncationAtTheRecoveryPointWritesNoCheckpoint() {
         partitions.forEach(partition -> fixture.log(partition).truncateTo(2));
 
-        assertThat(forcedCheckpoints()).isEmpty();
+        assertThat(forced).noneMatch(file -> file.toString().contains("checkpoint") || file.toString().contains(ManifestFile.NAME));
     }
 
     @Test

@@ -10,6 +10,7 @@ final class Damage {
 
     static String describe(Path file, long position, String what) {
         return "Damaged log segment " + file + " at position " + position + ": " + what
-                + ". Nothing was changed. Inspect it with: kafka-dump-log --deep-iteration --files " + file;
+                + ". Nothing was changed. If no other replica repairs it, see \"A log is damaged\" in the manual."
+                + " Inspect it with: kafka-dump-log --deep-iteration --files " + file;
     }
 }

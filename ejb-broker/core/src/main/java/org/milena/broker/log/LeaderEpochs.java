@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.milena.broker.log.PartitionLog.EpochEnd;
 
@@ -15,6 +17,8 @@ import org.milena.broker.log.PartitionLog.EpochEnd;
 final class LeaderEpochs {
 
     static final String FILE = "leader-epoch-checkpoint";
+    private static final String NOTE_PREFIX = "milena-epoch-";
+    private static final Pattern NOTE = Pattern.compile(NOTE_PREFIX + "\\d{1,9}" + Pattern.quote(LogNames.DELETED));
 
     private record History(int[] epochs, long[] starts) {
         int size() {
@@ -47,6 +51,8 @@ final class LeaderEpochs {
     private volatile History history = new History(new int[0], new long[0]);
     private volatile boolean dirty;
     private volatile long exactFrom;
+    /** The epoch in the name of the {@linkplain #noteLatest note}; 0 if there is none. */
+    private volatile int noted;
 
     LeaderEpochs(Disk disk, Path directory) {
         this.disk = disk;
@@ -118,6 +124,41 @@ final class LeaderEpochs {
         } else if (h.size() == 0 || epoch != h.epochs[h.size() - 1]) {
             exactFrom = Math.max(exactFrom, lastOffset + 1);
         }
+    }
+
+    /**
+     * Keeps the latest epoch in the name of an empty file, which survives a kill and needs no fsync. No CRC covers a batch's epoch, so after a crash
+     * only this tells a new one from a flipped bit.
+     */
+    void noteLatest() throws IOException {
+        int latest = latest().orElse(0);
+        if (latest <= noted) {
+            return;
+        }
+        try {
+            disk.open(note(latest), Disk.Mode.CREATE).close();
+        } catch (Disk.FullException e) { // The append has succeeded, and the next one tries again.
+            return;
+        }
+        if (noted > 0) {
+            disk.delete(note(noted));
+        }
+        noted = latest;
+    }
+
+    private Path note(int epoch) {
+        return file.resolveSibling(NOTE_PREFIX + epoch + LogNames.DELETED);
+    }
+
+    /** Returns the epoch of the highest note among these file names, or 0. */
+    int loadNote(Collection<String> names) {
+        noted = names.stream().filter(name -> name.startsWith(NOTE_PREFIX) && NOTE.matcher(name).matches())
+                .mapToInt(name -> Integer.parseInt(name.replaceAll("\\D", ""))).max().orElse(0);
+        return noted;
+    }
+
+    boolean isNote(Path other) {
+        return other.equals(note(noted));
     }
 
     /**
@@ -216,6 +257,7 @@ final class LeaderEpochs {
     synchronized void movedTo(Disk newDisk, Path directory) {
         disk = newDisk;
         file = directory.resolve(FILE);
+        noted = 0;
     }
 
     /** One at a time: a checkpoint may be under way when the log is closed. */

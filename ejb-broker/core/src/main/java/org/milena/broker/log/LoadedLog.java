@@ -1,6 +1,7 @@
 package org.milena.broker.log;
 
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -18,10 +19,20 @@ record LoadedLog(TopicPartition partition, Path path, Uuid topicId, ConcurrentSk
     /**
      * What Milena's own files beside the segments say.
      *
-     * @param manifest     null if the log has none
-     * @param remote       null if the log has none
-     * @param hasKeptFiles the log is being copied again
+     * @param manifest null if the log has none
+     * @param remote   null if the log has none
      */
-    record Markers(LogManifest manifest, RemoteMarker remote, boolean isDense, boolean hasKeptFiles) {
+    record Markers(LogManifest manifest, RemoteMarker remote, boolean isDense, Doubts doubts) {
+    }
+
+    /**
+     * Why the log may not be whole.
+     *
+     * @param hasKeptFiles     the log is being copied again
+     * @param suspicion        see {@link LogIntegrity#isSuspect}; null if there is none
+     * @param acceptedLoss     see {@link LogIntegrity#acceptedLoss}
+     * @param unconfirmedEpoch the latest leader epoch if only a batch's header has it, where no CRC covers it; otherwise -1
+     */
+    record Doubts(boolean hasKeptFiles, String suspicion, OptionalLong acceptedLoss, int unconfirmedEpoch) {
     }
 }

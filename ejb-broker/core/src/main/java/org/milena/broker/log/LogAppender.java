@@ -63,6 +63,7 @@ final class LogAppender {
             int position = segment.size();
             bytes.position(start);
             account(segment, bytes, position, config.indexIntervalBytes());
+            log.epochs().noteLatest();
             segment.content().onAppend(log.topicId(), partition, bytes, position);
             segment.publish(position + size, nowMs);
         } catch (Disk.FullException e) {

@@ -26,7 +26,7 @@ final class LogCopy {
     private static final int MAX_UNFORCED_BYTES = 32 << 20;
     private static final List<String> SEGMENT_FILES = List.of(LogSegment.LOG, LogSegment.INDEX, LogSegment.TIME_INDEX, LogSegment.TXN_INDEX);
     private static final List<String> STATE_FILES = List.of(TopicConfigsFile.NAME, LogRecovery.UNCOMPACTED, OffsetGaps.NAME, ReplicaCopy.NAME,
-            RemoteMarker.NAME);
+            RemoteMarker.NAME, LogIntegrity.SUSPECT);
 
     /** A read from the source. */
     private interface Read<T> {

@@ -61,6 +61,11 @@ final class LogFile {
         return knownDamage(position, what);
     }
 
+    /** As {@link #damaged}, for a read that has failed at or after this position. */
+    DamagedLogException unreadable(long position, IOException cause) {
+        return damaged(position, "it cannot be read (" + cause.getMessage() + ")");
+    }
+
     DamagedLogException knownDamage(long position, String what) {
         return new DamagedLogException(path.getFileName().toString(), Damage.describe(path, position, what));
     }

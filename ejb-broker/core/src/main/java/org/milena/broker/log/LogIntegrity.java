@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The damage of one open log, and the two ways to repair it (docs/decisions/0102-a-manifest-and-repair-in-place.md). A {@link DamagedRange} is
@@ -18,6 +19,8 @@ public final class LogIntegrity {
 
     /** The suffix of the segment files that are kept while the log is copied again. */
     static final String KEPT = ".damaged";
+    /** The file by which a log stays {@linkplain #isSuspect suspect} across restarts. It is empty, or has the {@link #acceptedLoss}. */
+    static final String SUSPECT = "milena-suspect";
 
     private static final System.Logger LOG = System.getLogger(LogIntegrity.class.getName());
 
@@ -33,16 +36,24 @@ public final class LogIntegrity {
     }
 
     private final SegmentedLog log;
+    private final OptionalLong acceptedLoss;
     private volatile Copy copy;
+    /** Why the log is suspect; null if it is not. */
+    private volatile String suspicion;
+    private volatile int unconfirmedEpoch;
     private volatile boolean hasHadDamage;
     private volatile boolean isUnrepairable;
+    private volatile long keptSearchedAt = -1;
     /** The log end offsets at the last two checkpoints. */
     private volatile long coldBelow;
     private long nextColdBelow;
 
-    LogIntegrity(SegmentedLog log, boolean hasKeptFiles) {
+    LogIntegrity(SegmentedLog log, LoadedLog.Doubts doubts) {
         this.log = log;
-        this.copy = hasKeptFiles ? Copy.RUNNING : Copy.NONE;
+        this.copy = doubts.hasKeptFiles() ? Copy.RUNNING : Copy.NONE;
+        this.suspicion = doubts.suspicion();
+        this.acceptedLoss = doubts.acceptedLoss();
+        this.unconfirmedEpoch = doubts.unconfirmedEpoch();
         this.coldBelow = log.logEndOffset();
         this.nextColdBelow = coldBelow;
     }
@@ -55,7 +66,27 @@ public final class LogIntegrity {
     // ---- state
 
     public boolean isSound() {
-        return copy == Copy.NONE && damage().isEmpty();
+        return copy == Copy.NONE && !isSuspect() && damage().isEmpty();
+    }
+
+    /** Whether the log may have damage that its own files cannot show. It is copied again if another replica can lead, and otherwise trusted. */
+    public boolean isSuspect() {
+        return suspicion != null;
+    }
+
+    /** The first offset that an operator has given up, if that is why the log is suspect. It is copied again only from a leader that has it. */
+    public OptionalLong acceptedLoss() {
+        return isSuspect() ? acceptedLoss : OptionalLong.empty();
+    }
+
+    /** Only the first call counts. A log's epoch exceeds the metadata's after a restore of the metadata, but also after a flipped bit. */
+    public void compareEpoch(int metadataEpoch) {
+        int epoch = unconfirmedEpoch;
+        unconfirmedEpoch = -1;
+        if (epoch > metadataEpoch && !isSuspect()) {
+            suspicion = "its unflushed records have leader epoch " + epoch + ", and the metadata has " + metadataEpoch;
+            reportSuspicion();
+        }
     }
 
     public Copy copy() {
@@ -100,10 +131,59 @@ public final class LogIntegrity {
 
     /** Takes over what the start has found. */
     void opened() {
+        if (isSuspect()) {
+            reportSuspicion();
+            storeSuspicion();
+        }
         if (copy != Copy.NONE || log.segments().stream().anyMatch(segment -> !segment.damage().isEmpty())) {
             watch();
         }
         checkSuspects();
+    }
+
+    private void reportSuspicion() {
+        watch();
+        log.directory().damage().onFinding();
+        LOG.log(Level.WARNING, "The log of {0} may be damaged, because {1}. It is copied again if a sound replica is in sync",
+                log.topicPartition(), suspicion);
+    }
+
+    /** Must precede the next checkpoint, which would vouch for the files as they are. A full disk prevents both. */
+    public void storeSuspicion() {
+        Disk disk = log.directory().disk();
+        Path file = log.path().resolve(SUSPECT);
+        try {
+            if (!disk.exists(file)) {
+                disk.open(file, Disk.Mode.CREATE).close();
+                disk.syncDirectory(log.path());
+            }
+        } catch (Disk.FullException e) {
+            LOG.log(Level.DEBUG, "{0} waits for disk space", file);
+        } catch (IOException e) {
+            throw log.directory().failed("writing " + file, e);
+        }
+    }
+
+    /** No other replica is known to be better. */
+    public void trust() {
+        clearSuspicion();
+        log.directory().damage().onRepair();
+        LOG.log(Level.WARNING, "The log of {0} is used as it is, from offset {1,number,#} to {2,number,#}, because no sound replica is in sync",
+                log.topicPartition(), log.logStartOffset(), log.logEndOffset());
+    }
+
+    private void clearSuspicion() {
+        try {
+            log.maintain(() -> {
+                log.ensureOpen();
+                log.manifest().updateIfPossible();
+                log.directory().disk().delete(log.path().resolve(SUSPECT));
+                return null;
+            });
+        } catch (IOException e) {
+            throw log.directory().failed("deleting " + SUSPECT + " of " + log.topicPartition(), e);
+        }
+        suspicion = null;
     }
 
     private void watch() {
@@ -179,8 +259,9 @@ public final class LogIntegrity {
     }
 
     private void report(LogSegment segment, DamagedRange range) {
-        LOG.log(Level.ERROR, "Partition {0} is damaged at {1}: {2} has {3} at position {4,number,#}. These offsets are not served from this broker "
-                + "until they are copied from another replica. Check the disk. If there is no other replica, see \"A log is damaged\" in the manual",
+        LOG.log(Level.ERROR, "Partition {0} is damaged at {1}, in {2} at position {4,number,#}: {3}. These offsets are not served from this "
+                + "broker until they are copied from another replica. Check the disk. If there is no other replica, see \"A log is damaged\" in "
+                + "the manual",
                 log.topicPartition(), range.offsets(), segment, range.cause(), range.position());
     }
 
@@ -251,15 +332,38 @@ public final class LogIntegrity {
     public void beginCopy() {
         log.exclusively(() -> {
             long first = log.segments().iterator().next().baseOffset();
-            boolean keepsBeginning = copy != Copy.REQUIRED && log.gaps().isDense() && !log.config().cleanupCompact();
+            boolean keepsBeginning = copy != Copy.REQUIRED && !isSuspect() && log.gaps().isDense() && !log.config().cleanupCompact();
             long from = log.segments().stream().filter(segment -> keepsBeginning && !segment.damage().isEmpty())
                     .mapToLong(LogSegment::baseOffset).findFirst().orElse(first);
             copy = Copy.RUNNING;
+            keptSearchedAt = -1;
             log.giveUpFrom(from);
+            if (isSuspect()) {
+                log.restartAt(0); // Its start offset may be wrong too.
+                clearSuspicion();
+            }
             return null;
         });
-        LOG.log(Level.WARNING, "Replica {0} is copied again from offset {1,number,#}, because its damaged batches cannot be replaced in place",
+        LOG.log(Level.WARNING, "Replica {0} is copied again from offset {1,number,#}, because it cannot be repaired in place",
                 log.topicPartition(), log.logEndOffset());
+    }
+
+    /**
+     * Returns the batches with which the old files continue a copy, for a leader that cannot read its own. Empty if there are none, or they were
+     * already looked for. A compacted log takes none, for the reason in {@link #beginCopy}.
+     */
+    public ByteBuffer keptBatches(int leaderEpoch) {
+        boolean mayHaveAny = copy == Copy.RUNNING && log.gaps().isDense() && !log.config().cleanupCompact();
+        if (!mayHaveAny || keptSearchedAt == log.logEndOffset()) {
+            return ByteBuffer.allocate(0);
+        }
+        keptSearchedAt = log.logEndOffset();
+        try {
+            return new KeptBatches(log, leaderEpoch).read();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The old files of " + log.topicPartition() + " cannot be read", e);
+            return ByteBuffer.allocate(0);
+        }
     }
 
     /** The replica has caught up with its leader. */

@@ -88,11 +88,11 @@ final class LogLoader {
                 LOG.log(Level.WARNING, "Replica {0} is copied again from offset {1,number,#}, because its log could not be opened", partition,
                         log.logEndOffset());
                 return log;
-            } catch (DamagedLogException e) {
-                if (from == 0) {
+            } catch (DamagedLogException | IOException e) {
+                if (from == 0 || e instanceof Disk.FullException) {
                     throw e;
                 }
-                from = e.segment() < from ? e.segment() : 0;
+                from = e instanceof DamagedLogException located && located.segment() < from ? located.segment() : 0;
             }
         }
     }
@@ -103,7 +103,7 @@ final class LogLoader {
         disk.syncDirectory(path);
         Optional<LogManifest> manifest = ManifestFile.read(disk, path, partition);
         if (from == 0) {
-            ManifestFile.delete(disk, path);
+            ManifestFile.forget(disk, path);
             directory.checkpoints().forget(partition);
         } else if (manifest.isPresent()) {
             disk.replace(path.resolve(ManifestFile.NAME), manifest.get().before(from).encode(), true);

@@ -96,7 +96,7 @@ final class LogReader {
             if (e instanceof FileNotFoundException || log.location().hasLeft(place)) {
                 return readAgain(offset, maxBytes, bound, end, minOneBatch);
             }
-            throw failed(place, offset, e);
+            throw failed(offset, e);
         }
     }
 
@@ -118,7 +118,7 @@ final class LogReader {
                 return lookup.run();
             } catch (IOException e) {
                 if (!log.location().hasLeft(place)) {
-                    throw failed(place, offset, e);
+                    throw failed(offset, e);
                 }
                 log.ensureOpen();
             }
@@ -132,15 +132,17 @@ final class LogReader {
         }
     }
 
-    private ApiException failed(LogLocation.Place place, long offset, IOException e) {
+    /** A bad sector is repaired like other damage. A disk that has failed as a whole goes offline when the finding is written. */
+    private ApiException failed(long offset, IOException e) {
         if (!log.isOpen()) {
             return new KafkaStorageException("The log of " + log.topicPartition() + " has been closed");
         }
-        log.segmentsAround(offset).stream().findFirst().ifPresent(segment -> segment.log().suspect());
+        LogFile file = log.segmentsAround(offset).stream().findFirst().orElse(log.active()).log();
+        file.suspect();
         if (e instanceof FileNotFoundException) {
             return new CorruptRecordException(Damage.describe(Path.of(e.getMessage()), 0, "the file is missing"));
         }
-        return place.directory().fail("a read of " + log.topicPartition() + " at offset " + offset, e);
+        return file.unreadable(0, e);
     }
 
     Optional<BatchLocation> locate(ByteBuffer header) {
@@ -194,7 +196,7 @@ final class LogReader {
             if (read instanceof SegmentRead held && held.isOutside(place.path())) { // the disk that failed may be the one that the log has left
                 throw new KafkaStorageException("A read of " + log.topicPartition() + " failed while it moved to another log directory", e);
             }
-            throw failed(place, fromOffset, e);
+            throw failed(fromOffset, e);
         }
     }
 

@@ -2,11 +2,13 @@ package org.milena.broker.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -34,7 +36,7 @@ final class LogRecovery {
     static final String UNCOMPACTED = "milena-uncompacted";
     /** Files that were copied while a broker wrote them are of different moments. */
     private static final String RESTORED = ". If the log directory was restored from a backup, stop the broker and remove "
-            + "recovery-point-offset-checkpoint and every " + ManifestFile.NAME + " from it. "
+            + "recovery-point-offset-checkpoint and every milena-manifest* from it. "
             + "The broker then serves the records that the log still has";
 
     private static final System.Logger LOG = System.getLogger(LogRecovery.class.getName());
@@ -55,6 +57,10 @@ final class LogRecovery {
     private final Map<String, Path> files = new HashMap<>();
     /** Null if the log has none. */
     private LogManifest manifest;
+    /** The topic id of the log's {@link ManifestMarker}; null if it has none. */
+    private Uuid markedTopicId;
+    /** Null unless something speaks against the log, although no damage can be located. */
+    private String suspicion;
     /** The segments of the manifest, by base offset. */
     private final Map<Long, LogManifest.Segment> listed = new HashMap<>();
     /** The last segment scanned ends in bytes that are no whole batch, for this reason. */
@@ -86,14 +92,11 @@ final class LogRecovery {
 
     LoadedLog load() throws IOException {
         SegmentSwap.recover(disk, path);
-        for (Path file : disk.list(path)) {
-            String name = file.getFileName().toString();
-            files.put(name, file);
-            if (name.endsWith(LogNames.DELETED) && !name.equals(ManifestFile.NAME)) {
-                directory.trash().add(file, nowMs);
-            }
-        }
+        disk.list(path).forEach(file -> files.put(file.getFileName().toString(), file));
+        int notedEpoch = epochs.loadNote(files.keySet());
+        files.values().stream().filter(this::isTrash).sorted().forEach(file -> directory.trash().add(file, nowMs));
         readManifest();
+        boolean wasCheckpointed = recoveryPoint > 0;
         RemoteMarker marker = remoteMarker();
         if (marker != null) {
             localFrom = marker.localStartOffset();
@@ -105,6 +108,7 @@ final class LogRecovery {
         } else if (!epochs.load(manifest, checkpointedStart)) {
             directory.damage().onFileRebuilt(path.resolve(LeaderEpochs.FILE));
         }
+        int knownEpoch = Math.max(notedEpoch, epochs.latest().orElse(-1));
         if (!clean) { // what the file says of later records may have been truncated since; the batches that are there tell
             epochs.truncateFromEnd(recoveryPoint);
         }
@@ -128,13 +132,44 @@ final class LogRecovery {
             epochs.setExactFrom(end);
         }
         long snapshot = new ProducerLoader(disk, partition, path, segments, producers).load(end, unindexedTransactionsFrom());
-        boolean hasKeptFiles = files.keySet().stream().anyMatch(name -> name.endsWith(LogIntegrity.KEPT));
+        checkForLostFiles(wasCheckpointed || clean && end > 0);
         return new LoadedLog(partition, path, topicId(), segments, epochs, producers, snapshot, start, end,
                 Math.min(unfinishedFrom, clean ? end : Math.min(recoveryPoint, end)), marker != null ? segments.firstKey() : 0,
-                new LoadedLog.Markers(manifest, marker, !mayHaveGaps(), hasKeptFiles));
+                new LoadedLog.Markers(manifest, marker, !mayHaveGaps(), doubts(knownEpoch)));
+    }
+
+    /** Some of Milena's own files have the same suffix, so that earlier releases delete them. */
+    private boolean isTrash(Path file) {
+        String name = file.getFileName().toString();
+        return name.endsWith(LogNames.DELETED) && !name.equals(ManifestFile.NAME) && !ManifestMarker.hasName(name) && !epochs.isNote(file);
+    }
+
+    /** A log has no manifest before its first checkpoint, and for a moment while its segments change. Any other file may be lost unnoticed then. */
+    private void checkForLostFiles(boolean isManifestDue) {
+        if (markedTopicId == null) {
+            return;
+        }
+        if (manifest == null && isManifestDue) {
+            suspicion = "its manifest is missing or damaged";
+        } else if (listed.isEmpty() && segments.firstKey() > Math.max(checkpointedStart, localFrom)) {
+            suspicion = "nothing explains why it begins at offset " + segments.firstKey();
+        }
+    }
+
+    private LoadedLog.Doubts doubts(int knownEpoch) throws IOException {
+        boolean hasKeptFiles = files.keySet().stream().anyMatch(name -> name.endsWith(LogIntegrity.KEPT));
+        OptionalLong acceptedLoss = OptionalLong.empty();
+        if (files.containsKey(LogIntegrity.SUSPECT)) {
+            String text = new String(disk.readOrGarbage(files.get(LogIntegrity.SUSPECT)), StandardCharsets.UTF_8);
+            acceptedLoss = text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : acceptedLoss;
+            suspicion = acceptedLoss.isPresent() ? "an operator has accepted a loss" : "an earlier start has found it so";
+        }
+        int latestEpoch = epochs.latest().orElse(-1);
+        return new LoadedLog.Doubts(hasKeptFiles, suspicion, acceptedLoss, !clean && latestEpoch > knownEpoch ? latestEpoch : -1);
     }
 
     private void readManifest() throws IOException {
+        markedTopicId = ManifestMarker.topicIdIn(files.keySet()).orElse(null);
         manifest = files.containsKey(ManifestFile.NAME) ? ManifestFile.read(disk, path, partition).orElse(null) : null;
         if (manifest != null) {
             manifest.segments().forEach(segment -> listed.put(segment.baseOffset(), segment));
@@ -155,14 +190,15 @@ final class LogRecovery {
     }
 
     private Uuid topicId() throws IOException {
-        if (manifest == null || manifest.topicId().equals(Uuid.ZERO_UUID)) {
+        Uuid known = manifest == null || manifest.topicId().equals(Uuid.ZERO_UUID) ? markedTopicId : manifest.topicId();
+        if (known == null) {
             return PartitionMetadataFile.read(disk, path);
         }
-        if (!manifest.topicId().equals(readOrNull(() -> PartitionMetadataFile.read(disk, path)))) {
-            PartitionMetadataFile.write(disk, path, manifest.topicId());
+        if (!known.equals(readOrNull(() -> PartitionMetadataFile.read(disk, path)))) {
+            PartitionMetadataFile.write(disk, path, known);
             directory.damage().onFileRebuilt(path.resolve(PartitionMetadataFile.NAME));
         }
-        return manifest.topicId();
+        return known;
     }
 
     private static <T> T readOrNull(FilePool.Opening<T> read) {
@@ -229,8 +265,9 @@ final class LogRecovery {
     private long startOver(long end) throws IOException {
         LOG.log(System.Logger.Level.WARNING, "{0}: the log ends at offset {1,number,#}, below the log start offset {2,number,#}. "
                 + "It restarts empty at offset {2,number,#}", partition, end, checkpointedStart);
-        ManifestFile.delete(disk, path);
+        ManifestFile.forget(disk, path);
         manifest = null;
+        markedTopicId = null;
         listed.clear();
         for (LogSegment segment : segments.descendingMap().values()) {
             segment.discard(directory.trash(), nowMs);
@@ -263,8 +300,7 @@ final class LogRecovery {
                 continue;
             }
             end = scan(segment, Math.max(end, base), later);
-            boolean gap = !later.isEmpty() && end < later.get(0)
-                    && (!mayHaveGaps() || end >= recoveryPoint && later.get(0) > new OffsetGaps(disk, path).upTo());
+            boolean gap = !later.isEmpty() && end < later.get(0) && !isLeftByCompaction(end, later.get(0));
             if (end < recoveryPoint && (gap || later.isEmpty())) {
                 throw segment.damaged(segment.size(), "the log ends at offset " + end + ", but offsets below " + recoveryPoint
                         + " were known to be on disk" + RESTORED);
@@ -298,6 +334,14 @@ final class LogRecovery {
 
     private boolean isPresent(LogFile file) {
         return files.containsKey(file.path().getFileName().toString());
+    }
+
+    /** Without a manifest, Kafka or an earlier release may have compacted the flushed part, and has not recorded how far. */
+    private boolean isLeftByCompaction(long gapStart, long gapEnd) throws IOException {
+        if (!mayHaveGaps()) {
+            return false;
+        }
+        return (manifest == null && gapStart < recoveryPoint) || gapEnd <= new OffsetGaps(disk, path).upTo();
     }
 
     private boolean mayHaveGaps() {
@@ -413,7 +457,12 @@ final class LogRecovery {
     private void indexBatch(LogSegment segment, ByteBuffer b, int at, int position, int bytes) {
         segment.index(b, at, position, 4096);
         if (BatchHeader.magic(b, at) == 2 && !isInHistory(b, at)) {
-            epochs.assign(BatchHeader.leaderEpoch(b, at), BatchHeader.baseOffset(b, at), BatchHeader.lastOffset(b, at));
+            int epoch = BatchHeader.leaderEpoch(b, at);
+            epochs.assign(epoch, BatchHeader.baseOffset(b, at), BatchHeader.lastOffset(b, at));
+            boolean isUnflushed = scanned && BatchHeader.baseOffset(b, at) >= recoveryPoint;
+            if (isUnflushed && markedTopicId != null && epoch < epochs.latest().orElse(epoch)) {
+                suspicion = "the leader epoch falls at offset " + BatchHeader.baseOffset(b, at);
+            }
         }
     }
 

@@ -476,14 +476,22 @@ final class LogSegment {
             aborted.truncate(offset);
             restore(0, -1, -1, modifiedMs, false);
             checksum = 0;
-            SegmentScanner scanner = new SegmentScanner(handle, 0, baseOffset, false);
-            size = scanner.scan(0, end, (b, at, position, bytes) -> index(b, at, position, indexInterval));
-            if (size < end) {
-                throw damaged(size, scanner.damage());
-            }
+            reindex(handle, end, indexInterval);
         } finally {
             content.onTruncate(end);
             log.release();
+        }
+    }
+
+    private void reindex(Disk.Handle handle, int end, int indexInterval) {
+        SegmentScanner scanner = new SegmentScanner(handle, 0, baseOffset, false);
+        try {
+            size = scanner.scan(0, end, (b, at, position, bytes) -> index(b, at, position, indexInterval));
+        } catch (IOException e) {
+            throw log.unreadable(0, e);
+        }
+        if (size < end) {
+            throw damaged(size, scanner.damage());
         }
     }
 

@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
  * <ul>
  * <li>It is written before a recovery point is checkpointed. So a start either finds a file in the manifest, or reads it.
  * <li>It is deleted before any change other than an append, and written again afterwards. A crash in between leaves a log without checksums, which
- * the scrub adds again.
+ * is {@linkplain LogIntegrity#isSuspect suspect}.
  * </ul>
  *
  * <p>Guarded by the log's maintenance lock, except for {@link #describedEnd}.
@@ -51,13 +51,19 @@ final class ManifestFile {
         }
         Optional<LogManifest> manifest = LogManifest.decode(disk.readOrGarbage(file)).filter(found -> found.partition().equals(partition));
         if (manifest.isEmpty()) {
-            LOG.log(Level.WARNING, "{0} is damaged, or belongs to another partition. The scrub computes the checksums of {1} again", file, partition);
+            LOG.log(Level.WARNING, "{0} is damaged, or belongs to another partition. It is ignored for {1}", file, partition);
             delete(disk, directory);
         }
         return manifest;
     }
 
-    static void delete(Disk disk, Path directory) throws IOException {
+    /** The log is no longer expected to have a manifest, until it gets a new one. */
+    static void forget(Disk disk, Path directory) throws IOException {
+        ManifestMarker.delete(disk, directory);
+        delete(disk, directory);
+    }
+
+    private static void delete(Disk disk, Path directory) throws IOException {
         disk.delete(directory.resolve(NAME));
         disk.syncDirectory(directory);
     }
@@ -105,16 +111,14 @@ final class ManifestFile {
         describedEnd = end;
     }
 
-    /**
-     * Runs a change that removes the records from this offset on; 0 stands for all. The next checkpoint writes the manifest again, because a failover
-     * may truncate thousands of logs.
-     */
+    /** Runs a change that removes the records from this offset on; 0 stands for all. Most truncations lie beyond what the manifest describes. */
     void truncate(long fromOffset, Change change) throws IOException {
         describedEnd = Math.min(describedEnd, fromOffset);
-        if (stored != null && !isBeyondManifest(fromOffset)) {
-            withdraw();
+        if (fromOffset == 0 || stored != null && !isBeyondManifest(fromOffset)) {
+            changeSegments(change);
+        } else {
+            change.run();
         }
-        change.run();
     }
 
     /** A truncation to the end of a closed segment opens that segment again. */
@@ -157,6 +161,7 @@ final class ManifestFile {
         }
         log.epochs().write(true); // First, or the next start would take the older file for damaged.
         log.directory().disk().replace(log.path().resolve(NAME), manifest.encode(), true);
+        ManifestMarker.create(log.directory().disk(), log.path(), log.topicId());
         stored = manifest;
     }
 

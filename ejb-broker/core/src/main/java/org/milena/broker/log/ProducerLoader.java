@@ -107,7 +107,9 @@ final class ProducerLoader {
         Disk.Handle handle = segment.log().acquire();
         try {
             int position = from <= segment.baseOffset() ? 0 : segment.floorPosition(from);
-            SegmentScanner scanner = new SegmentScanner(handle, from, segment.baseOffset(), false);
+            Long next = segments.higherKey(segment.baseOffset());
+            SegmentScanner scanner = new SegmentScanner(handle::read, from, segment.baseOffset(), false,
+                    (b, at) -> next != null && BatchHeader.lastOffset(b, at) >= next ? "a batch beyond the next segment's base offset" : null);
             int end = scanner.scan(position, size, (b, at, p, bytes) -> {
                 if (BatchHeader.magic(b, at) == 2 && BatchHeader.baseOffset(b, at) >= from && BatchHeader.baseOffset(b, at) < endOffset) {
                     AbortedTransactions.Entry aborted = producers.apply(b, at);

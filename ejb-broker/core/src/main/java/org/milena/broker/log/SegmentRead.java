@@ -148,7 +148,7 @@ final class SegmentRead implements LogRead {
                 throw file.damaged(sound, scanner.damage());
             }
         } catch (IOException e) {
-            throw file.damaged(from + position, "it cannot be read (" + e.getMessage() + ")");
+            throw file.unreadable(from + position, e);
         }
     }
 

@@ -82,7 +82,7 @@ final class SegmentedLog implements PartitionLog {
         this.reader = new LogReader(this, segments, tail);
         this.copy = new ReplicaCopy(location);
         this.manifest = new ManifestFile(this, loaded.markers().manifest(), directory.checkpointedRecoveryPoint(partition));
-        this.integrity = new LogIntegrity(this, loaded.markers().hasKeptFiles());
+        this.integrity = new LogIntegrity(this, loaded.markers().doubts());
         tail.reset(active.baseOffset());
         recountClosedBytes();
     }
@@ -139,7 +139,7 @@ final class SegmentedLog implements PartitionLog {
             synchronized (lock) {
                 ensureOpen();
                 appender.admit(leaderEpoch);
-                long nowMs = clock.millis();
+                long nowMs = clock.stampMillis();
                 ValidationResult valid = validator.validate(partition, source, checked, origin, config, leaderEpoch, logEndOffset, nowMs);
                 ProducerEntry.Batch original = producers.checkAll(valid.records(), origin, guard, logEndOffset);
                 if (original != null) {
@@ -163,7 +163,7 @@ final class SegmentedLog implements PartitionLog {
                 ensureOpen();
                 appender.admit(leaderEpoch);
                 producers.check(end, logEndOffset);
-                long nowMs = clock.millis();
+                long nowMs = clock.stampMillis();
                 return append(validator.validate(partition, end.marker(nowMs), AppendOrigin.TRANSACTION_MARKER, config, leaderEpoch,
                         logEndOffset, nowMs), AppendOrigin.TRANSACTION_MARKER, nowMs);
             }
@@ -442,7 +442,7 @@ final class SegmentedLog implements PartitionLog {
         try {
             return floor == null ? offset : segments.get(floor).endAfterTruncation(offset);
         } catch (IOException e) {
-            throw directory().fail("a truncation of " + partition, e);
+            throw segments.get(floor).log().unreadable(0, e);
         }
     }
 

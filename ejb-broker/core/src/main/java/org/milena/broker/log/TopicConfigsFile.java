@@ -2,6 +2,8 @@ package org.milena.broker.log;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -18,18 +20,42 @@ final class TopicConfigsFile {
 
     static final String NAME = "milena-topic.properties";
 
+    private static final System.Logger LOG = System.getLogger(TopicConfigsFile.class.getName());
+    /** Begins the first line, as a comment that earlier releases ignore. */
+    private static final String CHECKSUM = "#crc32c ";
+    private static final String COMMENT = "Configs of this topic, kept beside its records";
+
     private TopicConfigsFile() {
     }
 
+    /** Empty if the file is missing or damaged. A wrong retention would delete records, while unknown configs hold them. */
     static Optional<Map<String, String>> read(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         if (!disk.exists(file)) {
             return Optional.empty();
         }
-        Properties properties = PropertiesFiles.parse(disk.readAll(file));
+        Optional<Map<String, String>> configs = decode(disk.readOrGarbage(file));
+        if (configs.isEmpty()) {
+            LOG.log(Level.WARNING, "{0} does not match its checksum, and is ignored. Check the disk. If you have edited the file, remove its first "
+                    + "line", file);
+        }
+        return configs;
+    }
+
+    private static Optional<Map<String, String>> decode(byte[] bytes) throws IOException {
         Map<String, String> configs = new TreeMap<>();
-        properties.forEach((key, value) -> configs.put((String) key, (String) value));
-        return Optional.of(configs);
+        try {
+            PropertiesFiles.parse(bytes).forEach((key, value) -> configs.put((String) key, (String) value));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        boolean isSound = text.startsWith(CHECKSUM) ? text.startsWith(checksumLine(configs)) : text.contains("=") || text.contains(COMMENT);
+        return isSound ? Optional.of(configs) : Optional.empty();
+    }
+
+    private static String checksumLine(Map<String, String> configs) {
+        return CHECKSUM + "%08x".formatted(FileChecksum.of(new TreeMap<>(configs).toString().getBytes(StandardCharsets.UTF_8)).crc());
     }
 
     static void write(Disk disk, Path directory, Map<String, String> configs) throws IOException {
@@ -42,7 +68,8 @@ final class TopicConfigsFile {
         Properties properties = new Properties();
         properties.putAll(configs);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        properties.store(bytes, "Configs of this topic, kept beside its records");
+        bytes.writeBytes((checksumLine(configs) + "\n").getBytes(StandardCharsets.ISO_8859_1));
+        properties.store(bytes, COMMENT);
         disk.put(directory.resolve(NAME), bytes.toByteArray(), true);
     }
 }

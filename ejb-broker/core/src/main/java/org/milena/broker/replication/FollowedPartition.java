@@ -287,6 +287,13 @@ public final class FollowedPartition implements ReadableReplica {
         }
     }
 
+    /** The leader cannot read the next records. If this replica has given them up for a copy, it takes them back, and can then repair the leader. */
+    void handleUnreadable() {
+        if (!ended && !needsEpochEnd) {
+            LogIntegrity.of(log).ifPresent(integrity -> append(integrity.keptBatches(leaderEpoch)));
+        }
+    }
+
     /** Called when a new leader epoch begins or the partition is removed. Later fetch responses are ignored. */
     void end() {
         ended = true;

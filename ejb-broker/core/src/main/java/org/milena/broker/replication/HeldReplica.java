@@ -3,6 +3,8 @@ package org.milena.broker.replication;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
  * A replica whose log is open on a broker, as that broker reports it to the controller.
@@ -19,8 +21,12 @@ public record HeldReplica(Uuid topicId, int partition, int latestEpoch, long log
     /** In place of the log end offset: the log is being copied again, and may lack committed records. */
     private static final long INCOMPLETE = -1;
 
-    static HeldReplica of(PartitionLog log, int ledEpoch, boolean hasSpaceForClients, boolean hasSpaceForReplication) {
+    static HeldReplica of(PartitionLog log, MetadataImage metadata, int ledEpoch, boolean hasSpaceForClients, boolean hasSpaceForReplication) {
         LogIntegrity integrity = LogIntegrity.of(log).orElse(null);
+        TopicImage topic = metadata.topic(log.topicId());
+        if (integrity != null && topic != null && log.topicPartition().partition() < topic.partitions().size()) {
+            integrity.compareEpoch(topic.partitions().get(log.topicPartition().partition()).leaderEpoch());
+        }
         boolean isComplete = integrity == null || integrity.copy() == LogIntegrity.Copy.NONE;
         boolean isSound = integrity == null || integrity.isSound();
         return new HeldReplica(log.topicId(), log.topicPartition().partition(), isComplete ? log.latestEpoch().orElse(-1) : -1,

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchMetadata;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.log.DamagedRange;
 import org.milena.broker.log.LogIntegrity;
@@ -49,18 +51,46 @@ final class RangeRepair {
         return hasEnded;
     }
 
+    /** Asks the leader for the offset whose loss an operator has accepted here. If it has that, the log is copied again after all. */
+    void probe(long offset) {
+        rest = new DamagedRange(0, 0, 1, offset, offset + 1, "");
+        fetch(data -> {
+            hasEnded = true;
+            if (hasRecordAt(data, offset)) {
+                integrity.requestCopy();
+            } else if (isAnswer(data) && integrity.isSuspect()) {
+                integrity.trust();
+            }
+        });
+    }
+
+    /** The leader may have accepted the same loss, and have a marker or an empty batch there. A copy is harmless then. */
+    private static boolean hasRecordAt(PartitionData data, long offset) {
+        boolean isRemote = data.errorCode() == Errors.OFFSET_MOVED_TO_TIERED_STORAGE.code();
+        return isRemote || (data.records() instanceof MemoryRecords records && records.sizeInBytes() > Long.BYTES
+                && records.buffer().getLong(records.buffer().position()) <= offset);
+    }
+
+    private boolean isAnswer(PartitionData data) {
+        return switch (Errors.forCode(data.errorCode())) {
+            case NONE -> FetchResponse.recordsSize(data) > 0 || lacksRange(data);
+            case KAFKA_STORAGE_ERROR, CORRUPT_MESSAGE, OFFSET_OUT_OF_RANGE -> true;
+            default -> false;
+        };
+    }
+
     void start() {
         whole = integrity.damage().stream().findFirst().orElse(null);
         rest = whole;
         hasEnded = whole == null;
         if (!hasEnded) {
-            fetch();
+            fetch(this::onResponse);
         }
     }
 
-    private void fetch() {
+    private void fetch(Consumer<PartitionData> action) {
         peers.send(follower.leader(), ApiKeys.FETCH, ReplicaFetcher.VERSION, request())
-                .thenAcceptAsync(response -> onResponse((FetchResponseData) response), thread)
+                .thenAcceptAsync(response -> action.accept(partitionIn((FetchResponseData) response)), thread)
                 .whenCompleteAsync((done, error) -> {
                     if (error != null) {
                         hasEnded = true;
@@ -80,11 +110,14 @@ final class RangeRepair {
                 .setTopics(List.of(new FetchRequestData.FetchTopic().setTopicId(follower.topicId()).setPartitions(List.of(partition))));
     }
 
-    private void onResponse(FetchResponseData response) {
-        PartitionData data = response.responses().stream().flatMap(topic -> topic.partitions().stream()).findFirst().orElse(null);
-        if (data == null || follower.hasEnded()) {
-            end();
-        } else if (data.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
+    /** A response that is empty or outdated counts as an error that may pass. */
+    private PartitionData partitionIn(FetchResponseData response) {
+        return response.responses().stream().flatMap(topic -> topic.partitions().stream()).findFirst().filter(data -> !follower.hasEnded())
+                .orElseGet(() -> new PartitionData().setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code()));
+    }
+
+    private void onResponse(PartitionData data) {
+        if (data.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
             write(records);
         } else if (lacksRange(data)) {
             giveUp();
@@ -110,7 +143,7 @@ final class RangeRepair {
         }
         rest = left.get();
         if (rest.position() < rest.endPosition()) {
-            fetch();
+            fetch(this::onResponse);
             return;
         }
         end();

@@ -318,6 +318,9 @@ final class ReplicaFetcher {
             } else if (error == Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
                 state.partition.handleMovedToTieredStorage(requested, ReplicaStart.in(data).orElseThrow(error::exception));
             } else {
+                if (error == Errors.KAFKA_STORAGE_ERROR || error == Errors.CORRUPT_MESSAGE) {
+                    state.partition.handleUnreadable();
+                }
                 failure = describeErrorCode(data.errorCode());
             }
         } catch (RuntimeException | Error e) {

@@ -457,7 +457,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     public List<HeldReplica> held() {
         return logs.logs().stream().filter(log -> log.directory().online()).map(log -> {
             Partition led = led(log.topicPartition().topic(), log.topicPartition().partition());
-            return HeldReplica.of(log, led == null ? -1 : led.leaderEpoch(), hasSpace(log.directory(), AppendOrigin.CLIENT),
+            return HeldReplica.of(log, metadata(), led == null ? -1 : led.leaderEpoch(), hasSpace(log.directory(), AppendOrigin.CLIENT),
                     hasSpace(log.directory(), AppendOrigin.REPLICATION));
         }).toList();
     }

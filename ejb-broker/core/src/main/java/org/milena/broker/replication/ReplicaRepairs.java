@@ -66,6 +66,8 @@ public final class ReplicaRepairs {
     private final Map<PartitionLog, Repair> repairs = new HashMap<>();
     private final FailureLog failures = new FailureLog();
     private Map<TopicPartition, Reported> reported = Map.of();
+    /** Damage may come and go between two steps, with another report in between. */
+    private long reportedFindings;
     private CompletableFuture<Void> report = CompletableFuture.completedFuture(null);
 
     public ReplicaRepairs(Environment environment, LogDirectory directory, Executor thread) {
@@ -94,7 +96,9 @@ public final class ReplicaRepairs {
         Map<TopicPartition, Reported> current = new HashMap<>();
         damaged.forEach(log -> current.put(log.topicPartition(), new Reported(integrity(log).copy(), sharedIsrVersion(log.topicPartition()))));
         unopened.forEach(partition -> current.put(partition, new Reported(Copy.REQUIRED, -1)));
-        if (!current.equals(reported) || report.isCompletedExceptionally()) {
+        long findings = directory.damage().findings();
+        if (!current.equals(reported) || findings != reportedFindings || report.isCompletedExceptionally()) {
+            reportedFindings = findings;
             reported = current;
             report = environment.report().get();
         }
@@ -125,6 +129,9 @@ public final class ReplicaRepairs {
         if (!repair.task.isDone()) {
             return;
         }
+        if (integrity.isSuspect()) {
+            resolveSuspicion(repair, hasOtherLeader ? follower : null, integrity, state);
+        }
         if (!hasOtherLeader) {
             integrity.cancelRequestedCopy();
         } else if (integrity.copy() == Copy.REQUESTED || integrity.copy() == Copy.REQUIRED) {
@@ -134,6 +141,29 @@ public final class ReplicaRepairs {
         } else if (integrity.copy() == Copy.RUNNING) {
             finishCopy(repair, follower, integrity);
         }
+    }
+
+    /**
+     * The controller knows that the log is suspect, so it lets it lead only for want of a better one.
+     *
+     * @param follower null unless another broker leads
+     */
+    private void resolveSuspicion(Repair repair, FollowedPartition follower, LogIntegrity integrity, PartitionImage state) {
+        integrity.storeSuspicion();
+        if (follower == null) {
+            if (state != null && state.leader() == environment.replicas().broker() && isReportAccepted()) {
+                integrity.trust();
+            }
+        } else if (integrity.acceptedLoss().isEmpty()) {
+            integrity.requestCopy();
+        } else if (integrity.copy() == Copy.NONE && (repair.range == null || repair.range.hasEnded())) {
+            repair.range = new RangeRepair(follower, integrity, environment.peers(), environment.self().get(), thread);
+            repair.range.probe(integrity.acceptedLoss().getAsLong());
+        }
+    }
+
+    private boolean isReportAccepted() {
+        return report.isDone() && !report.isCompletedExceptionally();
     }
 
     private void repairInPlace(Repair repair, FollowedPartition follower, LogIntegrity integrity) {
@@ -155,8 +185,7 @@ public final class ReplicaRepairs {
     private boolean mayGiveUpRecords(TopicPartition partition) {
         PartitionImage state = state(partition);
         int self = environment.replicas().broker();
-        boolean isReportAccepted = report.isDone() && !report.isCompletedExceptionally();
-        if (!isReportAccepted || state == null || state.leader() < 0 || !state.replicas().contains(self)) {
+        if (!isReportAccepted() || state == null || state.leader() < 0 || !state.replicas().contains(self)) {
             return false;
         }
         return !state.isr().contains(self) && !state.eligible().contains(self);

@@ -13,9 +13,10 @@ import org.milena.tests.matrix.app.JournalServlet;
 @LongRun
 class FaultMatrixOnMariaDbIT extends FaultMatrix {
 
+    /** Without a binary log, a commit whose response is lost in a restart has an unknown outcome. */
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        deployOn(MariaDbServer.startOrSkip(directory));
+        deployOn(MariaDbServer.startOrSkip(directory, "--log-bin=binlog", "--server-id=1"));
     }
 
     @Test

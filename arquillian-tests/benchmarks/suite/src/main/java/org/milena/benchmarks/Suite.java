@@ -14,6 +14,7 @@ import org.milena.benchmarks.controller.LargeCluster;
 import org.milena.benchmarks.kafka.Backup;
 import org.milena.benchmarks.kafka.IdlePartitions;
 import org.milena.benchmarks.kafka.OneBroker;
+import org.milena.benchmarks.kafka.PreviousRelease;
 import org.milena.benchmarks.kafka.Secured;
 import org.milena.benchmarks.kafka.ThreeBrokers;
 import org.milena.benchmarks.kafka.Tiered;
@@ -32,7 +33,7 @@ record Suite(Method method, Path work, ResultFile output, Map<String, Result> st
 
     static List<Scene> scenes() {
         return List.of(new OneBroker(), new Secured(), new ThreeBrokers(), new IdlePartitions(), new LargeCluster(), new Tiered(), new Backup(),
-                new Xa(), new Jms());
+                new PreviousRelease(), new Xa(), new Jms());
     }
 
     /** Returns the workloads that have failed, and the ratios that have become worse. */

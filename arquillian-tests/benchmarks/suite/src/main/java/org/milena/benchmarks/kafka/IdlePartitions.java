@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.milena.benchmarks.method.Workload;
+import org.milena.benchmarks.server.Cluster;
 import org.milena.benchmarks.server.MilenaCluster;
 
 /** Two clusters of three Milena brokers. One has thousands of idle partitions, each with three replicas and one record. */
@@ -26,13 +27,18 @@ public final class IdlePartitions extends TwoClusters {
     @Override
     public String start(Path directory) throws Exception {
         String peer = super.start(directory);
-        for (int count = 0; count < TOPICS; count++) {
-            Topic topic = new Topic(ours, PARTITIONS);
+        fill(ours, TOPICS);
+        return peer;
+    }
+
+    /** Creates so many topics of 1,000 partitions, with one record in each. */
+    static void fill(Cluster cluster, int topics) throws Exception {
+        for (int count = 0; count < topics; count++) {
+            Topic topic = new Topic(cluster, PARTITIONS);
             try (Admin admin = topic.admin(); Writer writer = new Writer(topic, Values.SMALL, Map.of())) {
                 IntStream.range(0, PARTITIONS).forEach(partition -> writer.send(partition, null));
                 writer.flush();
             }
         }
-        return peer;
     }
 }

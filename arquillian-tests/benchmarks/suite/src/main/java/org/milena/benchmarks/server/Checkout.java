@@ -28,16 +28,30 @@ public final class Checkout {
 
     /** The first version in the root POM is the project's. */
     public static String version() throws IOException {
-        return firstInPom("version");
+        return firstInPom(ROOT, "version");
+    }
+
+    /** The archive that a checkout has built. */
+    public static Path distribution(Path checkout) throws IOException {
+        return built(checkout.resolve("deploy/distribution/target/milena-" + firstInPom(checkout, "version") + ".tar.gz").toString());
+    }
+
+    /** A checkout of the previous release. */
+    public static Path previous() {
+        String path = System.getenv("MILENA_PREVIOUS");
+        if (path == null) {
+            throw new IllegalStateException("Set MILENA_PREVIOUS to a checkout of the previous release that was built with -Pdist");
+        }
+        return Path.of(path).toAbsolutePath();
     }
 
     /** The stock WildFly of the tests. */
     public static Path wildFly() throws IOException {
-        return built("arquillian-tests/app-servers/target/wildfly-" + firstInPom("version.wildfly"));
+        return built("arquillian-tests/app-servers/target/wildfly-" + firstInPom(ROOT, "version.wildfly"));
     }
 
-    private static String firstInPom(String element) throws IOException {
-        String pom = Files.readString(ROOT.resolve("pom.xml"));
+    private static String firstInPom(Path checkout, String element) throws IOException {
+        String pom = Files.readString(checkout.resolve("pom.xml"));
         return Pattern.compile("<" + element + ">([^<]+)<").matcher(pom).results().findFirst().orElseThrow().group(1);
     }
 

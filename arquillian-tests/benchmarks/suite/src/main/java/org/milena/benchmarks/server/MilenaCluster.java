@@ -1,14 +1,17 @@
 package org.milena.benchmarks.server;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.Ports;
 
 /** The distribution as it ships, with its own JVM options. One broker is standalone, and several share a PostgreSQL. */
 public final class MilenaCluster extends Cluster {
 
+    private final Callable<Path> archive;
     private Path launcher;
     private PostgreSql database;
 
@@ -18,14 +21,20 @@ public final class MilenaCluster extends Cluster {
 
     /** @param name says how it differs from another Milena */
     public MilenaCluster(String name, int size) {
+        this(name, size, () -> Checkout.distribution(Checkout.ROOT));
+    }
+
+    /** @param archive finds the distribution when the cluster starts */
+    public MilenaCluster(String name, int size, Callable<Path> archive) {
         super(name, size);
+        this.archive = archive;
     }
 
     @Override
-    void prepare(Path directory) throws IOException, InterruptedException {
-        String release = "milena-" + Checkout.version();
-        Checkout.run("tar", "-xf", Checkout.built("deploy/distribution/target/" + release + ".tar.gz"), "-C", directory);
-        launcher = directory.resolve(release + "/bin/milena");
+    void prepare(Path directory) throws Exception {
+        Path home = Files.createDirectory(directory.resolve("milena"));
+        Checkout.run("tar", "-xf", archive.call(), "-C", home, "--strip-components=1");
+        launcher = home.resolve("bin/milena");
         if (size() > 1) {
             database = PostgreSql.startOrSkip();
             configure(Map.of("milena.datasource.url", database.url() + "?user=" + database.user()));

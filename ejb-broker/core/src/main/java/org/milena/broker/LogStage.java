@@ -39,6 +39,9 @@ record LogStage(Network network, Caching caching, FileLogManager manager, LastSh
         LastShutdown lastStop = platform.lastStop(config.logDirs());
         Caching caching = platform.openCache(context.config(), context.resources());
         FileLogManager logs = open(context, network, descriptors, caching);
+        if (logs.directories().stream().anyMatch(directory -> directory.damage().hasLostRecords())) {
+            lastStop.markLoss();
+        }
         logs.cordon(() -> CordonedLogDirs.of(context.config().get()));
         startFlushers(context, logs);
         DiskSpaceGuard diskSpace = new DiskSpaceGuard(logs.directories(), () -> context.config().get().longValue("milena.log.dir.min.free"),

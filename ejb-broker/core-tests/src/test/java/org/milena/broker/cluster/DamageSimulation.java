@@ -228,7 +228,7 @@ final class DamageSimulation {
 
     /** Waits for a whole pass of each scrub, and then until nothing is damaged. Only a broker whose directory has failed is restarted. */
     private void awaitRepair() {
-        long sinceMs = cluster.world.millis();
+        long sinceMs = cluster.world.millis() + 1; // A pass of this millisecond may have come before the damage.
         await("the repair", () -> {
             cluster.nodes.stream().filter(node -> !directory(node).online()).forEach(this::restartAfterFailure);
             return cluster.nodes.stream().allMatch(node -> isScrubbedAndSound(directory(node), sinceMs)) && cluster.isInSync()

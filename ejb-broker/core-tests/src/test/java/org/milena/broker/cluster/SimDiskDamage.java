@@ -5,13 +5,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MutableRecordBatch;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.broker.log.SimulatedDisk;
 
 /** Damages the files of simulated brokers, as disks and file systems do. */
@@ -104,11 +109,30 @@ final class SimDiskDamage {
             }
             case MISPLACED_BLOCK -> {
                 List<Path> alike = disk.files().stream().filter(other -> isInUse(other) && type(other).equals(type(file))).toList();
-                disk.corrupt(file, withBlock(bytes, from, to, disk.content(any(alike))));
+                byte[] changed = withBlock(bytes.clone(), from, to, disk.content(any(alike)));
+                if (node.running() || !type(file).equals("log") || !replacesWholeBatch(bytes, changed)) {
+                    disk.corrupt(file, changed);
+                }
             }
             case LOST_FILE -> disk.lose(file);
             case SHORTENED_FILE -> disk.corrupt(file, Arrays.copyOf(bytes, from));
             case READ_ERROR -> disk.makeUnreadable(file, from);
+        }
+    }
+
+    /** A recovery cannot tell an unflushed batch from another valid one at the same offsets. The manual names that limit. */
+    private static boolean replacesWholeBatch(byte[] before, byte[] after) {
+        try {
+            Iterator<MutableRecordBatch> changed = MemoryRecords.readableRecords(ByteBuffer.wrap(after)).batches().iterator();
+            for (RecordBatch original : MemoryRecords.readableRecords(ByteBuffer.wrap(before)).batches()) {
+                RecordBatch other = changed.hasNext() ? changed.next() : original;
+                if (other.checksum() != original.checksum()) {
+                    return other.isValid() && other.baseOffset() == original.baseOffset();
+                }
+            }
+            return false;
+        } catch (CorruptRecordException e) {
+            return false;
         }
     }
 

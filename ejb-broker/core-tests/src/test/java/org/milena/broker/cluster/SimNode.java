@@ -393,6 +393,11 @@ final class SimNode {
             }
 
             @Override
+            public void markLoss() {
+                mark.markLoss();
+            }
+
+            @Override
             public void markReported() {
                 mark.markReported();
                 hasUnreportedLoss = false;

@@ -19,6 +19,16 @@ public final class DirectoryDamage {
     private final LongAdder repairs = new LongAdder();
     private final Set<SegmentedLog> logs = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> unopened = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasLostRecords;
+
+    /** Whether a log has turned out at its start to lack records that it had. */
+    public boolean hasLostRecords() {
+        return hasLostRecords;
+    }
+
+    void onLostRecords() {
+        hasLostRecords = true;
+    }
 
     public long findings() {
         return findings.sum();

@@ -9,6 +9,9 @@ public interface LastShutdown {
     /** Returns true if no records can have been lost: the broker shut down cleanly, or only its process was terminated. */
     boolean isIntact();
 
+    /** The logs have shown a loss, which counts like a crash of the machine. */
+    void markLoss();
+
     /** Records that a controller has handled the possible data loss. The logs then count as intact, so that later controllers trust them. */
     void markReported();
 

@@ -58,6 +58,9 @@ final class LogLoader {
         LoadedLog loaded = recovery.load();
         scannedBytes.add(recovery.scannedBytes());
         SegmentedLog log = new SegmentedLog(loaded, directory, config, clock);
+        if (log.logEndOffset() < points.highWatermark(partition) && log.integrity().copy() == LogIntegrity.Copy.NONE) {
+            directory.damage().onLostRecords();
+        }
         log.integrity().opened();
         return log;
     }

@@ -129,7 +129,7 @@ final class LogRecovery {
         long start = marker != null ? checkpointedStart : Math.max(checkpointedStart, segments.firstKey());
         epochs.truncateFromEnd(end);
         if (manifest == null) {
-            epochs.setExactFrom(end);
+            epochs.setExactFrom(clean ? end : Math.min(end, Math.max(recoveryPoint, epochs.exactFrom()))); // The scan has seen the rest.
         }
         long snapshot = new ProducerLoader(disk, partition, path, segments, producers).load(end, unindexedTransactionsFrom());
         checkForLostFiles(wasCheckpointed || clean && end > 0);
@@ -289,7 +289,8 @@ final class LogRecovery {
                 end = entry.endOffset();
                 continue;
             }
-            boolean trusted = clean || !later.isEmpty() && later.get(0) <= recoveryPoint;
+            // If the manifest lists it as open, nothing vouches for its size, and the next segment would hide a missing end.
+            boolean trusted = later.isEmpty() ? clean : entry == null && (clean || later.get(0) <= recoveryPoint);
             LogSegment segment = new LogSegment(directory.files(), path, base, later.isEmpty() || !trusted, nowMs);
             segments.put(base, segment);
             if (entry != null) {
@@ -359,6 +360,7 @@ final class LogRecovery {
             deleteSegment(base);
         }
         if (!later.isEmpty()) {
+            directory.damage().onLostRecords();
             disk.syncDirectory(path);
         }
     }

@@ -51,8 +51,8 @@ public final class MachineCrashDetector implements LastShutdown {
     /** @param boot the id of the machine's current boot, or an empty string if it is unknown */
     public static MachineCrashDetector read(Disk disk, List<Path> directories, String boot) {
         MachineCrashDetector mark = new MachineCrashDetector(disk, directories, boot);
-        if (!mark.intact) { // A broker that has always been standalone has no boot id file, and no controller to notify.
-            directories.stream().filter(directory -> disk.exists(directory.resolve(FILE_NAME))).forEach(mark::markUnreported);
+        if (!mark.intact) {
+            mark.markLoss();
         }
         return mark;
     }
@@ -86,6 +86,13 @@ public final class MachineCrashDetector implements LastShutdown {
     @Override
     public boolean isIntact() {
         return intact;
+    }
+
+    /** A broker that has always been standalone has no boot id file, and no controller to notify. */
+    @Override
+    public void markLoss() {
+        intact = false;
+        directories.stream().filter(directory -> disk.exists(directory.resolve(FILE_NAME))).forEach(this::markUnreported);
     }
 
     @Override

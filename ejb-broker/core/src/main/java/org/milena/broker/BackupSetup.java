@@ -13,6 +13,7 @@ import org.milena.broker.backup.BackupEnvironment;
 import org.milena.broker.backup.BackupLeader;
 import org.milena.broker.backup.BackupMetadata;
 import org.milena.broker.backup.BackupRequests;
+import org.milena.broker.backup.FenceWatch;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.topic.PointLookup;
 import org.milena.broker.backup.topic.RestoreController;
@@ -68,12 +69,13 @@ final class BackupSetup {
                 logs.network().timer());
         logs.manager().compactBelow(leader::compactionLimit);
         registerBetweenBrokers(partitions, apis, BackupRequests.api(Optional.of(leader)));
+        context.deletionGate().watch(() -> FenceWatch.isFenced(bucket, context.metadata().image()), scheduler);
         context.observe((before, after) -> fence(partitions.replicas().hold(), BackupStatus.of(after)));
 
         TopicAdministration topics = partitions.topics();
         BackupMetadata metadata = new BackupMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),
                 () -> topics.controller().isLocalController() && topics.features().isSupported(Feature.RECOVERY_POINTS), topics::registeredBrokers,
-                users);
+                users, context.config());
         BackupController controller = new BackupController(environment, metadata,
                 new BackupRequests(context.nodeId(), leader, partitions.topology().peers()));
         context.resources().add(controller::close);

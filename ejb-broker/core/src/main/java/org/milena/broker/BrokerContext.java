@@ -15,6 +15,7 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.platform.Resources;
 import org.milena.broker.platform.Threads;
+import org.milena.broker.replication.DeletionGate;
 import org.milena.broker.time.ClusterClock;
 
 /**
@@ -24,7 +25,7 @@ import org.milena.broker.time.ClusterClock;
  * @param resources receives everything that a stage starts, as soon as it is started
  */
 record BrokerContext(BrokerEnvironment environment, CurrentBrokerConfig config, MetadataCache metadata, BrokerMetrics metrics, Pulse pulse,
-                     Resources resources, InstalledValidator schemaValidator, ClusterClock clock) {
+                     Resources resources, InstalledValidator schemaValidator, ClusterClock clock, DeletionGate deletionGate) {
 
     static BrokerContext of(BrokerEnvironment environment) {
         CurrentBrokerConfig config = new CurrentBrokerConfig(environment.config());
@@ -32,7 +33,7 @@ record BrokerContext(BrokerEnvironment environment, CurrentBrokerConfig config, 
         metadata.addFollower(config);
         BrokerMetrics metrics = new BrokerMetrics(() -> config.get().intValue("milena.metrics.partitions"));
         return new BrokerContext(environment, config, metadata, metrics, new Pulse(environment.clock()), new Resources(),
-                new InstalledValidator(), new ClusterClock(environment.clock()));
+                new InstalledValidator(), new ClusterClock(environment.clock()), new DeletionGate(config, metadata::image, environment.clock()));
     }
 
     int nodeId() {

@@ -12,7 +12,7 @@ record HousekeepingStage(Housekeeping tasks, RemoteLogManager remoteLogs) {
     static HousekeepingStage start(BrokerContext context, LogStage logs, PartitionStage partitions, GroupStage groups,
                                    TransactionStage transactions) {
         Housekeeping tasks = context.resources().add(new Housekeeping(context.threads()::scheduler, context.config(), logs.manager(),
-                partitions.replicas(), partitions.topics(), logs.diskSpace(), logs.descriptors(), context.pulse()));
+                partitions.replicas(), partitions.topics(), logs.diskSpace(), logs.descriptors(), context.pulse(), context.deletionGate()));
         tasks.start();
         tasks.everySecond(new HangingTransactions(transactions.coordinator(), transactions.markers())::check);
         RetentionOffsets offsets = new RetentionOffsets(context.nodeId(), context.metadata()::image, partitions.replicas(), groups.coordinator(),

@@ -32,7 +32,7 @@ final class TieredStorageSetup {
         RemoteLogManager manager = context.resources().add(new RemoteLogManager(
                 new RemoteLogManager.Parts(context.config(), context.metadata(), logs.manager(), partitions.replicas(), store,
                         logs.caching().cache()::remoteChunks, scheduler, disk, context.clock(),
-                        new ReconciliationRequests(context.nodeId(), topics::reconcile, topics.features(), scheduler)),
+                        new ReconciliationRequests(context.nodeId(), topics::reconcile, topics.features(), scheduler), context.deletionGate()),
                 new ControllerMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),
                         () -> topics.controller().isLocalController() && topics.features().isSupported(Feature.TIERED_STORAGE))));
         context.observe(manager);

@@ -12,9 +12,11 @@ import java.util.List;
  * @param problem      why the last attempt gave no complete point, in English; empty if it gave one. It may name any topic
  * @param standbys     sorted by node id
  * @param restoredFrom null if the cluster was never restored
+ * @param verification null if the cluster does not read its points back
+ * @param heldTopics   those whose retention and compaction wait for an operator since a restore, sorted
  */
 public record BackupReport(State state, Schedule schedule, Point newest, long ageMs, Instant oldest, String problem, List<Standby> standbys,
-                           Origin restoredFrom) {
+                           Origin restoredFrom, Verification verification, List<String> heldTopics) {
 
     public static final BackupReport OFF = withoutPoints(State.OFF, null);
 
@@ -61,8 +63,26 @@ public record BackupReport(State state, Schedule schedule, Point newest, long ag
     public record Origin(String id, Instant time) {
     }
 
+    /**
+     * What the cluster has found by reading its points back.
+     *
+     * @param point   the time of the newest point that was proved restorable; null if there is none yet
+     * @param ageMs   of that point. Before the first one, it is the time since this broker started
+     * @param overdue whether that age needs an operator
+     * @param damage  what the last check has found, in English; empty if its point was intact. It may name any topic
+     */
+    public record Verification(Instant point, long ageMs, boolean overdue, String damage) {
+    }
+
     public BackupReport {
         standbys = List.copyOf(standbys);
+        heldTopics = List.copyOf(heldTopics);
+    }
+
+    /** Creates a report without a verification and without held topics. */
+    public BackupReport(State state, Schedule schedule, Point newest, long ageMs, Instant oldest, String problem, List<Standby> standbys,
+                        Origin restoredFrom) {
+        this(state, schedule, newest, ageMs, oldest, problem, standbys, restoredFrom, null, List.of());
     }
 
     /** The report of a cluster that takes no points. */
@@ -74,8 +94,20 @@ public record BackupReport(State state, Schedule schedule, Point newest, long ag
         return state != State.OFF && state != State.REHEARSAL;
     }
 
+    /** What the last verification has found; empty if it found nothing, or if there is none. */
+    public String damage() {
+        return verification == null ? "" : verification.damage;
+    }
+
     /** For a user who may not see all topics. */
     public BackupReport withoutProblem() {
-        return new BackupReport(state, schedule, newest, ageMs, oldest, "", standbys, restoredFrom);
+        Verification withoutDamage = verification == null ? null
+                : new Verification(verification.point, verification.ageMs, verification.overdue, "");
+        return new BackupReport(state, schedule, newest, ageMs, oldest, "", standbys, restoredFrom, withoutDamage, heldTopics);
+    }
+
+    /** Returns a copy with other {@link #heldTopics}. */
+    public BackupReport withHeldTopics(List<String> topics) {
+        return new BackupReport(state, schedule, newest, ageMs, oldest, problem, standbys, restoredFrom, verification, topics);
     }
 }

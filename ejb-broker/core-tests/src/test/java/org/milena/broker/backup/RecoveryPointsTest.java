@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +36,6 @@ import org.milena.broker.api.access.OidcIdentity;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users.Token;
-import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.format.Snapshot;
@@ -240,31 +238,6 @@ class RecoveryPointsTest {
         assertThat(BackupSite.files(bucket)).isEqualTo(objects);
         second.store = new InMemoryMetadataStore();
         assertThat(second.start().committed("orders")).containsExactly("a", "b");
-    }
-
-    @Test
-    void aDamagedOrMissingObjectIsNamedAndLeavesTheDirectoryEmpty() throws Exception {
-        PointId point = backUpOrders();
-        original.stop();
-        PointFinder finder = second.finder();
-        assertThat(Verification.verify(finder.bucket(), finder.find(Selection.of(point)), second)).isPositive();
-
-        for (Path object : List.of(firstObject("pack"), firstObject("point"))) {
-            byte[] intact = Files.readAllBytes(object);
-            byte[] flipped = intact.clone();
-            flipped[flipped.length - 1] ^= 1;
-            for (byte[] content : Arrays.asList(flipped, null)) {
-                Files.delete(object);
-                if (content != null) {
-                    Files.write(object, content);
-                }
-                assertThatThrownBy(() -> Verification.verify(finder.bucket(), finder.find(Selection.of(point)), second))
-                        .isInstanceOf(BackupException.Damaged.class).hasMessageContaining(bucket.relativize(object).toString());
-                assertThatThrownBy(() -> second.restore(Selection.of(point), false)).isInstanceOf(BackupException.Damaged.class);
-                assertThat(BackupSite.files(second.logDir())).isEmpty();
-                Files.write(object, intact);
-            }
-        }
     }
 
     @Test

@@ -42,12 +42,15 @@ import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.backup.restore.PointFinder;
+import org.milena.broker.backup.restore.RestoreContext;
 import org.milena.broker.backup.restore.Restorer;
 import org.milena.broker.backup.restore.Selection;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.QueueOptions;
 import org.milena.broker.config.ShareKeys;
 import org.milena.broker.group.OffsetsTopic;
+import org.milena.broker.group.SimWorld;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.SimulatedDisk;
@@ -117,6 +120,89 @@ class RecoveryPointScenariosTest {
         cluster.bucket.recover();
         cluster.bucket.release();
         assertThat(new SimTopics(restore(awaitPoint())).read(TOPIC)).hasSize(300);
+    }
+
+    @Test
+    void aStoreThatOverwritesGetsNoPoint() {
+        cluster = SimCluster.site(new Random(1), 1, SimBackup.BROKER_CONFIG, new SimBucket(new SimWorld(), new Random(1)));
+        cluster.bucket.ignoresCondition = key -> true;
+        cluster.node(1).start();
+        cluster.world.advance(10_000);
+
+        assertThat(cluster.bucket.objects.keySet()).noneMatch(key -> key.contains("backup/"));
+        assertThat(BackupStatus.of(cluster.node(1).image()).problem()).contains("conditional writes");
+    }
+
+    @Test
+    void aStandbyReportsEachPointWithoutDeletingAnything() {
+        start();
+        topics.create(TOPIC, 1, 2, 3);
+        awaitPoint();
+        backup.standby.catchUp();
+        List<String> registrations = registrations();
+
+        long reachedMs = 0;
+        for (int count = 0; count < 140; count++) {
+            reachedMs = awaitPoint().timeMs();
+            backup.standby.catchUp();
+        }
+        cluster.world.advance(70_000);
+
+        assertThat(registrations()).isNotEmpty().isEqualTo(registrations);
+        assertThat(BackupStatus.of(cluster.node(1).image()).kept().standbys().values()).containsOnly(reachedMs);
+        registrations.forEach(cluster.bucket.objects::remove);
+        cluster.world.advance(5_000);
+        assertThat(BackupStatus.of(cluster.node(1).image()).kept().standbys()).isEmpty();
+    }
+
+    private List<String> registrations() {
+        return cluster.bucket.objects.keySet().stream().filter(key -> key.contains("/backup/standby/")).toList();
+    }
+
+    @Test
+    void aTimeNearAJumpOfTheClockSelectsAPointOnlyWithAWarning() {
+        start();
+        topics.create(TOPIC, 1, 2, 3);
+        PointHeader before = awaitPoint();
+        cluster.world.setClock(HOUR_MS / 2);
+        cluster.world.advance(10_000);
+        cluster.world.setClock(-HOUR_MS / 2);
+        cluster.world.advance(2_000);
+
+        assertThat(warningsFor(before.timeMs())).isEmpty();
+        assertThat(warningsFor(before.timeMs() + 5_000)).singleElement().asString().contains("has jumped ahead");
+        assertThat(warningsFor(cluster.world.millis())).singleElement().asString().contains("was set back");
+    }
+
+    private List<String> warningsFor(long atMs) {
+        List<String> messages = new ArrayList<>();
+        PointFinder.open(new SimToolStore(cluster.bucket), null).find(Selection.at(atMs), new RestoreContext.Listener() {
+            @Override
+            public void message(String text) {
+                messages.add(text);
+            }
+
+            @Override
+            public void progress(long bytes, long totalBytes) {
+                throw new AssertionError("A search downloads no records");
+            }
+        });
+        return messages;
+    }
+
+    @Test
+    void aBrokerThatStartsWithoutItsBucketAppliesRetentionOnlyAfterTenMinutes() {
+        start();
+        topics.create(TOPIC, Map.of("retention.ms", "60000"), 1);
+        write("k", "v");
+        cluster.nodes.forEach(SimNode::kill);
+        cluster.bucket.when(call -> true, SimBucket.Outcome.FAILS);
+        cluster.nodes.forEach(SimNode::start);
+
+        cluster.world.advance(590_000);
+        assertThat(topics.read(TOPIC)).containsExactly("v");
+        cluster.world.advance(320_000);
+        assertThat(cluster.node(1).log(PARTITION).logStartOffset()).isEqualTo(1);
     }
 
     @Test

@@ -26,7 +26,10 @@ import org.milena.broker.backup.format.Generations;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.backup.restore.Findings;
+import org.milena.broker.backup.restore.PointCheck;
 import org.milena.broker.backup.restore.PointFinder;
+import org.milena.broker.backup.restore.RestoreContext;
 import org.milena.broker.backup.restore.Selection;
 import org.milena.broker.backup.restore.Verification;
 import org.milena.broker.config.BackupKeys;
@@ -266,7 +269,8 @@ final class SimBackup {
         }
         boolean startsCluster = mayStartCluster && Stream.of(TransactionTopic.NAME, SimLedger.TOPICS.get(1)) // The first points precede them.
                 .allMatch(name -> point.catalog().topic(name).isPresent());
-        Verification.verify(finder.bucket(), point, SimTool.SILENT);
+        Findings findings = Verification.check(finder.bucket(), point, PointCheck.Tiered.EXISTENCE, RestoreContext.Listener.SILENT);
+        RECOVERY_POINT.check(findings.damage().isEmpty() && findings.losses().isEmpty(), () -> point.id() + ": " + findings.describe());
         Generations.Generation latest = finder.bucket().generations().latest().join();
         if (!isRehearsal && latest.isPending() && latest.has(Generations.Mark.PROMOTION)) { // As the restore's refusal advises.
             finder.bucket().generations().cancel(latest.number()).join();

@@ -28,18 +28,6 @@ final class SimTool {
         private static final long serialVersionUID = 1L;
     }
 
-    static final RestoreContext.Listener SILENT = new RestoreContext.Listener() {
-        @Override
-        public void message(String text) {
-            // The tests look at the results.
-        }
-
-        @Override
-        public void progress(long bytes, long totalBytes) {
-            // Likewise.
-        }
-    };
-
     final SimNode machine;
 
     private final SimCluster site;
@@ -64,7 +52,7 @@ final class SimTool {
 
     /** @param sleeper advances the time */
     RestoreContext context(LogCleaner.Sleeper sleeper) {
-        return new RestoreContext(machine.config(), mortalDisk(), site.world, sleeper, SILENT);
+        return new RestoreContext(machine.config(), mortalDisk(), site.world, sleeper, RestoreContext.Listener.SILENT);
     }
 
     private Disk mortalDisk() {
@@ -131,6 +119,8 @@ final class SimTool {
             counter.accept("failed calls of tools");
         } catch (RuntimeException | Error e) {
             if (operationsLeft >= 0) {
+                operationsLeft = Long.MAX_VALUE;
+                failingPercent = 0;
                 throw e;
             }
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +25,15 @@ class ArgumentsTest {
     @Test
     void aTimeCountsWithItsOffset() {
         assertThat(parse("restore --at 2027-03-01T14:59+01:00 --partial --nodes=2=b,1 --cluster -abc")).isEqualTo(
-                new Arguments(Arguments.Action.RESTORE, new Selection(null, NOW_MS - 60_000, true), new Nodes(Map.of(1, "", 2, "b")), "-abc"));
+                new Arguments(Arguments.Action.RESTORE, new Selection(null, NOW_MS - 60_000, true), new Nodes(Map.of(1, "", 2, "b")), "-abc",
+                        null, Set.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2027-03-01 14:30:00.123456+01, 2027-03-01T13:30:00.123Z", "2027-03-01 18:00:00+05:30, 2027-03-01T12:30:00Z",
+            "2027-03-01 08:30:00.5-05, 2027-03-01T13:30:00.500Z", "2027-03-01 13:30:00+00, 2027-03-01T13:30:00Z"})
+    void aTimeMayBeWrittenAsPostgreSqlPrintsIt(String text, Instant time) {
+        assertThat(Arguments.parse(List.of("restore", "--at", text), NOW_MS).selection().atMs()).isEqualTo(time.toEpochMilli());
     }
 
     @ParameterizedTest
@@ -47,8 +56,8 @@ class ArgumentsTest {
             promote --planned --point 0-1-2                     | promote --planned does not take --point
             promote --cancel --planned                          | promote --cancel does not take --planned
             promote --without-bucket --at 2027-01-01T00:00Z     | promote --without-bucket does not take --at
-            backup                                              | must be restore, promote, backup list or backup verify
-            backup delete                                       | must be restore, promote, backup list or backup verify
+            backup                                              | must be restore, promote, or backup with list
+            backup delete                                       | must be restore, promote, or backup with list
             """)
     void aWrongLineIsRefusedWithItsCause(String line, String message) {
         assertThatThrownBy(() -> parse(line)).isInstanceOf(Arguments.UsageException.class).hasMessageContaining(message);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -99,7 +100,7 @@ class RecoveryCommandsTest {
         String output = node.run(0, "restore --at " + time);
 
         assertThat(output).contains("Node 1 is restored", "1 topic, 1 partition and 1 user", "everything up to " + time,
-                "and " + time + " is in the database without its records", "Next, start the server").doesNotContain("retention is held");
+                "and " + time + " is in the database without its records", "Next, start the server", "compaction are held");
         assertThat(node.data.resolve("admin-password")).doesNotExist();
         assertThat(node.data.resolve("admin-password.before-restore")).hasContent("of an earlier start");
         assertThat(restoredValues()).containsExactly("first");
@@ -107,8 +108,8 @@ class RecoveryCommandsTest {
 
     @Test
     void aRehearsalRunsBesideTheClusterAndIsMarkedUntilARealRestore() throws Exception {
-        node.clock.skip(TimeUnit.DAYS.toMillis(2));
-        assertThat(node.run(0, "restore --rehearsal")).contains("This is a rehearsal", "retention is held", "set its cleanup.policy");
+        node.configs.put("log.retention.hours", "1");
+        assertThat(node.run(0, "restore --rehearsal")).contains("This is a rehearsal", "retention.ms was 604800000, and is 3600000 here, for orders");
         assertThat(node.data.resolve(RestoreCommand.REHEARSAL_FILE)).exists();
 
         broker.close();
@@ -137,7 +138,8 @@ class RecoveryCommandsTest {
         assertThat(node.run(1, "restore")).contains("This node has node.id 7", "--nodes");
 
         node.configs.put("milena.remote.url", "file:" + directory.resolve("not mounted"));
-        assertThat(node.run(1, "restore")).contains("not mounted does not exist").hasLineCount(1);
+        node.sleeper = node.clock::skip;
+        assertThat(node.run(1, "restore")).contains("not mounted does not exist", "Retrying", "The bucket has failed for 5 minutes");
         node.configs.keySet().removeAll(List.of("milena.remote.url", "milena.backup.interval.ms"));
         assertThat(node.run(1, "backup list")).contains("milena.remote.url is not set");
         assertThat(node.data).isEmptyDirectory();
@@ -158,6 +160,68 @@ class RecoveryCommandsTest {
             assertThat(node.run(1, line)).contains(pack.getFileName() + " is damaged: it is shorter").doesNotContain("Retrying");
         }
         assertThat(node.data.resolve("logs")).isEmptyDirectory();
+    }
+
+    @Test
+    void theFirstRequestIsRetriedToo() throws Exception {
+        node.bucket.failAll();
+        CommandNode.Running list = node.launch("backup list");
+        list.awaitOutput("Retrying");
+        node.bucket.recover();
+
+        assertThat(list.awaitExit(0)).contains("LAST POINT");
+    }
+
+    @Test
+    void aNodeWithoutTheClustersSecurityIsRefusedUnlessTheOperatorInsists() throws Exception {
+        broker.close();
+        original = new CommandNode(directory.resolve("secured"), Files.createDirectory(directory.resolve("other bucket")));
+        original.configs.putAll(Map.of("milena.acl.mode", "enforce", "allow.everyone.if.no.acl.found", "true"));
+        broker = original.startBroker(FaultyAccessStore.withAdministrator("anna"));
+        produce("secret");
+        awaitPoint();
+        broker.close();
+        node.configs.put("milena.remote.url", original.configs.get("milena.remote.url"));
+
+        for (String line : List.of("restore", "restore --rehearsal", "restore --follow")) {
+            assertThat(node.run(1, line)).contains("would serve its records without ACLs", "--insecure");
+        }
+        assertThat(node.data.resolve("logs")).doesNotExist();
+        node.run(0, "restore --insecure");
+        assertThat(restoredValues()).containsExactly("secret");
+    }
+
+    @Test
+    void theOldNodeListsAndExportsWhatCameAfterTheRestoredPoint() throws Exception {
+        Instant time;
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties("transactional.id", "shop"), new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "open at the point")).get();
+            time = awaitPoint();
+            producer.commitTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "aborted")).get();
+            producer.abortTransaction();
+            producer.beginTransaction(); // Its first record waits for the markers.
+            producer.send(new ProducerRecord<>("created-later", "committed")).get();
+            producer.commitTransaction();
+        }
+        produce("\"later\"");
+        broker.close();
+        assertThat(original.run(1, "backup tail")).contains("knows of no restore");
+        node.run(0, "restore --at " + time);
+        assertThat(restoredValues()).containsExactly("first");
+        Path export = directory.resolve("export");
+
+        assertThat(original.run(0, "backup tail --export " + export)).containsPattern("orders-0 +1 +5 +2")
+                .containsPattern("created-later-0 +0 +0 +1");
+
+        assertThat(Files.readAllLines(export.resolve("orders-0.jsonl"))).satisfiesExactly(
+                line -> assertThat(line).contains("\"offset\":1,", "\"value\":\"open at the point\"", "\"transaction\":\"committed\""),
+                line -> assertThat(line).contains("\"key\":null", "\"value\":\"\\\"later\\\"\"").doesNotContain("transaction"));
+        assertThat(original.run(1, "backup tail --export " + export)).as("a second export").contains("FileAlreadyExists");
     }
 
     @Test

@@ -86,7 +86,7 @@ class BackupHealthTest {
 
         assertThat(health.report()).returns(State.STALE, BackupReport::state).returns(null, BackupReport::newest).returns(null, BackupReport::oldest);
         assertThat(series(health)).containsExactlyInAnyOrder("milena_backup_age_seconds 301.0", "milena_backup_interval_seconds 10.0",
-                "milena_backup_fenced 0.0");
+                "milena_backup_fenced 0.0", "milena_backup_damaged 0.0", "milena_backup_verified_age_seconds 301.0", "milena_backup_held_topics 0.0");
     }
 
     @Test

@@ -137,7 +137,8 @@ final class ExportedMetrics {
     private static String backupSeries() throws IOException {
         BackupReport report = new BackupReport(BackupReport.State.CURRENT, new BackupReport.Schedule(1, 1),
                 new BackupReport.Point("point", Instant.EPOCH, 1, 1, 1), 1, Instant.EPOCH, "",
-                List.of(new BackupReport.Standby(1, Instant.EPOCH, 0, false)), null);
+                List.of(new BackupReport.Standby(1, Instant.EPOCH, 0, false)), null,
+                new BackupReport.Verification(Instant.EPOCH, 1, false, ""), List.of());
         BrokerMetrics metrics = new BrokerMetrics(() -> 0);
         metrics.observeBackup(() -> report, BrokerClock.SYSTEM);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

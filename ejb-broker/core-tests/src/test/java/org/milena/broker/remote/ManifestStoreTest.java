@@ -71,7 +71,7 @@ class ManifestStoreTest {
     };
     private final BrokerConfig config = BrokerConfig.of(Map.of());
     private final RemoteEnvironment environment = new RemoteEnvironment(new RemoteLogManager.Parts(() -> config,
-            new MetadataCache(MetadataImages.empty("cluster")), null, null, store, null, null, Runnable::run, new ManualTime(), null));
+            new MetadataCache(MetadataImages.empty("cluster")), null, null, store, null, null, Runnable::run, new ManualTime(), null, null));
     private final ManifestStore manifests = new ManifestStore(environment, PARTITION);
 
     /** Segments of ten offsets each. */

@@ -18,6 +18,7 @@ import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.Restore;
+import org.milena.broker.remote.StoreProbe;
 import org.milena.broker.time.BrokerClock;
 import org.milena.common.retry.Backoff;
 
@@ -43,6 +44,7 @@ public final class BackupController {
     private final BackupMetadata metadata;
     private final BackupRequests requests;
     private final BrokerClock clock;
+    private final StoreProbe probe;
     /** Null while this broker is not the controller. */
     private Term term;
     private volatile boolean isClosed;
@@ -52,6 +54,7 @@ public final class BackupController {
         this.metadata = metadata;
         this.requests = requests;
         this.clock = environment.clock();
+        this.probe = new StoreProbe(environment.bucket().store(), environment.bucket().clusterId());
     }
 
     public void start() {
@@ -81,6 +84,7 @@ public final class BackupController {
         private final FenceWatch fence = new FenceWatch(environment, metadata);
         private final ChainLoader loader = new ChainLoader(environment, metadata);
         private final ChainExpiry expiry = new ChainExpiry(environment);
+        private final PeriodicVerification verification = new PeriodicVerification(environment, metadata, this::isOver);
         /** The chain that has the complete points, and perhaps its successor. Null until they are loaded. */
         private List<ChainWriter> chains;
         private boolean isWatching;
@@ -134,13 +138,14 @@ public final class BackupController {
             boolean isFenced = metadata.status().isFenced();
             if (chains == null) {
                 if (isDue && runningRounds == 0) {
-                    start(loader.load(), loaded -> chains = new ArrayList<>(loaded));
+                    start(probe.verify().thenComposeAsync(fit -> loader.load(), environment.scheduler()), loaded -> chains = new ArrayList<>(loaded));
                 }
             } else if (!isFenced && isDue && (chains.isEmpty() || chains.size() == 1 && !chains.get(0).isBusy() && chains.get(0).needsSuccessor())) {
                 begin();
             } else if (!chains.isEmpty()) {
                 round(isDue && !chains.get(0).isBusy(), isFenced);
                 review(isFenced);
+                verification.startIfDue();
             }
         }
 
@@ -316,7 +321,7 @@ public final class BackupController {
                 writers.forEach(writer -> writer.review(listed));
                 List<BackupBucket.Chain> expired = expiry.expired(listed, generation);
                 List<BackupBucket.Chain> remaining = listed.stream().filter(chain -> !expired.contains(chain)).toList();
-                return expiry.kept(remaining, generation, metadata.status().newest().timeMs())
+                return expiry.kept(remaining, generation, metadata.status())
                         .thenCompose(kept -> metadata.writeIfChanged(status -> status.withKept(kept)))
                         .thenCompose(image -> expiry.delete(expired).thenApply(done -> image));
             }, environment.scheduler()), (done, error) -> {

@@ -10,7 +10,9 @@ import org.apache.kafka.common.errors.NotControllerException;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.backup.format.Access;
 import org.milena.broker.backup.format.Catalog;
+import org.milena.broker.backup.format.Circumstances;
 import org.milena.broker.backup.restore.RestoreImport;
+import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
@@ -27,6 +29,7 @@ public final class BackupMetadata {
     private final BooleanSupplier isController;
     private final Supplier<List<BrokerImage>> registered;
     private final AccessStore users;
+    private final Supplier<BrokerConfig> config;
     /** The users and tokens as of this count of their changes. */
     private long userChanges = -1;
     private Access access;
@@ -36,13 +39,14 @@ public final class BackupMetadata {
      * @param registered all brokers of the cluster; none for a standalone broker
      */
     public BackupMetadata(MetadataStore store, MetadataCache cache, Executor serial, BooleanSupplier isController,
-                          Supplier<List<BrokerImage>> registered, AccessStore users) {
+                          Supplier<List<BrokerImage>> registered, AccessStore users, Supplier<BrokerConfig> config) {
         this.store = store;
         this.cache = cache;
         this.serial = serial;
         this.isController = isController;
         this.registered = registered;
         this.users = users;
+        this.config = config;
     }
 
     boolean isController() {
@@ -91,6 +95,6 @@ public final class BackupMetadata {
         access = changes == userChanges ? access.withSecrets(users.secrets("")) : Access.of(users);
         userChanges = changes;
         List<BrokerImage> brokers = registered.get();
-        return Catalog.of(image, brokers.isEmpty() ? image.brokers() : brokers, access);
+        return Catalog.of(image, brokers.isEmpty() ? image.brokers() : brokers, access, Circumstances.of(config.get()));
     }
 }

@@ -2,13 +2,17 @@ package org.milena.broker.backup;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.ChainId;
+import org.milena.broker.backup.format.PointId;
+import org.milena.broker.backup.format.StandbyReports;
+import org.milena.broker.backup.format.StandbyReports.Report;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.metadata.BackupStatus;
 
@@ -51,16 +55,29 @@ final class ChainExpiry {
     }
 
     /** Older points than the retention's start are not promised, because tiered storage may have deleted their objects. */
-    CompletableFuture<BackupStatus.Kept> kept(List<BackupBucket.Chain> chains, long generation, long newestMs) {
+    CompletableFuture<BackupStatus.Kept> kept(List<BackupBucket.Chain> chains, long generation, BackupStatus status) {
         long horizonMs = horizonMs();
         long firstMs = chains.stream().mapToLong(BackupBucket.Chain::completeMs).filter(ms -> ms > 0).min().orElse(0);
-        long oldestMs = firstMs == 0 ? 0 : Math.max(firstMs, Math.min(horizonMs, newestMs));
-        return bucket.standbyReports().thenCompose(reports -> {
-            Map<Boolean, List<BackupBucket.StandbyReport>> byCurrency = reports.stream()
-                    .collect(Collectors.partitioningBy(report -> report.generation() >= generation && report.pointMs() >= horizonMs));
-            Map<Integer, Long> standbys = byCurrency.get(true).stream()
-                    .collect(Collectors.toMap(BackupBucket.StandbyReport::node, BackupBucket.StandbyReport::pointMs, Math::max));
-            return bucket.deleteReports(byCurrency.get(false)).thenApply(done -> new BackupStatus.Kept(oldestMs, chains.size(), standbys));
-        });
+        long oldestMs = firstMs == 0 ? 0 : Math.max(firstMs, Math.min(horizonMs, status.newest().timeMs()));
+        return standbys(generation, status, horizonMs).thenApply(standbys -> new BackupStatus.Kept(oldestMs, chains.size(), standbys));
+    }
+
+    /** The time that each registered node has reached. A node that is behind by the whole retention is forgotten. */
+    private CompletableFuture<Map<Integer, Long>> standbys(long generation, BackupStatus status, long horizonMs) {
+        StandbyReports reports = bucket.standbyReports();
+        return reports.registrations().thenCompose(registered -> progress(registered, status).thenCompose(progress -> {
+            Map<Integer, Long> reached = new HashMap<>(status.kept().standbys());
+            List<Report> current = registered.stream().filter(report -> report.generation() >= generation).toList();
+            Stream.concat(current.stream(), progress.stream()).forEach(report -> reached.merge(report.node(), report.pointMs(), Math::max));
+            reached.keySet().retainAll(current.stream().map(Report::node).toList());
+            reached.values().removeIf(timeMs -> timeMs < horizonMs);
+            List<Report> outdated = registered.stream().filter(report -> !current.contains(report) || !reached.containsKey(report.node())).toList();
+            return reports.unregister(outdated).thenApply(done -> reached);
+        }));
+    }
+
+    private CompletableFuture<List<Report>> progress(List<Report> registered, BackupStatus status) {
+        return registered.isEmpty() || status.newest().id().isEmpty() ? CompletableFuture.completedFuture(List.of())
+                : bucket.standbyReports().progressUpTo(PointId.parse(status.newest().id()));
     }
 }

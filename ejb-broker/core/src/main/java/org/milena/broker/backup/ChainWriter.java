@@ -11,6 +11,7 @@ import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.backup.format.ChainId;
 import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.PartitionId;
+import org.milena.broker.backup.format.Point;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.format.Snapshot;
@@ -27,6 +28,8 @@ final class ChainWriter {
     private final ChainId id;
     /** Null before the first point. */
     private Snapshot last;
+    /** The same as it is stored; null until this writer has written one. */
+    private Point lastStored;
     /** Whether the bucket's list of chains shows that this one has a complete point. */
     private boolean isListedAsComplete;
     private boolean isBusy;
@@ -117,15 +120,30 @@ final class ChainWriter {
                 kind == PointHeader.Kind.PARTIAL ? before.lastComplete() : number);
         Snapshot next = new Snapshot(new PointHeader(id.point(number), kind, result.timeMs(), result.outcomesMs(), environment.intervalMs(),
                 result.maxEpoch(), totals, twin), result.catalog(), result.copies(), result.outcomes());
-        return environment.bucket().create(next.toPoint(last, result.runs())).thenComposeAsync(isOwn -> {
-            if (!isOwn) {
-                throw new BackupException("Another controller has written point " + next.id());
-            }
-            last = next;
-            isBehind = result.isBehind();
-            hasCaughtUp = result.problem().isEmpty();
-            return isListedAsComplete || !next.header().isComplete() ? CompletableFuture.completedFuture(null)
-                    : environment.bucket().markComplete(id, result.timeMs()).thenRunAsync(() -> isListedAsComplete = true, environment.scheduler());
-        }, environment.scheduler());
+        Point stored = next.toPoint(last, result.runs());
+        return markIfSetBack(next.header()).thenCompose(marked -> previous()).thenCompose(previous -> environment.bucket().create(stored, previous))
+                .thenComposeAsync(isOwn -> written(isOwn, next, stored, result), environment.scheduler());
+    }
+
+    /** Within the points between two marks, a search by time can rely on their order. */
+    private CompletableFuture<Void> markIfSetBack(PointHeader next) {
+        return last != null && next.outcomesMs() < last.header().outcomesMs() ? environment.bucket().markSetBack(next.id())
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<Point> previous() {
+        return last == null || lastStored != null ? CompletableFuture.completedFuture(lastStored) : environment.bucket().point(last.id());
+    }
+
+    private CompletableFuture<Void> written(boolean isOwn, Snapshot next, Point stored, PointRound.Result result) {
+        if (!isOwn) {
+            throw new BackupException("Another controller has written point " + next.id());
+        }
+        last = next;
+        lastStored = stored;
+        isBehind = result.isBehind();
+        hasCaughtUp = result.problem().isEmpty();
+        return isListedAsComplete || !next.header().isComplete() ? CompletableFuture.completedFuture(null)
+                : environment.bucket().markComplete(id, result.timeMs()).thenRunAsync(() -> isListedAsComplete = true, environment.scheduler());
     }
 }

@@ -1,15 +1,17 @@
 package org.milena.broker.backup;
 
 import java.util.concurrent.CompletableFuture;
+import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.Generations;
 import org.milena.broker.backup.format.PointHeader;
+import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.Restore;
 
 /**
  * The controller's look for a later generation. If there is one, the metadata makes all brokers refuse writes, and a mark in the bucket confirms
  * that to the promotion. Used on the backup's scheduler.
  */
-final class FenceWatch {
+public final class FenceWatch {
 
     private final Generations generations;
     private final BackupEnvironment environment;
@@ -31,12 +33,16 @@ final class FenceWatch {
         return hasFinalPoint;
     }
 
+    /** A cluster that was promoted without its bucket has no generation there yet. */
+    public static CompletableFuture<Boolean> isFenced(BackupBucket bucket, MetadataImage image) {
+        boolean hasLeftItsBucket = Restore.of(image).filter(restore -> restore.mode() == Restore.Mode.WITHOUT_BUCKET).isPresent();
+        return hasLeftItsBucket ? CompletableFuture.completedFuture(false)
+                : bucket.generations().fencesPredecessor(Restore.generationOf(image) + 1);
+    }
+
     CompletableFuture<?> check() {
-        if (Restore.of(metadata.image()).filter(restore -> restore.mode() == Restore.Mode.WITHOUT_BUCKET).isPresent()) {
-            return CompletableFuture.completedFuture(null);
-        }
         long successor = successor();
-        return generations.has(successor, Generations.Mark.FENCE).thenComposeAsync(exists -> exists ? fence(successor) : lift(),
+        return isFenced(environment.bucket(), metadata.image()).thenComposeAsync(isFenced -> isFenced ? fence(successor) : lift(),
                 environment.scheduler());
     }
 

@@ -50,7 +50,9 @@ public enum Feature {
     /** Leaders take part in recovery points, and keep remote objects for as long as those name them. */
     RECOVERY_POINTS(6),
     /** A transaction coordinator stores the vote on an XA branch before its records are flushed, and checks them again if it is asked again. */
-    EARLY_VOTES(7);
+    EARLY_VOTES(7),
+    /** The topic config {@code milena.cleanup.held}. */
+    CLEANUP_HOLD(7);
 
     private final int level;
 

@@ -1,18 +1,25 @@
 package org.milena.broker.command;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.restore.Nodes;
@@ -23,21 +30,27 @@ import org.milena.broker.backup.restore.Selection;
  *
  * @param nodes     null unless they are given
  * @param clusterId null unless it is given
+ * @param export    the directory for the records after a restored point; null unless it is given
+ * @param flags     those of {@link #INSECURE} and {@link #TIERED} that are given
  */
-record Arguments(Action action, Selection selection, Nodes nodes, String clusterId) {
+record Arguments(Action action, Selection selection, Nodes nodes, String clusterId, Path export, Set<String> flags) {
+
+    static final String INSECURE = "--insecure";
+    static final String TIERED = "--tiered";
 
     /** What a command line asks for: its words, the option that selects it if there is one, and its other options. */
     enum Action {
         HELP("help", null),
-        FOLLOW("restore", "--follow", "--nodes", "--cluster"),
-        REHEARSE("restore", "--rehearsal", "--at", "--point", "--partial", "--nodes", "--cluster"),
-        RESTORE("restore", null, "--at", "--point", "--partial", "--nodes", "--cluster"),
+        FOLLOW("restore", "--follow", "--nodes", "--cluster", INSECURE),
+        REHEARSE("restore", "--rehearsal", "--at", "--point", "--partial", "--nodes", "--cluster", INSECURE),
+        RESTORE("restore", null, "--at", "--point", "--partial", "--nodes", "--cluster", INSECURE),
         CANCEL("promote", "--cancel", "--cluster"),
-        PROMOTE_WITHOUT_BUCKET("promote", "--without-bucket", "--point"),
+        PROMOTE_WITHOUT_BUCKET("promote", "--without-bucket", "--point", INSECURE),
         PROMOTE_PLANNED("promote", "--planned", "--cluster"),
         PROMOTE("promote", null, "--at", "--point", "--partial", "--cluster"),
         LIST("backup list", null, "--cluster"),
-        VERIFY("backup verify", null, "--at", "--point", "--partial", "--cluster");
+        VERIFY("backup verify", null, "--at", "--point", "--partial", "--cluster", TIERED),
+        TAIL("backup tail", null, "--point", "--cluster", "--export");
 
         private final String words;
         private final String selector;
@@ -70,16 +83,23 @@ record Arguments(Action action, Selection selection, Nodes nodes, String cluster
                    milena promote --planned | --cancel
                    milena promote --without-bucket [--point ID]
                    milena backup list
-                   milena backup verify [--at TIME | --point ID] [--partial]
+                   milena backup verify [--at TIME | --point ID] [--partial] [--tiered]
+                   milena backup tail [--export DIRECTORY] [--point ID]
+                   milena backup release --help
 
             restore fills this node's empty log directories from a recovery point. Run it on each node, before the server starts.
             promote fences the cluster that writes the points, and makes the standby nodes stop at one. Run it once, on any machine.
             backup lists the times that can be restored, or downloads and checks one point. After damage, the cluster uploads a new base.
+            backup tail lists the records on this node of a replaced cluster that came after the restored point.
             All of them read the server's configs, which name the bucket.
 
-              --at TIME         the last point of this time or earlier, such as 2027-03-01T14:30:00+01:00. Default: the newest point
+              --at TIME         the last point of this time or earlier, such as 2027-03-01T14:30:00Z or '2027-03-01 15:30:00.5+01'.
+                                Default: the newest
               --point ID        the point with this id
-              --partial         accepts a point that lacks records of some partitions, and so may split transactions
+              --partial         accepts a point that lacks records or has lost them to damage, and so may split transactions
+              --insecure        accepts that this node lacks the TLS, the logins or the ACLs that the point's cluster had
+              --tiered          also downloads the objects of tiered storage
+              --export DIR      writes the records to one file of JSON lines for each partition
               --rehearsal       restores a copy that only reads the bucket, and runs neither connectors nor SQL queries
               --follow          keeps this node at the newest point as a standby, and ends when it is promoted
               --nodes LIST      all node ids of the new cluster with their racks, the same on each node. Default: the point's brokers
@@ -90,13 +110,17 @@ record Arguments(Action action, Selection selection, Nodes nodes, String cluster
 
             Exit code: 0 on success, 1 on failure, 2 for a wrong command line.""";
 
-    private static final Set<String> WITH_VALUE = Set.of("--at", "--point", "--nodes", "--cluster");
-    private static final Set<String> FLAGS = Set.of("--partial", "--rehearsal", "--follow", "--planned", "--cancel", "--without-bucket");
+    private static final Set<String> WITH_VALUE = Set.of("--at", "--point", "--nodes", "--cluster", "--export");
+    private static final Set<String> FLAGS = Set.of("--partial", "--rehearsal", "--follow", "--planned", "--cancel", "--without-bucket", INSECURE,
+            TIERED);
+    /** ISO 8601, or as PostgreSQL prints a time: with a space, and an offset that may have only hours. */
+    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().parseCaseInsensitive().append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+            .appendOffset("+HH:mm:ss", "Z").toFormatter(Locale.ROOT).withResolverStyle(ResolverStyle.STRICT);
     private static final Pattern NODE = Pattern.compile("(\\d{1,10})(?:=(.+))?");
 
     static Arguments parse(List<String> line, long nowMs) {
         if (line.contains("--help") || line.contains("-h")) {
-            return new Arguments(Action.HELP, null, null, null);
+            return new Arguments(Action.HELP, null, null, null, null, Set.of());
         }
         Deque<String> rest = new ArrayDeque<>(line);
         String words = String.valueOf(rest.poll());
@@ -109,12 +133,14 @@ record Arguments(Action action, Selection selection, Nodes nodes, String cluster
             check(name.equals(action.selector) || action.options.contains(name), action.typed() + " does not take " + name);
         }
         return new Arguments(action, selection(options, nowMs), options.containsKey("--nodes") ? nodes(options.get("--nodes")) : null,
-                options.get("--cluster"));
+                options.get("--cluster"), options.containsKey("--export") ? Path.of(options.get("--export")) : null,
+                Stream.of(INSECURE, TIERED).filter(options::containsKey).collect(Collectors.toSet()));
     }
 
     private static Action action(String words, Set<String> options) {
         return Arrays.stream(Action.values()).filter(each -> each.words.equals(words) && (each.selector == null || options.contains(each.selector)))
-                .findFirst().orElseThrow(() -> new UsageException("The command must be restore, promote, backup list or backup verify"));
+                .findFirst()
+                .orElseThrow(() -> new UsageException("The command must be restore, promote, or backup with list, verify, tail or release"));
     }
 
     private static Map<String, String> options(Deque<String> rest) {
@@ -153,9 +179,9 @@ record Arguments(Action action, Selection selection, Nodes nodes, String cluster
     private static long timeMs(String text, long nowMs) {
         Instant time;
         try {
-            time = OffsetDateTime.parse(text).toInstant();
+            time = OffsetDateTime.parse(text.strip().replaceFirst(" ", "T"), TIME).toInstant();
         } catch (DateTimeParseException e) {
-            throw new UsageException("'" + text + "' is not a time with an offset, such as 2027-03-01T14:30:00Z or 2027-03-01T15:30:00+01:00");
+            throw new UsageException("'" + text + "' is not a time with an offset, such as 2027-03-01T14:30:00Z or '2027-03-01 15:30:00+01'");
         }
         Instant now = Instant.ofEpochMilli(nowMs);
         check(!time.isAfter(now), text + " is in the future: it is now " + now + ". Check its offset, or leave out --at for the newest point");

@@ -104,6 +104,7 @@ public record RecoveryCommands(Platform platform, LogCleaner.Sleeper sleeper, Pr
             case CANCEL -> new BucketCommand(session, arguments).cancel();
             case LIST -> new BucketCommand(session, arguments).list();
             case VERIFY -> new BucketCommand(session, arguments).verify();
+            case TAIL -> new TailCommand(session, arguments).run();
             default -> throw new IllegalArgumentException(arguments.action().name());
         }
     }

@@ -47,7 +47,7 @@ final class RestoreCommand {
 
     void restore() {
         use(open(), node -> {
-            Restorer restorer = new Restorer(node, session.openBucket(clusterId(node)));
+            Restorer restorer = new Restorer(node, session.retries().limited(() -> session.openBucket(clusterId(node))));
             finish(node, session.retries().limited(() -> restorer.restore(arguments.selection(), isRehearsal())));
         });
     }
@@ -61,7 +61,10 @@ final class RestoreCommand {
     }
 
     /** Closes the logs with the interrupt suspended, which would otherwise end the wait for their last flush. */
-    private static void use(RestoredNode node, Consumer<RestoredNode> work) {
+    private void use(RestoredNode node, Consumer<RestoredNode> work) {
+        if (arguments.flags().contains(Arguments.INSECURE)) {
+            node.allowInsecure();
+        }
         try {
             work.accept(node);
         } finally {
@@ -192,15 +195,15 @@ final class RestoreCommand {
         session.print("Node " + config.nodeId() + " is restored to recovery point " + header.describe() + ", from cluster "
                 + node.clusterId().orElseThrow() + ".");
         Summary.contents(point).forEach(session::print);
-        Summary.losses(header, arguments.selection()).forEach(session::print);
-        Summary.heldRetention(header, session.context().clock().millis()).forEach(session::print);
+        Summary.losses(header, arguments.selection(), node.hasGaps()).forEach(session::print);
+        Summary.heldCleanup(point.catalog(), config).forEach(session::print);
         warnOfOtherRack(nodes);
         session.print("Users and passwords are those of the point, also admin's.");
         setAsidePassword();
         if (isRehearsal()) {
             session.print("This is a rehearsal: the cluster only reads the bucket, and runs neither Connect nor SQL.");
         }
-        Summary.nextSteps(header, nodes, isRehearsal()).forEach(session::print);
+        Summary.nextSteps(header, nodes, isRehearsal(), node.hasGaps()).forEach(session::print);
     }
 
     private void warnOfOtherRack(Nodes nodes) {

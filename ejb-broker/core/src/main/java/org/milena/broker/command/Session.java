@@ -56,7 +56,7 @@ final class Session implements AutoCloseable {
     }
 
     /**
-     * Makes the first request. Only a standby retries it, because a failure is most likely a wrong config.
+     * Makes the first request, which the caller retries.
      *
      * @param clusterId null for the only cluster in the bucket
      */

@@ -8,9 +8,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.backup.format.Catalog;
 import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.backup.restore.ConfigDifferences;
 import org.milena.broker.backup.restore.Nodes;
-import org.milena.broker.backup.restore.RestoreImport;
 import org.milena.broker.backup.restore.Selection;
+import org.milena.broker.config.BrokerConfig;
 
 /** What an operator must know about a recovery point before the restored cluster serves clients, as lines of text. */
 final class Summary {
@@ -35,8 +36,8 @@ final class Summary {
     }
 
     /** What is lost, and in which window the topics and an application's database may differ. */
-    static List<String> losses(PointHeader point, Selection selection) {
-        if (point.kind() == PointHeader.Kind.FINAL) {
+    static List<String> losses(PointHeader point, Selection selection, boolean hasGaps) {
+        if (point.kind() == PointHeader.Kind.FINAL && !hasGaps) {
             String condition = selection.isNewest() ? "" : ", unless a cluster has accepted writes since";
             return List.of("This is the old cluster's final point, so nothing was lost" + condition + ".",
                     "XA branches that were undecided at the fence stay in doubt. Complete them with bin/milena transactions.");
@@ -44,8 +45,9 @@ final class Summary {
         Instant time = Instant.ofEpochMilli(point.timeMs());
         Instant outcomes = Instant.ofEpochMilli(point.outcomesMs());
         String recovered = selection.atMs() == Long.MAX_VALUE ? "its own recovered time" : Instant.ofEpochMilli(selection.atMs()).toString();
+        String subject = point.isComplete() ? "The topics" : "The other partitions";
         return List.of(
-                (point.isComplete() ? "The topics" : "The other partitions") + " have everything up to " + time + ", and nothing later.",
+                subject + " have everything up to " + time + (hasGaps ? " except for the lost records above" : "") + ", and nothing later.",
                 "XA: the outcomes of branches are recorded up to " + outcomes + ".",
                 "  Recover an application's database to that time or later.",
                 "  Its work between " + time + " and " + recovered + " is in the database without its records.",
@@ -53,17 +55,18 @@ final class Summary {
                 "  Undecided branches stay in doubt. Complete them with bin/milena transactions.");
     }
 
-    static List<String> heldRetention(PointHeader point, long nowMs) {
-        return !RestoreImport.holdsRetention(point, nowMs) ? List.of() : List.of(
-                "The point is more than a day old, so retention is held: it would delete old records at once.",
-                "  To release a topic, set its cleanup.policy, retention.ms and retention.bytes.");
+    static List<String> heldCleanup(Catalog point, BrokerConfig node) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Retention and compaction are held until you release them: on the console's page Backup, or with milena backup release.");
+        ConfigDifferences.describe(point, node).forEach(difference -> lines.add("  " + difference));
+        return lines;
     }
 
-    static List<String> nextSteps(PointHeader point, Nodes nodes, boolean isRehearsal) {
+    static List<String> nextSteps(PointHeader point, Nodes nodes, boolean isRehearsal, boolean hasGaps) {
         if (nodes.racks().size() == 1) {
             return List.of("Next, start the server with an empty metadata database, and restart the clients.");
         }
-        String flags = (point.isComplete() ? "" : " --partial") + (isRehearsal ? " --rehearsal" : "");
+        String flags = (point.isComplete() && !hasGaps ? "" : " --partial") + (isRehearsal ? " --rehearsal" : "");
         return List.of("Each node needs this same point: --point " + point.id() + " --nodes " + nodes + flags,
                 "Next, start all servers with one empty metadata database, and restart the clients.",
                 "  Node " + nodes.first() + " imports the metadata, and the others wait for it.");

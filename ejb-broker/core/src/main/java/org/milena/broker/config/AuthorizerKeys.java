@@ -55,7 +55,7 @@ public final class AuthorizerKeys {
         return new AclPolicy(mode(config), acls, Set.copyOf(principals(config.text(SUPER_USERS))), config.flag(ALLOW_EVERYONE));
     }
 
-    private static AclMode mode(BrokerConfig config) {
+    static AclMode mode(BrokerConfig config) {
         String mode = config.text(MODE);
         if (mode != null) {
             return AclMode.valueOf(mode.toUpperCase(Locale.ROOT));

@@ -11,6 +11,7 @@ public final class BackupKeys {
 
     public static final String INTERVAL_MS = "milena.backup.interval.ms";
     public static final String RETENTION_MS = "milena.backup.retention.ms";
+    public static final String VERIFY_RATE = "milena.backup.verify.bytes.per.second";
 
     /** Lets a time be added without an overflow. */
     private static final long MAX_MS = Long.MAX_VALUE / 8;
@@ -25,6 +26,9 @@ public final class BackupKeys {
                         + "off. It must be the same on all brokers.");
         keys.key(RETENTION_MS, Type.LONG, "604800000", Scope.BROKER).atLeast(1).in(MILLISECONDS)
                 .add("How far back the cluster can be restored. Deleted records and topics stay in the bucket at least as long. It must be the "
+                        + "same on all brokers.");
+        keys.key(VERIFY_RATE, Type.LONG, "10485760", Scope.BROKER).atLeast(0)
+                .add("How fast the controller reads the newest recovery point back from the bucket, once a day. 0 turns that off. It must be the "
                         + "same on all brokers.");
     }
 
@@ -43,6 +47,11 @@ public final class BackupKeys {
     public static long keepMs(BrokerConfig config) {
         long delayMs = Math.min(config.longValue(RemoteStorageKeys.DELETE_DELAY_MS), MAX_MS);
         return retentionMs(config) + intervalMs(config) + Math.max(delayMs, Math.min(retentionMs(config), MARGIN_MS));
+    }
+
+    /** 0 if the cluster does not verify its points. */
+    public static long verifyRate(BrokerConfig config) {
+        return config.longValue(VERIFY_RATE);
     }
 
     public static long retentionMs(BrokerConfig config) {

@@ -2,6 +2,7 @@ package org.milena.broker.config;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.common.record.TimestampType;
 import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.RemoteLogConfig;
@@ -41,6 +42,18 @@ public final class LogConfigs {
         return (Boolean) new LogConfigs(broker, overrides).value(name);
     }
 
+    /** The value of each topic config that has a broker config as its default, for a topic that does not set it. */
+    public static Map<String, String> topicDefaults(BrokerConfig broker) {
+        Map<String, String> defaults = new TreeMap<>();
+        for (ConfigKey key : TopicKeys.KEYS.all().values()) {
+            String value = key.synonyms().isEmpty() ? null : effective(broker, Map.of(), key);
+            if (value != null) {
+                defaults.put(key.name(), value);
+            }
+        }
+        return defaults;
+    }
+
     /** The effective value of a topic key as text, converted to the topic key's unit. */
     static String effective(BrokerConfig broker, Map<String, String> overrides, ConfigKey key) {
         String own = overrides.get(key.name());
@@ -73,12 +86,13 @@ public final class LogConfigs {
         RemoteLogConfig remote = remote();
         // The controller refuses these combinations, but a broker's static default can still ask for compaction.
         boolean compact = policy.contains("compact") && groups.isEmpty() && !remote.isEnabled();
+        boolean isCleanupHeld = LogConfig.isCleanupHeld(overrides);
         return new LogConfig(
                 integer("segment.bytes"), number("segment.ms"), number("segment.jitter.ms"), integer("segment.index.bytes"),
                 integer("index.interval.bytes"), number("flush.messages"), number("flush.ms"),
-                number("retention.bytes"), number("retention.ms"), number("file.delete.delay.ms"),
+                isCleanupHeld ? -1 : number("retention.bytes"), isCleanupHeld ? -1 : number("retention.ms"), number("file.delete.delay.ms"),
                 policy.contains("delete"), compact,
-                number("delete.retention.ms"), number("min.compaction.lag.ms"), number("max.compaction.lag.ms"),
+                number("delete.retention.ms"), isCleanupHeld ? Long.MAX_VALUE : number("min.compaction.lag.ms"), number("max.compaction.lag.ms"),
                 ((Number) value("min.cleanable.dirty.ratio")).doubleValue(),
                 integer("max.message.bytes"), integer("min.insync.replicas"),
                 (String) value("compression.type"), integer("compression.gzip.level"), integer("compression.lz4.level"),

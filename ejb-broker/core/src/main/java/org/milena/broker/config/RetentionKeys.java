@@ -6,6 +6,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.cluster.Feature;
+import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.RetentionGroups;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -13,11 +14,13 @@ import org.milena.common.config.ConfigKey;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 
-/** The topic configs with which retention waits for groups. */
+/** The topic configs with which retention waits: for groups, or for an operator after a restore. */
 public final class RetentionKeys {
 
     public static final String GROUPS = RetentionGroups.CONFIG;
     public static final String MAX_HELD_BYTES = "milena.retention.max.held.bytes";
+
+    public static final String CLEANUP_HELD = LogConfig.CLEANUP_HELD;
 
     public static final int MAX_GROUPS = 100;
     private static final int MAX_GROUP_ID_CHARS = 1_000;
@@ -34,6 +37,9 @@ public final class RetentionKeys {
                 .check(ConfigDef.LambdaValidator.with(RetentionKeys::checkLimit, () -> "-1, or at least 1"))
                 .add("The bytes of a partition that a group in " + GROUPS + " may hold, from its oldest unfinished record on. At this size, "
                         + "producers are refused with POLICY_VIOLATION. With -1, only milena.log.dir.min.free limits them.");
+        keys.key(CLEANUP_HELD, Type.BOOLEAN, "false", Scope.TOPIC).sinceLevel(Feature.CLEANUP_HOLD.level())
+                .add("Suspends retention and compaction, and the expiry of committed offsets in this topic. A restore from a recovery point sets "
+                        + "it. Deleting it releases the topic.");
     }
 
     private static void checkGroups(String name, Object value) {

@@ -12,11 +12,14 @@ import org.milena.broker.api.BackupReport.Point;
 import org.milena.broker.api.BackupReport.Schedule;
 import org.milena.broker.api.BackupReport.Standby;
 import org.milena.broker.api.BackupReport.State;
+import org.milena.broker.api.BackupReport.Verification;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.log.LogConfig;
 import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.time.BrokerClock;
 
@@ -29,6 +32,7 @@ public final class BackupHealth {
     private static final int TOLERATED_INTERVALS = 3;
     private static final Duration TOLERATED_AGE = Duration.ofMinutes(5);
     private static final Duration TOLERATED_STANDBY_LAG = Duration.ofMinutes(15);
+    private static final Duration TOLERATED_VERIFIED_AGE = Duration.ofDays(3);
 
     private final BrokerConfig config;
     private final Supplier<MetadataImage> metadata;
@@ -44,6 +48,11 @@ public final class BackupHealth {
 
     public BackupReport report() {
         MetadataImage image = metadata.get();
+        return points(image).withHeldTopics(image.topicsByName().values().stream().filter(topic -> LogConfig.isCleanupHeld(topic.configs()))
+                .map(TopicImage::name).sorted().toList());
+    }
+
+    private BackupReport points(MetadataImage image) {
         Origin origin = Restore.of(image).map(restore -> new Origin(restore.point(), Instant.ofEpochMilli(restore.pointMs()))).orElse(null);
         BackupStatus status = BackupStatus.of(image);
         if (Restore.isRehearsal(image)) {
@@ -58,7 +67,15 @@ public final class BackupHealth {
         long ageMs = Math.max(0, clock.millis() - orStart(newest.timeMs()));
         Instant oldest = point == null ? null : instantOrNull(status.kept().oldestMs()); // The bucket may have lost all points since the last look.
         return new BackupReport(state(status, ageMs), new Schedule(BackupKeys.intervalMs(config), BackupKeys.retentionMs(config)), point, ageMs,
-                oldest, status.problem(), standbys(status), origin);
+                oldest, status.problem(), standbys(status), origin, verification(status.verified()), List.of());
+    }
+
+    private Verification verification(BackupStatus.Verified verified) {
+        if (BackupKeys.verifyRate(config) == 0) {
+            return null;
+        }
+        long ageMs = Math.max(0, clock.millis() - orStart(verified.pointMs()));
+        return new Verification(instantOrNull(verified.pointMs()), ageMs, exceeds(ageMs, TOLERATED_VERIFIED_AGE), verified.damage());
     }
 
     private State state(BackupStatus status, long ageMs) {

@@ -21,6 +21,7 @@ import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.log.FileLogManager;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.replication.DeletionGate;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.resource.DescriptorBudget;
@@ -46,6 +47,7 @@ public final class Housekeeping implements AutoCloseable {
     private final DiskSpaceGuard diskSpace;
     private final DescriptorBudget descriptors;
     private final Pulse pulse;
+    private final DeletionGate deletions;
     private final Scheduler watch;
     private final List<Scheduler> threads = new ArrayList<>();
     private final Map<LogDirectory, Scheduler> directoryThreads = new LinkedHashMap<>();
@@ -55,7 +57,7 @@ public final class Housekeeping implements AutoCloseable {
     private long reportedMoves;
 
     public Housekeeping(Function<String, Scheduler> schedulers, CurrentBrokerConfig config, FileLogManager logs, ReplicaManager replicas,
-                        TopicAdministration topics, DiskSpaceGuard diskSpace, DescriptorBudget descriptors, Pulse pulse) {
+                        TopicAdministration topics, DiskSpaceGuard diskSpace, DescriptorBudget descriptors, Pulse pulse, DeletionGate deletions) {
         this.schedulers = schedulers;
         this.config = config;
         this.logs = logs;
@@ -64,6 +66,7 @@ public final class Housekeeping implements AutoCloseable {
         this.diskSpace = diskSpace;
         this.descriptors = descriptors;
         this.pulse = pulse;
+        this.deletions = deletions;
         this.watch = thread("watch");
     }
 
@@ -77,14 +80,24 @@ public final class Housekeeping implements AutoCloseable {
         }
         for (LogDirectory directory : logs.directories()) {
             Scheduler thread = thread("housekeeping-" + number++);
-            every(thread, () -> config.get().longValue("log.retention.check.interval.ms"), online(directory, () -> logs.enforceRetention(directory)));
+            every(thread, () -> config.get().longValue("log.retention.check.interval.ms"), online(directory, () -> enforceRetention(directory)));
             directoryThreads.put(directory, thread);
             directory.scrub().ifPresent(scrub ->
                     every(thread, () -> WATCH_MS, online(directory, () -> scrub.step(config.get().longValue("milena.log.scrub.interval.ms")))));
-            every(thread, () -> SPACE_CHECK_MS, online(directory, () -> logs.keepSpace(directory, !diskSpace.clientsMayWrite(directory))));
+            every(thread, () -> SPACE_CHECK_MS, online(directory, () -> logs.keepSpace(directory, mustFreeSpace(directory))));
             every(thread, () -> FLUSH_CHECK_MS, online(directory, () -> logs.flushDirty(directory)));
             every(thread, () -> config.get().longValue("log.flush.offset.checkpoint.interval.ms"), online(directory, () -> logs.checkpoint(directory)));
         }
+    }
+
+    private void enforceRetention(LogDirectory directory) {
+        if (deletions.isOpen()) {
+            logs.enforceRetention(directory);
+        }
+    }
+
+    private boolean mustFreeSpace(LogDirectory directory) {
+        return !diskSpace.clientsMayWrite(directory) && deletions.isOpen();
     }
 
     /** @param task must not wait for a disk */
@@ -126,7 +139,7 @@ public final class Housekeeping implements AutoCloseable {
     private void clean(LogDirectory directory, Semaphore permits) {
         try {
             boolean more = true;
-            while (more && directory.online()) {
+            while (more && directory.online() && deletions.isOpen()) {
                 permits.acquire();
                 try {
                     more = logs.cleanOnce(directory);

@@ -1,5 +1,6 @@
 package org.milena.broker.log;
 
+import java.util.Map;
 import org.apache.kafka.common.record.TimestampType;
 
 /**
@@ -25,6 +26,9 @@ public record LogConfig(
     /** The default of {@link #maxDecompressedMessageBytes()}: the size of the largest array. */
     public static final int UNLIMITED_RECORD_BYTES = Integer.MAX_VALUE - 8;
 
+    /** The topic config that a restore sets. It appears here as unlimited retention and an unlimited compaction lag. */
+    public static final String CLEANUP_HELD = "milena.cleanup.held";
+
     /** A configuration that does not limit the decompressed size of a record, waits for no group, and has no tiered storage. */
     public LogConfig(int segmentBytes, long segmentMs, long segmentJitterMs, int segmentIndexBytes, int indexIntervalBytes, long flushMessages,
                      long flushMs, long retentionBytes, long retentionMs, long fileDeleteDelayMs, boolean cleanupDelete, boolean cleanupCompact,
@@ -43,5 +47,10 @@ public record LogConfig(
                 retentionBytes, retentionMs, fileDeleteDelayMs, cleanupDelete, cleanupCompact, deleteRetentionMs, minCompactionLagMs,
                 maxCompactionLagMs, minCleanableDirtyRatio, maxMessageBytes, minInsyncReplicas, compressionType, gzipLevel, lz4Level,
                 zstdLevel, timestampType, timestampBeforeMaxMs, timestampAfterMaxMs, true, maxDecompressedMessageBytes, retentionGroups, remote);
+    }
+
+    /** Whether a topic's own configs have {@link #CLEANUP_HELD}. */
+    public static boolean isCleanupHeld(Map<String, String> configs) {
+        return Boolean.parseBoolean(configs.getOrDefault(CLEANUP_HELD, "").strip());
     }
 }

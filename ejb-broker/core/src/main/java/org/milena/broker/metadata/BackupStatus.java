@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param problem  why the last attempt gave no complete point; empty if it did
  * @param fencedBy the later generation for which this cluster refuses writes; 0 if there is none
  */
-public record BackupStatus(Map<String, Long> written, long heldMs, Newest newest, Kept kept, String problem, long fencedBy) {
+public record BackupStatus(Map<String, Long> written, long heldMs, Newest newest, Kept kept, String problem, long fencedBy, Verified verified) {
 
     /**
      * The newest complete point.
@@ -35,7 +35,23 @@ public record BackupStatus(Map<String, Long> written, long heldMs, Newest newest
         public static final Kept NONE = new Kept(0, 0, Map.of());
     }
 
-    public static final BackupStatus NONE = new BackupStatus(Map.of(), 0, Newest.NONE, Kept.NONE, "", 0);
+    /**
+     * What the controller has found by reading points back.
+     *
+     * @param pointMs   the time of the last point that has lost no record
+     * @param checkedMs when the last check ended
+     * @param checked   the id of its point
+     * @param damage    what it has found; empty if the point was intact
+     */
+    public record Verified(long pointMs, long checkedMs, String checked, String damage) {
+        public static final Verified NONE = new Verified(0, 0, "", "");
+
+        public Verified {
+            damage = shortened(damage);
+        }
+    }
+
+    public static final BackupStatus NONE = new BackupStatus(Map.of(), 0, Newest.NONE, Kept.NONE, "", 0, Verified.NONE);
 
     private static final String NAME = "status";
     private static final String CHAIN = "chain.";
@@ -43,7 +59,11 @@ public record BackupStatus(Map<String, Long> written, long heldMs, Newest newest
     private static final int MAX_PROBLEM_LENGTH = 1_000;
 
     public BackupStatus {
-        problem = problem.length() > MAX_PROBLEM_LENGTH ? problem.substring(0, MAX_PROBLEM_LENGTH) : problem;
+        problem = shortened(problem);
+    }
+
+    private static String shortened(String text) {
+        return text.length() > MAX_PROBLEM_LENGTH ? text.substring(0, MAX_PROBLEM_LENGTH) : text;
     }
 
     public static BackupStatus of(MetadataImage image) {
@@ -55,27 +75,31 @@ public record BackupStatus(Map<String, Long> written, long heldMs, Newest newest
     }
 
     public BackupStatus withWritten(Map<String, Long> next) {
-        return new BackupStatus(Map.copyOf(next), heldMs, newest, kept, problem, fencedBy);
+        return new BackupStatus(Map.copyOf(next), heldMs, newest, kept, problem, fencedBy, verified);
     }
 
     public BackupStatus withHeldMs(long next) {
-        return new BackupStatus(written, next, newest, kept, problem, fencedBy);
+        return new BackupStatus(written, next, newest, kept, problem, fencedBy, verified);
     }
 
     public BackupStatus withNewest(Newest next) {
-        return new BackupStatus(written, heldMs, next, kept, problem, fencedBy);
+        return new BackupStatus(written, heldMs, next, kept, problem, fencedBy, verified);
     }
 
     public BackupStatus withKept(Kept next) {
-        return new BackupStatus(written, heldMs, newest, next, problem, fencedBy);
+        return new BackupStatus(written, heldMs, newest, next, problem, fencedBy, verified);
     }
 
     public BackupStatus withProblem(String next) {
-        return new BackupStatus(written, heldMs, newest, kept, next, fencedBy);
+        return new BackupStatus(written, heldMs, newest, kept, next, fencedBy, verified);
     }
 
     public BackupStatus withFencedBy(long next) {
-        return new BackupStatus(written, heldMs, newest, kept, problem, next);
+        return new BackupStatus(written, heldMs, newest, kept, problem, next, verified);
+    }
+
+    public BackupStatus withVerified(Verified next) {
+        return new BackupStatus(written, heldMs, newest, kept, problem, fencedBy, next);
     }
 
     /** Stores this, and returns the next image for the caller to publish. The store checks the controller's epoch even if nothing has changed. */
@@ -87,6 +111,8 @@ public record BackupStatus(Map<String, Long> written, long heldMs, Newest newest
         Map<String, Object> values = new HashMap<>(Map.of("held.ms", heldMs, "problem", problem, "fenced.by", fencedBy, "newest", newest.id,
                 "newest.ms", newest.timeMs, "topics", newest.topics, "partitions", newest.partitions, "bytes", newest.bytes,
                 "oldest.ms", kept.oldestMs, "chains", kept.chains));
+        values.putAll(Map.of("verified.ms", verified.pointMs, "checked.ms", verified.checkedMs, "checked", verified.checked,
+                "damage", verified.damage));
         written.forEach((chain, number) -> values.put(CHAIN + chain, number));
         kept.standbys.forEach((node, timeMs) -> values.put(STANDBY + node, timeMs));
         Map<String, String> entries = new HashMap<>();
@@ -108,8 +134,10 @@ public record BackupStatus(Map<String, Long> written, long heldMs, Newest newest
         Newest newest = new Newest(entries.getOrDefault("newest", ""), number(entries, "newest.ms"), (int) number(entries, "topics"),
                 (int) number(entries, "partitions"), number(entries, "bytes"));
         Kept kept = new Kept(number(entries, "oldest.ms"), (int) number(entries, "chains"), Map.copyOf(standbys));
+        Verified verified = new Verified(number(entries, "verified.ms"), number(entries, "checked.ms"), entries.getOrDefault("checked", ""),
+                entries.getOrDefault("damage", ""));
         return new BackupStatus(Map.copyOf(written), number(entries, "held.ms"), newest, kept, entries.getOrDefault("problem", ""),
-                number(entries, "fenced.by"));
+                number(entries, "fenced.by"), verified);
     }
 
     private static long number(Map<String, String> entries, String name) {

@@ -225,7 +225,7 @@ public final class DirectoryStore implements BlockingStore {
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
-        if (keys.size() == keysBefore) {
+        if (keys.size() == keysBefore && !prefix.isEmpty()) {
             deleteLeftover(directory);
         }
     }

@@ -22,8 +22,11 @@ public final class ObjectKeys {
         return key;
     }
 
-    /** Returns the prefix, or throws an {@link ObjectStoreException}. */
+    /** Returns the prefix, or throws an {@link ObjectStoreException}. All keys have the empty one. */
     public static String checkPrefix(String prefix) {
+        if ("".equals(prefix)) {
+            return prefix;
+        }
         if (prefix == null || !prefix.endsWith("/") || !isValid(prefix.substring(0, prefix.length() - 1))) {
             throw new ObjectStoreException("'" + prefix + "' is not a valid prefix");
         }

@@ -49,7 +49,7 @@ public interface ObjectStore extends AutoCloseable {
      * Returns the keys that begin with a prefix, in any order. It includes all objects that exist throughout the call, unless there are more than
      * {@code limit}; any {@code limit} of them are returned then.
      *
-     * @param prefix ends with {@code /}
+     * @param prefix is empty, or ends with {@code /}
      */
     CompletableFuture<List<String>> list(String prefix, int limit);
 

@@ -3,13 +3,12 @@ package org.milena.broker.remote;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.RemoteStorageKeys;
-import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStoreException;
+import org.milena.broker.replication.DeletionGate;
 
 /**
  * Whether this broker may change the bucket. The controller {@linkplain OwnershipRenewal renews} the cluster's ownership periodically. A broker
@@ -75,7 +74,7 @@ final class BucketOwnership {
     /** Whether it may remove records from the bucket. */
     boolean mayDelete() {
         Confirmation last = confirmation;
-        return last != null && mayUpload() && environment.clock().monotonicMillis() - last.seenMs() <= validMs();
+        return last != null && mayUpload() && environment.clock().monotonicMillis() - last.seenMs() <= validMs() && environment.deletions().isOpen();
     }
 
     private long validMs() {
@@ -122,7 +121,7 @@ final class BucketOwnership {
         BucketOwner state = state();
         long nowMs = environment.clock().millis();
         if (state.isForeign()) {
-            boolean isFenced = BackupKeys.isEnabled(environment.config()) && BackupStatus.of(environment.image()).isFenced();
+            boolean isFenced = DeletionGate.isFenced(environment.config(), environment.image());
             return new RemoteProblem(RemoteProblem.Kind.OWNERSHIP, isFenced ? FENCED_MESSAGE : foreignMessage(state), nowMs);
         }
         Confirmation last = confirmation;

@@ -83,7 +83,7 @@ final class HistoryCheck {
     private CompletableFuture<Finding> compare(Manifest manifest, long generation) {
         return environment.onDisk(() -> new HistoryComparison(environment, partition, remote, manifest, generation).run())
                 .thenApplyAsync(verdict -> {
-                    if (verdict instanceof Continues) { // Otherwise the earliest offset would be out of range.
+                    if (verdict instanceof Continues) { // Otherwise the earliest offset would be out of range. No local record goes.
                         remote.tier().advanceLogStart(Math.min(manifest.logStartOffset(), remote.log().localStartOffset()));
                     }
                     remote.compared(verdict);
@@ -137,7 +137,13 @@ final class HistoryCheck {
         }
         boolean mayBeRestored = partition.reconciliation().isUnconfirmed() || ownership.hasOtherOwner()
                 || finding.manifest().writer().generation() != ownership.generation();
-        return new HistoryAdoption(partition, remote, finding.manifest()).run(behind, mayBeRestored).thenApply(done -> true);
+        return environment.deletions().confirmOpen().thenCompose(isOpen -> {
+            if (!isOpen) {
+                throw new ObjectStoreException("The bucket has other records than this log, and this cluster may be fenced, so the log stays as it "
+                        + "is. Export its last records with milena backup tail");
+            }
+            return new HistoryAdoption(partition, remote, finding.manifest()).run(behind, mayBeRestored).thenApply(done -> true);
+        });
     }
 
     private CompletableFuture<Boolean> makeDue(Finding finding) {

@@ -25,6 +25,9 @@ final class LocalDeletion {
      * @param uploadedEnd see {@link org.milena.broker.log.RemoteTier#deleteUploaded}
      */
     CompletableFuture<Optional<RemoteSegment>> run(Manifest manifest, LongSupplier uploadedEnd, boolean mayRoll) throws IOException {
+        if (!environment.deletions().isOpen()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         long start = log.localStartOffset();
         long end = remote.tier().deletableEnd(uploadedEnd.getAsLong());
         return remote.objects().firstMissing(manifest, start, end).thenApplyAsync(missing -> {

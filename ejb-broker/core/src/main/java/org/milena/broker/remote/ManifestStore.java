@@ -99,6 +99,30 @@ final class ManifestStore {
                 });
     }
 
+    /**
+     * For a restore, which replaces the content anyway. If the latest manifest or one of its pages is damaged, the result has its id, and the content
+     * of the last intact manifest, or none.
+     */
+    CompletableFuture<Manifest> loadDespiteDamage() {
+        return load().exceptionallyCompose(error -> {
+            if (!RemoteRecords.isDamage(Errors.maybeUnwrapException(error))) {
+                return CompletableFuture.failedFuture(error);
+            }
+            return numbers().thenApply(BucketLayout::highest).thenCompose(this::withEarlierContent);
+        });
+    }
+
+    private CompletableFuture<Manifest> withEarlierContent(long number) {
+        return store.read(manifests + number)
+                .thenCombine(lastIntact(number - 1, KEPT), (bytes, intact) -> intact.as(ManifestFormat.idOf(number, bytes), intact.writer()));
+    }
+
+    private CompletableFuture<Manifest> lastIntact(long number, int attempts) {
+        return number == 0 || attempts == 0 ? CompletableFuture.completedFuture(Manifest.NONE) : read(number, Manifest.NONE).exceptionallyCompose(
+                error -> RemoteRecords.isDamage(Errors.maybeUnwrapException(error)) ? lastIntact(number - 1, attempts - 1)
+                        : CompletableFuture.failedFuture(error));
+    }
+
     private CompletableFuture<List<Long>> numbers() {
         return store.list(manifests, Integer.MAX_VALUE).thenApply(keys -> BucketLayout.numbers(manifests, keys));
     }

@@ -41,7 +41,7 @@ final class OwnershipRenewal {
         this.environment = environment;
         this.metadata = metadata;
         this.store = environment.store();
-        this.probe = new StoreProbe(environment);
+        this.probe = new StoreProbe(store, environment.image().clusterId());
         this.owners = environment.layout().owners();
     }
 

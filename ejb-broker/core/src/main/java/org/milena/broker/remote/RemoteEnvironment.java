@@ -10,6 +10,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.objects.ObjectStore;
+import org.milena.broker.replication.DeletionGate;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Scheduler;
 
@@ -81,6 +82,10 @@ final class RemoteEnvironment {
 
     ReconciliationRequests reconciliations() {
         return parts.reconciliations();
+    }
+
+    DeletionGate deletions() {
+        return parts.deletions();
     }
 
     /** Whether {@code remote.log.storage.system.enable} is set. */

@@ -26,6 +26,7 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.objects.ObjectStore;
+import org.milena.broker.replication.DeletionGate;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
@@ -47,7 +48,7 @@ public final class RemoteLogManager implements MetadataCache.Listener, AutoClose
      */
     public record Parts(Supplier<BrokerConfig> config, MetadataCache metadata, LogManager logs, ReplicaManager replicas, ObjectStore store,
                         Supplier<RemoteChunks> cache, Scheduler scheduler, Executor disk, BrokerClock clock,
-                        ReconciliationRequests reconciliations) {
+                        ReconciliationRequests reconciliations, DeletionGate deletions) {
     }
 
     private static final long MAX_TICK_MS = 1_000;

@@ -2,15 +2,16 @@ package org.milena.broker.remote;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.log.ClosedSegment;
+import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStore;
+import org.milena.broker.objects.ObjectTooShortException;
 
 /** The remote records of a partition at one time, as a recovery point keeps them: a manifest without pages, garbage and displaced records. */
 public final class RemoteRecords {
@@ -30,6 +31,10 @@ public final class RemoteRecords {
     public record Segment(long endOffset, List<Chunk> chunks, List<ClosedSegment.Aborted> aborted) {
     }
 
+    /** An object, and the offsets that are needed of it. */
+    public record StoredSegment(String key, long from, long end) {
+    }
+
     /** The number of the stored manifest. */
     static final long NUMBER = 1;
 
@@ -46,6 +51,21 @@ public final class RemoteRecords {
     public static RemoteRecords read(String clusterId, Uuid topicId, int partition, byte[] bytes) {
         String prefix = new BucketLayout(clusterId).partition(topicId, partition);
         return new RemoteRecords(prefix, ManifestFormat.decode("the manifest of " + prefix, prefix, NUMBER, bytes).with(List.of()));
+    }
+
+    /**
+     * Stands in for a point's damaged copy of the manifest: what the partition's latest manifest has below an offset.
+     *
+     * @param leaderEpoch of the point. A manifest with a later one below that offset has other records, and gives {@link #NONE}
+     */
+    public static CompletableFuture<RemoteRecords> ofLatestManifest(ObjectStore store, String clusterId, Uuid topicId, int partition, long endOffset,
+                                                                    int leaderEpoch) {
+        String prefix = new BucketLayout(clusterId).partition(topicId, partition);
+        return new ManifestStore(store, new Slots(1, Runnable::run), () -> 0, () -> { }, prefix).loadDespiteDamage().thenApply(latest -> {
+            boolean isSameLog = latest.epochs().slice(latest.logStartOffset(), endOffset).latestEpoch() <= leaderEpoch;
+            boolean hasEnd = latest.logStartOffset() < endOffset && endOffset <= latest.endOffset();
+            return isSameLog && hasEnd ? new RemoteRecords(prefix, latest.endingAt(endOffset, latest.epochs(), 0)) : NONE;
+        });
     }
 
     /** The key under which a partition's leader would find {@link #toBytes} as its only manifest. */
@@ -77,10 +97,21 @@ public final class RemoteRecords {
                 manifest.endOffset(), manifest.epochs(), List.of(), manifest.segments(), List.of(), List.of()));
     }
 
-    /** The key of the first object with records from this offset on that the bucket lacks. */
-    public CompletableFuture<Optional<String>> firstMissing(ObjectStore store, long fromOffset) {
-        return store.list(partition, Integer.MAX_VALUE).thenApply(Set::copyOf).thenApply(keys -> manifest.overlapping(fromOffset, endOffset())
-                .stream().map(segment -> partition + segment.name()).filter(key -> !keys.contains(key)).findFirst());
+    /** What a log needs to begin its local records at an offset up to {@link #endOffset}. It knows no producers then. */
+    public ReplicaStart replicaStart(long logStartOffset, long offset) {
+        return new ReplicaStart(logStartOffset, offset, manifest.epochs().slice(logStartOffset, offset), ByteBuffer.allocate(0));
+    }
+
+    /** The objects with records from this offset on. */
+    public List<StoredSegment> objects(long fromOffset) {
+        return manifest.overlapping(fromOffset, endOffset()).stream().map(segment ->
+                new StoredSegment(partition + segment.name(), Math.max(fromOffset, segment.baseOffset()), segment.endOffset())).toList();
+    }
+
+    /** Those of the {@link #objects} that the bucket lacks. */
+    public CompletableFuture<List<StoredSegment>> missing(ObjectStore store, long fromOffset) {
+        return store.list(partition, Integer.MAX_VALUE).thenApply(Set::copyOf)
+                .thenApply(keys -> objects(fromOffset).stream().filter(object -> !keys.contains(object.key())).toList());
     }
 
     /** Reads the index of the object that has an offset, which must be between {@link #logStartOffset} and {@link #endOffset}. */
@@ -98,7 +129,7 @@ public final class RemoteRecords {
 
     /** Whether a read has failed because an object is missing or has other bytes than were written. */
     public static boolean isDamage(Throwable failure) {
-        return failure instanceof DamagedObjectException || failure instanceof ObjectMissingException;
+        return failure instanceof DamagedObjectException || failure instanceof ObjectMissingException || failure instanceof ObjectTooShortException;
     }
 
     private static CompletableFuture<byte[]> read(ObjectStore store, String key, long position, int length, int checksum) {

@@ -81,9 +81,15 @@ final class RemoteReplica {
         isRunning = true;
         RemoteLeader current = leader;
         boolean isStuck = isLasting(problem) || isLasting(ownership.problem());
-        CompletableFuture.runAsync(remote.tier()::dropIfDisabled, environment.disk())
+        CompletableFuture.runAsync(this::dropIfDisabled, environment.disk())
                 .thenCompose(done -> current != null ? current.step(mayRoll, isStuck) : follow(mayRoll))
                 .whenCompleteAsync((more, error) -> finished(current, error == null && more, error), environment.scheduler());
+    }
+
+    private void dropIfDisabled() {
+        if (environment.deletions().isOpen()) {
+            remote.tier().dropIfDisabled();
+        }
     }
 
     private boolean isLasting(RemoteProblem failure) {

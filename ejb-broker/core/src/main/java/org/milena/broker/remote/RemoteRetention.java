@@ -90,7 +90,7 @@ final class RemoteRetention {
      */
     boolean expireWithoutBucket() throws IOException {
         LogConfig config = log.config();
-        if (!partition.isLeading() || config.held() || ownership.hasOtherOwner()) {
+        if (!partition.isLeading() || config.held() || ownership.hasOtherOwner() || !environment.deletions().isOpen()) {
             return false;
         }
         Manifest known = Objects.requireNonNullElse(remote.manifests().known(), Manifest.NONE);

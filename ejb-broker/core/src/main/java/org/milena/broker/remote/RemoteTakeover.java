@@ -86,7 +86,7 @@ public final class RemoteTakeover {
 
     private CompletableFuture<Void> rewrite(ManifestStore manifests, Log log, Manifest.Writer writer, int attempts) {
         Manifest restored = log.records.manifest().startingAt(log.logStartOffset, dueMs);
-        return manifests.load().thenCompose(latest -> displace(manifests, latest, log))
+        return manifests.loadDespiteDamage().thenCompose(latest -> displace(manifests, latest, log))
                 .thenCompose(kept -> manifests.write(kept.restoredTo(restored, dueMs), writer)).thenRun(() -> { })
                 .exceptionallyCompose(error -> attempts > 1 && Errors.maybeUnwrapException(error) instanceof ManifestStore.ConflictException
                         ? rewrite(manifests, log, writer, attempts - 1) : CompletableFuture.failedFuture(error));

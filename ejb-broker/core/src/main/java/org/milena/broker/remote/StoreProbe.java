@@ -1,5 +1,6 @@
 package org.milena.broker.remote;
 
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,33 +14,32 @@ import org.milena.broker.objects.ObjectStoreException;
  * in only one of several places, or not atomically. So many fresh keys are created twice at once and then again. One overwrite disqualifies the store
  * until the broker restarts.
  */
-final class StoreProbe {
+public final class StoreProbe {
 
     private static final int KEYS = 64;
     private static final int KEYS_AT_ONCE = 4;
 
-    private final RemoteEnvironment environment;
+    private final SecureRandom random = new SecureRandom();
     private final ObjectStore store;
     private final String prefix;
     private volatile int passed;
     private volatile boolean hasOverwritten;
 
-    StoreProbe(RemoteEnvironment environment) {
-        this.environment = environment;
-        this.store = environment.store();
-        this.prefix = environment.layout().probes();
+    public StoreProbe(ObjectStore store, String clusterId) {
+        this.store = store;
+        this.prefix = new BucketLayout(clusterId).probes();
     }
 
     /** One call at a time. After a failure of the bucket, the next continues where this one has ended. */
-    CompletableFuture<Void> verify() {
+    public CompletableFuture<Void> verify() {
         if (hasOverwritten) {
-            throw new ObjectStoreException("The object store has replaced an existing object although it was told not to (If-None-Match). "
-                    + "Tiered storage needs a store with conditional writes. Restart the brokers with one");
+            return CompletableFuture.failedFuture(new ObjectStoreException("The object store has replaced an existing object although it was told "
+                    + "not to (If-None-Match). Tiered storage and the backup need a store with conditional writes. Restart the brokers with one"));
         }
         if (passed == KEYS) {
             return CompletableFuture.completedFuture(null);
         }
-        List<String> keys = Stream.generate(() -> prefix + HexFormat.of().toHexDigits(environment.randomId())).limit(KEYS_AT_ONCE).toList();
+        List<String> keys = Stream.generate(() -> prefix + HexFormat.of().toHexDigits(random.nextLong())).limit(KEYS_AT_ONCE).toList();
         return CompletableFuture.allOf(keys.stream().map(this::probe).toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, error) -> store.delete(keys)).thenCompose(done -> {
                     passed = passed + KEYS_AT_ONCE;

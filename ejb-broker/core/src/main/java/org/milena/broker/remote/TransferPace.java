@@ -10,7 +10,7 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
 /** Spaces out the transfers to or from the bucket so that they keep to a byte rate (KIP-956). Thread-safe; nothing blocks. */
-final class TransferPace {
+public final class TransferPace {
 
     /** A transfer looks at the rate at least this often while it waits, because an operator may raise it. */
     private static final long MAX_DELAY_MS = 1_000;
@@ -29,7 +29,7 @@ final class TransferPace {
     private boolean isScheduled;
 
     /** @param bytesPerSecond {@link Long#MAX_VALUE} for no limit */
-    TransferPace(LongSupplier bytesPerSecond, Timer timer, BrokerClock clock) {
+    public TransferPace(LongSupplier bytesPerSecond, Timer timer, BrokerClock clock) {
         this.bytesPerSecond = bytesPerSecond;
         this.timer = timer;
         this.clock = clock;
@@ -41,7 +41,7 @@ final class TransferPace {
     }
 
     /** Completes when the earlier transfers are paid for. */
-    CompletableFuture<Void> turn(long bytes) {
+    public CompletableFuture<Void> turn(long bytes) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         synchronized (this) {
             waiting.add(new Waiting(bytes, turn));

@@ -2,6 +2,7 @@ package org.milena.broker.backup.format;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.objects.ObjectContent;
@@ -28,38 +31,36 @@ public final class BackupBucket {
      *
      * @param completeMs the time of its first complete point; 0 if it has none
      * @param isDamaged  a verification has failed, so the cluster is to begin another
+     * @param setBack    the numbers of the points whose time is before that of their predecessor, ascending
      */
-    public record Chain(ChainId id, long completeMs, boolean isExpired, boolean isDamaged) {
+    public record Chain(ChainId id, long completeMs, boolean isExpired, boolean isDamaged, List<Long> setBack) {
 
         private Chain merge(Chain other) {
-            return new Chain(id, Math.max(completeMs, other.completeMs), isExpired || other.isExpired, isDamaged || other.isDamaged);
+            return new Chain(id, Math.max(completeMs, other.completeMs), isExpired || other.isExpired, isDamaged || other.isDamaged,
+                    Stream.concat(setBack.stream(), other.setBack.stream()).sorted().toList());
         }
-    }
-
-    /** A node of a standby site has the point of this time. */
-    public record StandbyReport(long generation, int node, long pointMs) {
     }
 
     /** The content of an object whose key says everything. */
     static final ObjectContent MARKER = ObjectContent.of(new byte[] {'\n'});
 
     private static final String CLUSTERS = "backup/";
-    private static final Pattern CHAIN_MARKER = Pattern.compile(ChainId.PATTERN + "/(?:begun|(expired)|complete-(\\d{1,18})|(damaged))");
-    private static final Pattern STANDBY_REPORT = Pattern.compile("(\\d{1,18})-(\\d{1,10})-(\\d{1,18})");
+    private static final Pattern CHAIN_MARKER =
+            Pattern.compile(ChainId.PATTERN + "/(?:begun|(expired)|complete-(\\d{1,18})|(damaged)|set-back-(\\d{1,18}))");
     private static final int DELETE_BATCH = 1_000;
 
     private final ObjectStore store;
     private final String clusterId;
     private final String chainMarkers;
-    private final String standbyReports;
+    private final StandbyReports standbyReports;
     private final Generations generations;
 
     public BackupBucket(ObjectStore store, String clusterId) {
         this.store = store;
         this.clusterId = clusterId;
         chainMarkers = key("chain/");
-        standbyReports = key("standby/");
-        generations = new Generations(store, key("generation/"));
+        standbyReports = new StandbyReports(store, key(""));
+        generations = new Generations(store, key("generation/"), this::chains);
     }
 
     /** The ids of the clusters that have written points to a bucket. */
@@ -67,7 +68,12 @@ public final class BackupBucket {
         return names(store, CLUSTERS).thenApply(ids -> ids.stream().sorted().toList());
     }
 
-    private static CompletableFuture<List<String>> names(ObjectStore store, String prefix) {
+    /** The first parts of some keys. They may be the ids of clusters whose marker is lost. */
+    public static CompletableFuture<List<String>> possibleClusters(ObjectStore store) {
+        return store.list("", DELETE_BATCH).thenApply(keys -> keys.stream().map(key -> key.split("/", 2)[0]).distinct().sorted().toList());
+    }
+
+    static CompletableFuture<List<String>> names(ObjectStore store, String prefix) {
         return store.list(prefix, Integer.MAX_VALUE).thenApply(keys -> keys.stream().map(key -> key.substring(prefix.length())).toList());
     }
 
@@ -81,6 +87,10 @@ public final class BackupBucket {
 
     public Generations generations() {
         return generations;
+    }
+
+    public StandbyReports standbyReports() {
+        return standbyReports;
     }
 
     private String key(String name) {
@@ -100,7 +110,8 @@ public final class BackupBucket {
             names.stream().map(CHAIN_MARKER::matcher).filter(Matcher::matches).forEach(name -> {
                 ChainId id = new ChainId(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)));
                 long completeMs = name.group(4) == null ? 0 : Long.parseLong(name.group(4));
-                chains.merge(id, new Chain(id, completeMs, name.group(3) != null, name.group(5) != null), Chain::merge);
+                List<Long> setBack = name.group(6) == null ? List.of() : List.of(Long.valueOf(name.group(6)));
+                chains.merge(id, new Chain(id, completeMs, name.group(3) != null, name.group(5) != null, setBack), Chain::merge);
             });
             return List.copyOf(chains.values());
         });
@@ -116,6 +127,11 @@ public final class BackupBucket {
 
     public CompletableFuture<Void> markDamaged(ChainId chain) {
         return mark(chainMarkers + chain + "/damaged");
+    }
+
+    /** Before a point is created whose time is before that of its predecessor. */
+    public CompletableFuture<Void> markSetBack(PointId point) {
+        return mark(chainMarkers + point.chain() + "/set-back-" + point.number());
     }
 
     /** Hides a chain from restores, and then deletes its objects. It can be repeated after a failure. */
@@ -149,17 +165,26 @@ public final class BackupBucket {
                 .thenApply(names -> names.stream().filter(name -> name.matches("\\d{1,18}")).mapToLong(Long::parseLong).max().orElse(0));
     }
 
-    /** Completes with false if another controller has written a point with this id. */
-    public CompletableFuture<Boolean> create(Point point) {
+    /**
+     * Completes with false if another controller has written a point with this id.
+     *
+     * @param previous is stored once more, because every later point depends on it; null for a chain's first point
+     */
+    public CompletableFuture<Boolean> create(Point point, Point previous) {
         Encoder out = new Encoder().text(clusterId);
         point.write(out);
+        out.nullable(previous, copy -> copy.write(out));
         byte[] bytes = out.seal();
         String key = pointKey(point.header().id());
         return store.create(key, ObjectContent.of(bytes)).thenCompose(created -> created ? CompletableFuture.completedFuture(true)
                 : store.read(key).thenApply(stored -> Arrays.equals(stored, bytes)));
     }
 
-    public CompletableFuture<Optional<Point>> findPoint(PointId id) {
+    /** The object of a point. Release 0.5 wrote no {@code previous}. */
+    private record StoredPoint(Point point, Point previous) {
+    }
+
+    private CompletableFuture<Optional<StoredPoint>> readPoint(PointId id) {
         String key = pointKey(id);
         return store.readIfExists(key).thenApply(found -> found.map(bytes -> {
             Decoder in = Decoder.unseal("Object " + key, bytes);
@@ -168,12 +193,28 @@ public final class BackupBucket {
             if (!writer.equals(clusterId) || !point.header().id().equals(id)) {
                 throw new BackupException.Damaged("Object " + key + " has the content of another object");
             }
-            return point;
+            return new StoredPoint(point, in.hasMore() ? in.nullable(() -> Point.read(in)) : null);
         }));
     }
 
+    /** For a point that may not have been written yet. */
+    public CompletableFuture<Optional<Point>> findPoint(PointId id) {
+        return BackupException.ifDamaged(readPoint(id).thenApply(found -> found.map(StoredPoint::point)),
+                damage -> copyOf(id, damage).thenApply(Optional::of));
+    }
+
+    /** If the point's object is damaged or missing, this reads its copy in the next one. */
     public CompletableFuture<Point> point(PointId id) {
-        return findPoint(id).thenApply(found -> found.orElseThrow(() -> missing(pointKey(id))));
+        return BackupException.ifDamaged(pointWithoutCopy(id), damage -> copyOf(id, damage));
+    }
+
+    public CompletableFuture<Point> pointWithoutCopy(PointId id) {
+        return readPoint(id).thenApply(found -> found.orElseThrow(() -> missing(pointKey(id))).point());
+    }
+
+    private CompletableFuture<Point> copyOf(PointId id, BackupException.Damaged damage) {
+        return BackupException.ifDamaged(readPoint(id.next()), also -> CompletableFuture.completedFuture(Optional.empty()))
+                .thenApply(next -> next.map(StoredPoint::previous).orElseThrow(() -> damage));
     }
 
     private static BackupException missing(String key) {
@@ -214,43 +255,39 @@ public final class BackupBucket {
                 .thenApply(bytes -> extents.stream().map(extent -> verified(key, bytes, first.position(), extent)).toList());
     }
 
+    /** Reads extents of one pack, and completes with those that are damaged, each with the cause. */
+    public CompletableFuture<Map<Extent, String>> findDamage(ChainId chain, List<Extent> extents) {
+        return BackupException.ifDamaged(read(chain, extents).thenApply(intact -> Map.of()), damage -> {
+            if (extents.size() == 1 || damage.getCause() instanceof ObjectMissingException) {
+                return CompletableFuture.completedFuture(extents.stream().collect(Collectors.toMap(extent -> extent, extent -> damage.getMessage())));
+            }
+            int half = extents.size() / 2;
+            return findDamage(chain, extents.subList(0, half)).thenCompose(first -> findDamage(chain, extents.subList(half, extents.size()))
+                    .thenApply(second -> {
+                        Map<Extent, String> both = new HashMap<>(first);
+                        both.putAll(second);
+                        return both;
+                    }));
+        });
+    }
+
     /** Returns any other failure as it is. */
     private static Throwable asDamage(String key, Throwable failure) {
         if (failure instanceof ObjectTooShortException) {
             return new BackupException.Damaged("Object " + key + " is damaged: it is shorter than it was written");
         }
-        return failure instanceof ObjectMissingException ? missing(key) : failure;
+        return failure instanceof ObjectMissingException ? new BackupException.Damaged("The bucket has no object " + key, failure) : failure;
     }
 
     private static ByteBuffer verified(String key, byte[] bytes, int firstPosition, Extent extent) {
         ByteBuffer part = ByteBuffer.wrap(bytes).slice(extent.position() - firstPosition, extent.length());
         if (Checksums.of(part) != extent.checksum()) {
-            throw new BackupException.Damaged("Object " + key + " is damaged: the checksum of its bytes from position " + extent.position()
-                    + " is wrong");
+            throw new BackupException.Damaged("Object " + key + " is damaged: a checksum is wrong");
         }
         return part;
     }
 
     public CompletableFuture<byte[]> read(ChainId chain, Extent extent) {
         return read(chain, List.of(extent)).thenApply(parts -> Utils.toArray(parts.get(0)));
-    }
-
-    // ---- standby sites
-
-    private String reportKey(StandbyReport report) {
-        return standbyReports + report.generation + "-" + report.node + "-" + report.pointMs;
-    }
-
-    public CompletableFuture<List<StandbyReport>> standbyReports() {
-        return names(store, standbyReports).thenApply(names -> names.stream().map(STANDBY_REPORT::matcher).filter(Matcher::matches).map(name ->
-                new StandbyReport(Long.parseLong(name.group(1)), (int) Long.parseLong(name.group(2)), Long.parseLong(name.group(3)))).toList());
-    }
-
-    public CompletableFuture<Void> create(StandbyReport report) {
-        return mark(reportKey(report));
-    }
-
-    public CompletableFuture<Void> deleteReports(List<StandbyReport> reports) {
-        return delete(reports.stream().map(this::reportKey).toList());
     }
 }

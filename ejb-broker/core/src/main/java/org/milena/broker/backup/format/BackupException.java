@@ -1,5 +1,9 @@
 package org.milena.broker.backup.format;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.protocol.Errors;
+
 /** A backup, restore or promotion cannot go on. The message is for an operator, and names the cause. */
 public class BackupException extends RuntimeException {
 
@@ -9,6 +13,10 @@ public class BackupException extends RuntimeException {
 
         public Damaged(String message) {
             super(message);
+        }
+
+        public Damaged(String message, Throwable cause) {
+            super(message, cause);
         }
     }
 
@@ -20,5 +28,11 @@ public class BackupException extends RuntimeException {
 
     public BackupException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Goes on with a remedy if a read finds damage. Any other failure stays. */
+    public static <T> CompletableFuture<T> ifDamaged(CompletableFuture<T> read, Function<Damaged, CompletableFuture<T>> remedy) {
+        return read.exceptionallyCompose(error ->
+                Errors.maybeUnwrapException(error) instanceof Damaged damage ? remedy.apply(damage) : CompletableFuture.failedFuture(error));
     }
 }

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.api.registry.SchemaStorage;
+import org.milena.broker.authorizer.Service;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -22,7 +24,7 @@ import org.milena.broker.metadata.TopicRestore;
  * The metadata of a recovery point: everything in the metadata database that a restored cluster keeps.
  *
  * @param racks     of all registered brokers, by id; empty for a broker without one
- * @param resources configs, ACLs and quotas in their stored form: type → name → entries
+ * @param resources configs, ACLs, quotas and the {@link Circumstances} in their stored form: type → name → entries
  */
 public record Catalog(Map<Integer, String> racks, List<Topic> topics, Map<String, Map<String, Map<String, String>>> resources, Access access) {
 
@@ -35,6 +37,15 @@ public record Catalog(Map<Integer, String> racks, List<Topic> topics, Map<String
             return new Topic(topic.id(), topic.name(), topic.internal(), topic.configsHeld(), topic.partitions().size(), replicas, topic.configs());
         }
 
+        /** Whether a topic's content is neither the broker's nor a service's. */
+        public static boolean belongsToUsers(String name) {
+            return !org.apache.kafka.common.internals.Topic.isInternal(name) && !Service.isReservedTopic(name) && !name.equals(SchemaStorage.TOPIC);
+        }
+
+        public boolean belongsToUsers() {
+            return !isInternal && belongsToUsers(name);
+        }
+
         public Stream<PartitionId> partitionIds() {
             return IntStream.range(0, partitions).mapToObj(index -> new PartitionId(id, index));
         }
@@ -44,7 +55,7 @@ public record Catalog(Map<Integer, String> racks, List<Topic> topics, Map<String
     private static final String CLUSTER_WIDE = "";
 
     /** @param brokers including those that are offline */
-    public static Catalog of(MetadataImage image, Collection<BrokerImage> brokers, Access access) {
+    public static Catalog of(MetadataImage image, Collection<BrokerImage> brokers, Access access, Circumstances circumstances) {
         Map<Integer, String> racks = new TreeMap<>();
         brokers.forEach(broker -> racks.put(broker.id(), Objects.requireNonNullElse(broker.rack(), "")));
         Map<String, Map<String, Map<String, String>>> resources = new TreeMap<>();
@@ -53,6 +64,7 @@ public record Catalog(Map<Integer, String> racks, List<Topic> topics, Map<String
         Map<String, String> clusterWide = new HashMap<>(image.brokerConfigs().getOrDefault(CLUSTER_WIDE, Map.of()));
         clusterWide.remove(RemoteStorageKeys.CLAIM);
         resources.put(MetadataKinds.BROKER_CONFIGS.type(), clusterWide.isEmpty() ? Map.of() : Map.of(CLUSTER_WIDE, clusterWide));
+        resources.put(Circumstances.TYPE, circumstances.encode());
         List<Topic> topics = TopicRestore.otherTopics(image).stream().map(Topic::of).sorted(Comparator.comparing(Topic::name)).toList();
         return new Catalog(racks, topics, resources, access);
     }
@@ -68,6 +80,10 @@ public record Catalog(Map<Integer, String> racks, List<Topic> topics, Map<String
     /** The dynamic configs for all brokers. */
     public Map<String, String> brokerConfigs() {
         return resources.get(MetadataKinds.BROKER_CONFIGS.type()).getOrDefault(CLUSTER_WIDE, Map.of());
+    }
+
+    public Circumstances circumstances() {
+        return Circumstances.decode(resources.getOrDefault(Circumstances.TYPE, Map.of()));
     }
 
     void write(Encoder out) {

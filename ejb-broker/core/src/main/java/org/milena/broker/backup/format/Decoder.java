@@ -47,6 +47,11 @@ public final class Decoder {
         }
     }
 
+    /** Whether more values follow. A later release may add some at the end, where an earlier one does not look. */
+    public boolean hasMore() {
+        return in.hasRemaining();
+    }
+
     public long number() {
         return ByteUtils.readVarlong(in);
     }

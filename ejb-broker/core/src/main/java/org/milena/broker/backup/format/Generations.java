@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.milena.broker.objects.ObjectContent;
+import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStore;
 
 /**
@@ -66,23 +68,28 @@ public final class Generations {
 
     private final ObjectStore store;
     private final String prefix;
+    private final Supplier<CompletableFuture<List<BackupBucket.Chain>>> chains;
 
-    Generations(ObjectStore store, String prefix) {
+    Generations(ObjectStore store, String prefix, Supplier<CompletableFuture<List<BackupBucket.Chain>>> chains) {
         this.store = store;
         this.prefix = prefix;
+        this.chains = chains;
     }
 
     private String key(long generation, Mark mark) {
         return prefix + generation + "/" + mark.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The latest first; the last is generation 0. */
+    /** The latest first; the last is generation 0. A mark that the bucket has lost still counts if a later one or a chain implies it. */
     public CompletableFuture<List<Generation>> list() {
-        return store.list(prefix, Integer.MAX_VALUE).thenApply(keys -> {
+        return store.list(prefix, Integer.MAX_VALUE).thenCombine(chains.get(), (keys, written) -> {
             NavigableMap<Long, Set<Mark>> marks = new TreeMap<>(Map.of(0L, new HashSet<>()));
             keys.stream().map(key -> NAME.matcher(key.substring(prefix.length()))).filter(Matcher::matches).forEach(name ->
                     marks.computeIfAbsent(Long.valueOf(name.group(1)), number -> new HashSet<>())
                             .add(Mark.valueOf(name.group(2).toUpperCase(Locale.ROOT))));
+            written.stream().map(chain -> chain.id().generation()).filter(number -> number > 0)
+                    .forEach(number -> marks.computeIfAbsent(number, any -> new HashSet<>()).add(Mark.START));
+            marks.values().stream().filter(each -> each.contains(Mark.START)).forEach(each -> each.add(Mark.FENCE));
             marks.entrySet().removeIf(each -> each.getKey() > 0 && !each.getValue().contains(Mark.FENCE)); // left by a cancellation
             return marks.descendingMap().entrySet().stream().map(each -> new Generation(each.getKey(), Set.copyOf(each.getValue()))).toList();
         });
@@ -94,6 +101,13 @@ public final class Generations {
 
     public CompletableFuture<Boolean> has(long generation, Mark mark) {
         return store.readIfExists(key(generation, mark)).thenApply(Optional::isPresent);
+    }
+
+    /** Whether the generation before this one must refuse writes. It takes one request while that is not so. */
+    public CompletableFuture<Boolean> fencesPredecessor(long generation) {
+        String marks = prefix + generation + "/";
+        return store.list(marks, Integer.MAX_VALUE)
+                .thenApply(keys -> keys.contains(key(generation, Mark.FENCE)) || keys.contains(key(generation, Mark.START)));
     }
 
     /** For a mark without an origin. */
@@ -114,6 +128,12 @@ public final class Generations {
         String key = key(generation, mark);
         return store.read(key).thenApply(bytes -> Decoder.unseal("Object " + key, bytes))
                 .thenApply(in -> new Origin(PointId.read(in), in.number(), in.number(), in.integer(), in.number()));
+    }
+
+    /** Empty if the mark is damaged or missing. */
+    public CompletableFuture<Optional<Origin>> findOrigin(long generation, Mark mark) {
+        return BackupException.ifDamaged(ObjectMissingException.unlessMissing(origin(generation, mark)),
+                damage -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     /** Removes a pending generation. The fence goes last, so that no write is accepted while a final point is still named. */

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Names a recovery point. The points of a chain are numbered from 1, without gaps. */
-public record PointId(ChainId chain, long number) {
+public record PointId(ChainId chain, long number) implements Comparable<PointId> {
 
     private static final Pattern TEXT = Pattern.compile(ChainId.PATTERN + "-([1-9]\\d{0,17})");
 
@@ -27,6 +27,12 @@ public record PointId(ChainId chain, long number) {
 
     public static PointId read(Decoder in) {
         return new ChainId(in.number(), in.number()).point(in.number());
+    }
+
+    /** The order in which a cluster has completed its points, whatever its clock has said. */
+    @Override
+    public int compareTo(PointId other) {
+        return chain.equals(other.chain) ? Long.compare(number, other.number) : chain.compareTo(other.chain);
     }
 
     @Override

@@ -17,6 +17,7 @@ import org.milena.broker.backup.format.PartitionId;
 import org.milena.broker.backup.format.Point;
 import org.milena.broker.backup.format.Run;
 import org.milena.broker.backup.format.Snapshot;
+import org.milena.broker.log.ReplicaStart;
 
 /** Reads records from a chain. It downloads ahead of its sink within a fixed amount of memory, and joins neighbouring runs into one request. */
 public final class ChainReader implements RecordSource {
@@ -32,10 +33,22 @@ public final class ChainReader implements RecordSource {
 
     private final BackupBucket bucket;
     private final RestoreContext.Listener listener;
+    private final Findings avoided;
 
     public ChainReader(BackupBucket bucket, RestoreContext.Listener listener) {
+        this(bucket, listener, new Findings());
+    }
+
+    /** Reads around the damage that a check of the target has found. The sink gets gaps where records are lost. */
+    ChainReader(BackupBucket bucket, RestoreContext.Listener listener, Findings avoided) {
         this.bucket = bucket;
         this.listener = listener;
+        this.avoided = avoided;
+    }
+
+    /** Whether one request can read an extent together with those from the first to the last. */
+    static boolean canJoin(Extent first, Extent last, Extent next) {
+        return next.pack() == first.pack() && next.position() >= last.end() && next.end() - first.position() <= WINDOW_BYTES;
     }
 
     @Override
@@ -43,7 +56,10 @@ public final class ChainReader implements RecordSource {
         ChainId chain = target.id().chain();
         fromOffsets.forEach((partition, from) -> {
             Copy copy = target.copy(partition);
-            if (from < copy.firstOffset() && copy.firstOffset() > copy.logStartOffset()) {
+            ReplicaStart substitute = avoided.starts.get(partition);
+            if (substitute != null && from < substitute.offset()) {
+                sink.start(partition, ByteBuffer.wrap(substitute.toBytes()));
+            } else if (from < copy.firstOffset() && copy.firstOffset() > copy.logStartOffset()) {
                 sink.start(partition, await(bucket.read(chain, List.of(copy.remote().start()))).get(0));
             }
         });
@@ -52,14 +68,18 @@ public final class ChainReader implements RecordSource {
         long next = fromNumber;
         for (long number = fromNumber; number <= target.id().number(); number++) {
             for (; next <= target.id().number() && points.size() < POINTS_AHEAD; next++) {
-                points.add(bucket.point(chain.point(next)));
+                points.add(avoided.unreadablePoints.contains(next) ? CompletableFuture.completedFuture(null) : bucket.point(chain.point(next)));
             }
             Point point = await(points.remove());
+            if (point == null) {
+                continue;
+            }
             long bytes = point.header().totals().bytes() - point.runs().stream().mapToLong(run -> run.extent().length()).sum();
             for (Run run : point.runs()) {
                 Long from = fromOffsets.get(run.partition());
                 Copy copy = target.copy(run.partition());
-                if (from != null && number >= copy.since() && run.end() > Math.max(from, copy.firstOffset())) {
+                boolean isWanted = from != null && number >= copy.since() && run.end() > Math.max(from, copy.firstOffset());
+                if (isWanted && !avoided.damagedRuns.contains(run.extent())) {
                     downloads.add(run);
                 }
                 bytes += run.extent().length();
@@ -83,16 +103,10 @@ public final class ChainReader implements RecordSource {
         }
 
         void add(Run run) {
-            if (!joined.isEmpty() && !canJoin(run.extent())) {
+            if (!joined.isEmpty() && !canJoin(joined.get(0).extent(), joined.get(joined.size() - 1).extent(), run.extent())) {
                 request();
             }
             joined.add(run);
-        }
-
-        private boolean canJoin(Extent extent) {
-            Extent first = joined.get(0).extent();
-            return extent.pack() == first.pack() && extent.position() >= joined.get(joined.size() - 1).extent().end()
-                    && extent.end() - first.position() <= WINDOW_BYTES;
         }
 
         private void request() {

@@ -22,9 +22,14 @@ final class LogFiller implements RecordSource.Sink {
     private final Snapshot point;
     private final Map<PartitionId, PartitionLog> logs;
     private final Runnable checkpoint;
+    private final Findings accepted;
+    private final RestoreContext.Listener listener;
     private long unflushedBytes;
 
-    LogFiller(Snapshot point, Map<PartitionId, PartitionLog> logs, Runnable checkpoint) {
+    /** @param accepted the damage that the restore goes around */
+    LogFiller(Snapshot point, Map<PartitionId, PartitionLog> logs, Runnable checkpoint, Findings accepted, RestoreContext.Listener listener) {
+        this.accepted = accepted;
+        this.listener = listener;
         this.point = point;
         this.logs = logs;
         this.checkpoint = checkpoint;
@@ -39,16 +44,22 @@ final class LogFiller implements RecordSource.Sink {
     @Override
     public void records(Run run, ByteBuffer batches) {
         PartitionLog log = logs.get(run.partition());
-        if (log.logEndOffset() < run.from()) {
-            long logStart = point.copy(run.partition()).logStartOffset();
-            if (run.from() > logStart) {
-                throw Verification.lacks(point, run.partition(), log.logEndOffset());
-            }
+        long logStart = point.copy(run.partition()).logStartOffset();
+        if (log.logEndOffset() < run.from() && run.from() <= logStart) {
             log.restartAt(Math.min(logStart, batches.getLong(batches.position())));
         }
+        boolean followsGap = log.logEndOffset() < run.from() && run.from() > logStart;
+        GapBridge bridge = followsGap ? bridge(run.partition()) : null;
         int position = 0;
         for (RecordBatch batch : MemoryRecords.readableRecords(batches).batches()) {
-            if (batch.lastOffset() >= log.logEndOffset()) {
+            if (bridge != null && bridge.canEndAt(batch.baseOffset())) {
+                bridge.endAt(batch.baseOffset());
+                bridge = null;
+            }
+            if (bridge != null) {
+                listener.message(log.topicPartition() + ": offsets " + batch.baseOffset() + " to " + batch.lastOffset()
+                        + " are lost too, because the gap before them is too short to end its transactions");
+            } else if (batch.lastOffset() >= log.logEndOffset()) {
                 boolean fits = batches.limit() - position <= log.config().segmentBytes();
                 log.append(batches.slice(position, fits ? batches.limit() - position : batch.sizeInBytes()), AppendOrigin.REPLICATION, 0);
                 if (fits) {
@@ -64,6 +75,17 @@ final class LogFiller implements RecordSource.Sink {
         }
     }
 
+    private GapBridge bridge(PartitionId partition) {
+        PartitionLog log = logs.get(partition);
+        if (accepted.losses.stream().noneMatch(loss -> loss.partition().equals(log.topicPartition()))) {
+            throw Verification.lacks(point, partition, log.logEndOffset());
+        }
+        if (log.logEndOffset() < point.copy(partition).logStartOffset()) {
+            log.restartAt(point.copy(partition).logStartOffset());
+        }
+        return new GapBridge(log, listener);
+    }
+
     /** Gives each log the start offset of the point, and checks its end. */
     void finish() {
         logs.forEach((partition, log) -> {
@@ -71,13 +93,16 @@ final class LogFiller implements RecordSource.Sink {
             if (log.logEndOffset() < copy.endOffset() && copy.logStartOffset() == copy.endOffset()) {
                 log.restartAt(copy.endOffset());
             }
+            if (log.logEndOffset() < copy.endOffset()) {
+                bridge(partition).endAt(copy.endOffset());
+            }
             if (log.logEndOffset() != copy.endOffset()) {
                 throw Verification.lacks(point, partition, log.logEndOffset());
             }
             RemoteTier tier = RemoteTier.of(log).orElseThrow();
             tier.advanceLogStart(copy.logStartOffset());
             tier.deleteBelowLogStart();
-            if (copy.hasRemoteRecords() && copy.isComplete()) {
+            if (copy.hasRemoteRecords() && copy.isComplete() && !accepted.lackingTieredObjects.contains(partition)) {
                 tier.deleteUploaded(copy.remote()::endOffset, false);
             }
         });

@@ -52,7 +52,7 @@ public final class Promotion {
         if (isPlanned && !selection.isNewest()) {
             throw new BackupException("A planned switch promotes the cluster's final point, so it takes no other");
         }
-        Snapshot selected = finder.find(selection); // Before the fence, so that a wrong request changes nothing.
+        Snapshot selected = finder.find(selection, context.listener()); // Before the fence, so that a wrong request changes nothing.
         Generations.Generation latest = await(generations.latest());
         long number = latest.isPending() ? latest.number() : latest.number() + 1;
         if (!latest.isPending()) {
@@ -86,7 +86,8 @@ public final class Promotion {
             throw new BackupException("The old cluster has not written a final recovery point, so nothing is promoted. It refuses writes as soon as "
                     + "it reaches the bucket. See its backup's status, and repeat this command; or run promote --cancel");
         }
-        return lastWithPacks(finder.find(selection).id(), selection);
+        PointId newest = finder.find(selection).id();
+        return selection.allowsPartial() ? newest : lastWithPacks(newest);
     }
 
     private boolean waitFor(long number, Generations.Mark mark, long timeoutMs) {
@@ -100,19 +101,19 @@ public final class Promotion {
         return true;
     }
 
-    private PointId lastWithPacks(PointId newest, Selection selection) {
+    private PointId lastWithPacks(PointId newest) {
         List<CompletableFuture<PointHeader>> checks = LongStream.rangeClosed(Math.max(1, newest.number() - CHECKED_POINTS), newest.number())
                 .mapToObj(number -> bucket.point(newest.chain().point(number)).thenCompose(this::withPacks)).toList();
         PointId intact = null;
         for (CompletableFuture<PointHeader> check : checks) {
             try {
                 PointHeader header = await(check);
-                intact = header.isComplete() || selection.allowsPartial() ? header.id() : intact;
+                intact = header.isComplete() ? header.id() : intact;
             } catch (BackupException.Damaged e) {
                 if (intact == null) {
-                    throw e;
+                    throw new BackupException.Damaged(e.getMessage() + ". Run backup verify, and promote one point with --point");
                 }
-                context.listener().message(e.getMessage() + ", so the points after " + intact + " cannot be restored");
+                context.listener().message(e.getMessage() + ", so the points after " + intact + " lack records");
                 break;
             }
         }
@@ -129,11 +130,16 @@ public final class Promotion {
 
     /** Lets the old cluster accept writes again. Standby nodes that have stopped are refused by their servers from then on. */
     public void cancel() {
+        await(generations.cancel(pendingGeneration()));
+    }
+
+    /** @throws BackupException if there is no promotion to cancel */
+    public long pendingGeneration() {
         Generations.Generation latest = await(generations.latest());
         if (!latest.isPending()) {
             throw new BackupException(latest.number() == 0 ? "There is no promotion to cancel"
                     : "There is no promotion to cancel: a server of generation " + latest.number() + " has started");
         }
-        await(generations.cancel(latest.number()));
+        return latest.number();
     }
 }

@@ -66,9 +66,16 @@ public final class RehearsalStore implements ObjectStore {
 
     @Override
     public CompletableFuture<byte[]> read(String key) {
-        return ownerOfManifest(key).map(partition -> asStoreCall(manifest(partition).thenCompose(extent -> extent.isEmpty()
-                ? CompletableFuture.failedFuture(new ObjectMissingException(key)) : bucket.read(point.chain(), extent))))
-                .orElseGet(() -> store.read(key));
+        return ownerOfManifest(key).map(partition -> asStoreCall(readManifest(key, partition))).orElseGet(() -> store.read(key));
+    }
+
+    private CompletableFuture<byte[]> readManifest(String key, PartitionId partition) {
+        return snapshot().thenCompose(loaded -> Verification.remoteRecords(bucket, loaded, partition)).thenApply(records -> {
+            if (records == RemoteRecords.NONE) {
+                throw new ObjectMissingException(key);
+            }
+            return records.toBytes();
+        });
     }
 
     @Override

@@ -18,6 +18,18 @@ public record RestoreContext(BrokerConfig config, Disk disk, BrokerClock clock, 
     /** Informs the operator. */
     public interface Listener {
 
+        Listener SILENT = new Listener() {
+            @Override
+            public void message(String text) {
+                // The caller reports the result.
+            }
+
+            @Override
+            public void progress(long bytes, long totalBytes) {
+                // Likewise.
+            }
+        };
+
         void message(String text);
 
         /** Called often. The bytes are those of all partitions, also of the ones that other nodes get. */

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -23,14 +22,13 @@ import org.milena.broker.access.AccessStore;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.Catalog;
-import org.milena.broker.backup.format.PointHeader;
+import org.milena.broker.backup.format.Circumstances;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.config.BrokerConfig;
-import org.milena.broker.config.LogConfigs;
 import org.milena.broker.config.ObjectStoreKeys;
+import org.milena.broker.config.RetentionKeys;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.log.Disk;
-import org.milena.broker.log.LogConfig;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore;
@@ -59,8 +57,6 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
     private static final String NAME = "import";
     private static final String SOURCE = "source";
     private static final String TOKEN = "token";
-    /** Retention would delete much of an older point at once. */
-    private static final long HOLD_AFTER_MS = TimeUnit.DAYS.toMillis(1);
     private static final Set<String> TIERING_KEYS = Set.of(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG, TopicConfig.REMOTE_LOG_COPY_DISABLE_CONFIG);
 
     /** @throws BackupException if the directories were restored and {@link #run} has not finished with them */
@@ -78,11 +74,6 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
     /** The random number that distinguishes this import from any other of the same point. 0 if the database was rebuilt since. */
     public static long token(MetadataStore metadata) {
         return Long.parseLong(metadata.loadConfigs(TYPE).getOrDefault(NAME, Map.of()).getOrDefault(TOKEN, "0"));
-    }
-
-    /** Whether an import at this time holds the retention of the point's topics. */
-    public static boolean holdsRetention(PointHeader point, long nowMs) {
-        return nowMs - point.timeMs() > HOLD_AFTER_MS;
     }
 
     /** @return the node to wait for, if the import is another's and has not finished */
@@ -153,10 +144,10 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
         Snapshot point = state.point();
         Catalog catalog = point.catalog();
         Set<Uuid> present = metadata.load().topics().stream().map(TopicRow::id).collect(Collectors.toSet());
-        boolean holdsRetention = holdsRetention(point.header(), clock.millis());
         catalog.topics().stream().filter(topic -> !present.contains(topic.id()))
-                .forEach(topic -> metadata.createTopic(row(state, topic, start.origin().epochFloor(), holdsRetention)));
-        catalog.resources().forEach((type, named) -> named.forEach((name, entries) -> metadata.alterConfigs(type, name, entries)));
+                .forEach(topic -> metadata.createTopic(row(state, topic, start.origin().epochFloor())));
+        catalog.resources().entrySet().stream().filter(type -> !type.getKey().equals(Circumstances.TYPE))
+                .forEach(type -> type.getValue().forEach((name, entries) -> metadata.alterConfigs(type.getKey(), name, entries)));
         catalog.access().addTo(users.get());
         metadata.allocateProducerIds(start.origin().producerIdFloor(), 1);
         Set<Uuid> coordinatorTopics = Stream.of(OffsetsTopic.NAME, TransactionTopic.NAME).flatMap(name -> catalog.topic(name).stream())
@@ -165,24 +156,26 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
                 point.outcomes()).write(metadata, empty);
         LOG.log(Level.INFO, "Imported {0}, of {1}: {2,number,#} topics and {3,number,#} users. This cluster is generation {4,number,#}", source,
                 Instant.ofEpochMilli(point.header().timeMs()), catalog.topics().size(), catalog.access().users().size(), start.generation());
-        if (holdsRetention) {
-            LOG.log(Level.WARNING, "The recovery point is more than a day old, so retention is held: the topics count as having unknown configs "
-                    + "until you set cleanup.policy, retention.ms and retention.bytes for each");
+        if (catalog.topics().stream().anyMatch(topic -> topic.belongsToUsers())) {
+            LOG.log(Level.WARNING, "Retention and compaction of the restored topics are held, so the disks fill up until you release them. "
+                    + "Do that on the console''s page Backup, or with milena backup release. {0}",
+                    String.join(" ", ConfigDifferences.describe(catalog, config)));
         }
     }
 
-    private TopicRow row(RestoreState state, Catalog.Topic topic, int leaderEpoch, boolean holdsRetention) {
+    private TopicRow row(RestoreState state, Catalog.Topic topic, int leaderEpoch) {
         Map<String, String> configs = new HashMap<>(topic.configs());
         if (state.ready().mode() == Restore.Mode.WITHOUT_BUCKET) {
             configs.keySet().removeAll(TIERING_KEYS);
         }
-        LogConfig effective = LogConfigs.of(config.with(state.point().catalog().brokerConfigs(), Map.of()), configs, false);
-        boolean expires = !topic.isInternal() && effective.cleanupDelete() && effective.retentionMs() >= 0;
+        if (topic.belongsToUsers()) {
+            configs.put(RetentionKeys.CLEANUP_HELD, "true");
+        }
         List<PartitionRow> partitions = topic.partitionIds().map(partition -> {
             List<Integer> replicas = state.nodes().replicas(topic, partition.index());
             return new PartitionRow(partition.index(), -1, leaderEpoch, replicas, replicas, 0);
         }).toList();
-        return new TopicRow(topic.id(), topic.name(), topic.isInternal(), topic.configsHeld() || holdsRetention && expires, partitions, configs);
+        return new TopicRow(topic.id(), topic.name(), topic.isInternal(), topic.configsHeld(), partitions, configs);
     }
 
     private void forget() {

@@ -14,11 +14,13 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.Catalog;
+import org.milena.broker.backup.format.Circumstances;
 import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.PartitionId;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
+import org.milena.broker.config.Protection;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.Disk;
@@ -63,6 +65,8 @@ public final class RestoredNode implements AutoCloseable {
     /** Both are null while the directories are empty. */
     private RestoreState state;
     private volatile FileLogManager logs;
+    private Findings accepted = new Findings();
+    private boolean allowsInsecure;
 
     /**
      * @param nodes null for those of an unfinished restore, or else for the brokers of the point
@@ -145,6 +149,11 @@ public final class RestoredNode implements AutoCloseable {
         return state().map(RestoreState::nodes);
     }
 
+    /** Whether the logs of some node lack records of the point, because the operator has accepted their loss. */
+    public boolean hasGaps() {
+        return state != null && state.hasGaps();
+    }
+
     private void save(RestoreState next) {
         try {
             next.write(disk, config.logDirs());
@@ -152,6 +161,16 @@ public final class RestoredNode implements AutoCloseable {
         } catch (IOException e) {
             throw failed(e);
         }
+    }
+
+    /** The operator knows that this node protects the records less than their cluster has. */
+    public void allowInsecure() {
+        allowsInsecure = true;
+    }
+
+    /** Lets the logs lack what a check of the next point has found to be lost. */
+    void accept(Findings findings) {
+        accepted = findings;
     }
 
     /** Refuses a point that this node could not serve. Changes nothing. */
@@ -169,6 +188,13 @@ public final class RestoredNode implements AutoCloseable {
         if (isTiered && !config.flag(RemoteStorageKeys.SYSTEM_ENABLE)) {
             throw new BackupException("The recovery point has tiered topics. Set " + RemoteStorageKeys.SYSTEM_ENABLE + "=true on this node");
         }
+        Set<Protection> own = Protection.of(config.with(point.catalog().brokerConfigs(), Map.of()));
+        List<String> lacking = point.catalog().circumstances().protections().stream().filter(each -> !own.contains(each)).sorted()
+                .map(Protection::label).toList();
+        if (!lacking.isEmpty() && !allowsInsecure) {
+            throw new BackupException("The cluster of the recovery point was secured, but this node would serve its records without "
+                    + String.join(" and ", lacking) + ". First run milena secure, or use a bundle. To go on without, add --insecure");
+        }
     }
 
     private Nodes nodesFor(Snapshot point) {
@@ -179,8 +205,13 @@ public final class RestoredNode implements AutoCloseable {
     void reach(String clusterId, Snapshot point, RecordSource source) {
         check(clusterId, point);
         if (state == null) {
-            save(new RestoreState(clusterId, nodesFor(point), RestoreState.names(config.logDirs()), RestoreState.Phase.FILLING, point, 1, null));
+            save(new RestoreState(clusterId, nodesFor(point), RestoreState.names(config.logDirs()), RestoreState.Phase.FILLING, point, 1, null,
+                    false));
             open();
+        }
+        if (state.hasGaps() && (accepted.losses.isEmpty() || !state.point().id().equals(point.id()))) {
+            throw new BackupException("An earlier restore with --partial has left gaps in the log directories " + config.logDirs()
+                    + ". Repeat that command, or empty them");
         }
         Map<PartitionId, Catalog.Topic> replicas = state.replicasOf(config.nodeId(), point);
         deleteOtherCopies(point, replicas);
@@ -192,16 +223,18 @@ public final class RestoredNode implements AutoCloseable {
         if (!lacksNothing) {
             save(state.with(state.phase() == RestoreState.Phase.FILLING ? state.phase() : RestoreState.Phase.MOVING, point, fromNumber));
         }
+        if (!accepted.losses.isEmpty()) {
+            save(state.withGaps());
+        }
         fill(point, replicas, fromNumber, source);
         save(state.with(RestoreState.Phase.REACHED, point, 0));
     }
 
     private void fill(Snapshot point, Map<PartitionId, Catalog.Topic> replicas, long fromNumber, RecordSource source) {
-
         Map<PartitionId, PartitionLog> opened = openLogs(point, replicas);
         Map<PartitionId, Long> fromOffsets = new LinkedHashMap<>();
         opened.forEach((partition, log) -> fromOffsets.put(partition, log.logEndOffset()));
-        LogFiller filler = new LogFiller(point, opened, this::checkpoint);
+        LogFiller filler = new LogFiller(point, opened, this::checkpoint, accepted, context.listener());
         source.read(point, fromOffsets, fromNumber, filler);
         filler.finish();
         opened.forEach((partition, log) -> log.updateConfig(replicas.get(partition).configsHeld() ? log.config().asHeld() : log.config()));
@@ -263,14 +296,14 @@ public final class RestoredNode implements AutoCloseable {
         Map<Uuid, LogConfig> configs = new HashMap<>();
         Map<PartitionId, PartitionLog> opened = new LinkedHashMap<>();
         replicas.forEach((partition, topic) -> opened.put(partition, logs.getOrCreate(nameOf(partition, topic), topic.id(),
-                configs.computeIfAbsent(topic.id(), id -> logConfig(defaults, topic)), true)));
+                configs.computeIfAbsent(topic.id(), id -> logConfig(defaults, point.catalog().circumstances(), topic)), true)));
         return opened;
     }
 
-    /** A topic whose configs are unknown must not be compacted because that is the default. */
-    private static LogConfig logConfig(BrokerConfig defaults, Catalog.Topic topic) {
+    /** No topic may be compacted because that is this node's default. */
+    private static LogConfig logConfig(BrokerConfig defaults, Circumstances original, Catalog.Topic topic) {
         return LogConfigs.of(defaults, topic.configsHeld() ? Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE)
-                : topic.configs(), false);
+                : original.effective(topic.configs()), false);
     }
 
     private void checkpoint() {
@@ -320,6 +353,7 @@ public final class RestoredNode implements AutoCloseable {
         if (state == null || state.phase() != RestoreState.Phase.FILLING) {
             return;
         }
+        List.copyOf(logs.logs()).forEach(log -> logs.delete(log.topicPartition(), log.topicId())); // A crash must leave no half of a log.
         close();
         Path marker = config.logDirs().get(0).resolve(RestoreState.NAME);
         try {

@@ -34,11 +34,12 @@ public final class Restorer {
     /**
      * After any other failure than damage in the bucket, a second call resumes.
      *
-     * @throws BackupException.Damaged directories that were empty are so again
+     * @param selection a loss of records is accepted only if it allows a partial point
+     * @throws BackupException.Damaged names the lost offsets and the newest whole point. Directories that were empty are so again
      */
     public Snapshot restore(Selection selection, boolean isRehearsal) {
         PointFinder.Tip tip = finder.tip();
-        Snapshot point = finder.find(selection);
+        Snapshot point = finder.find(selection, context.listener());
         node.check(bucket.clusterId(), point);
         Optional<PointId> origin = finder.originOf(tip.generation()).map(Generations.Origin::point);
         if (!isRehearsal && !origin.equals(Optional.of(point.id()))) {
@@ -50,14 +51,35 @@ public final class Restorer {
         }
         context.listener().message("Restoring recovery point " + point.header().describe());
         try {
-            Verification.ensureRemoteObjects(bucket, point, point.copies().keySet());
-            moveTo(point);
+            fill(point, selection.allowsPartial());
         } catch (BackupException.Damaged e) {
             node.abandon();
             throw e;
         }
         node.finish(new RestoreState.Ready(isRehearsal ? Restore.Mode.REHEARSAL : Restore.Mode.TAKEN_OVER, tip.text(), tip.generation().number()));
         return point;
+    }
+
+    /** Only after it has met damage does it check the whole point, which takes a second download. */
+    private void fill(Snapshot point, boolean acceptsLoss) {
+        if (node.state().filter(RestoreState::hasGaps).isEmpty()) {
+            try {
+                Verification.ensureRemoteObjects(bucket, point);
+                moveTo(point);
+                return;
+            } catch (BackupException.Damaged e) {
+                context.listener().message(e.getMessage() + ". Checking what that costs");
+            }
+        }
+        Findings findings = Verification.check(bucket, point, PointCheck.Tiered.EXISTENCE, context.listener());
+        if (!findings.losses.isEmpty() && !acceptsLoss) {
+            throw new BackupException.Damaged("Recovery point " + point.id() + " is damaged.\n" + String.join("\n", findings.describe()) + "\n"
+                    + Verification.newestWholePoint(finder, point.id(), findings, context.listener())
+                    + "\nTo restore all other records of this point, repeat the command with --point " + point.id() + " --partial");
+        }
+        findings.describe().forEach(context.listener()::message);
+        node.accept(findings);
+        node.reach(bucket.clusterId(), point, new ChainReader(bucket, context.listener(), findings));
     }
 
     /** The restored cluster's start would fence a running one, which a mere test must never do. */

@@ -5,8 +5,9 @@ import org.milena.broker.backup.format.PointId;
 /**
  * Which recovery point an operator wants.
  *
- * @param point null unless it is named
- * @param atMs  the last point whose content, with the outcomes of its XA branches, is from this time or earlier
+ * @param point         null unless it is named
+ * @param atMs          the last point whose content, with the outcomes of its XA branches, is from this time or earlier
+ * @param allowsPartial also accepts the loss of the records in damaged objects
  */
 public record Selection(PointId point, long atMs, boolean allowsPartial) {
 

@@ -23,7 +23,6 @@ import org.milena.broker.backup.format.PointHeader;
 import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.metadata.Restore;
-import org.milena.broker.objects.ObjectStoreException;
 
 /**
  * Keeps one node of a second site at the newest recovery point, until a promotion names the point to stop at.
@@ -44,13 +43,13 @@ public final class Standby {
     /** The last point that was read, even a partial one; null until the next search. */
     private Snapshot lastRead;
     private long searchDueMs;
-    private BackupBucket.StandbyReport reported;
-    private boolean hasWarnedOfReports;
+    private final LagReporter reporter;
 
     public Standby(RestoredNode node) {
         this.node = node;
         this.context = node.context();
         this.directory = context.config().logDirs().get(0);
+        this.reporter = new LagReporter(context);
         node.state().ifPresent(state -> onDisk(() -> loadStaged(state)));
     }
 
@@ -125,7 +124,8 @@ public final class Standby {
     }
 
     private Snapshot stopAt(PointFinder finder, Generations.Generation promoted) {
-        PointId id = await(finder.bucket().generations().origin(promoted.number(), Generations.Mark.PROMOTION)).point();
+        PointId id = finder.originOf(promoted).orElseThrow(() -> new BackupException("The bucket's record of the promotion is damaged. "
+                + "Run promote --cancel, and promote again")).point();
         Snapshot point = await(finder.bucket().snapshot(id));
         moveTo(finder, point);
         node.finish(new RestoreState.Ready(Restore.Mode.TAKEN_OVER, "", promoted.number()));
@@ -172,8 +172,7 @@ public final class Standby {
     }
 
     private void moveTo(PointFinder finder, Snapshot point) {
-        while (!staged.isEmpty() && staged.peek().point().header().timeMs() <= point.header().timeMs()
-                && !node.state().orElseThrow().isAt(point.id())) {
+        while (!staged.isEmpty() && staged.peek().point().id().compareTo(point.id()) <= 0 && !node.state().orElseThrow().isAt(point.id())) {
             applyFirst();
         }
         discardStaged();
@@ -258,26 +257,9 @@ public final class Standby {
         onDisk(() -> context.disk().delete(first.file()));
     }
 
-    /** For the cluster, which reports the lag. A site that may only read the bucket goes on without that. */
     private void reached(BackupBucket bucket, Snapshot point) {
         searchDueMs = context.clock().monotonicMillis() + Math.max(SEARCH_MS, 3 * point.header().intervalMs());
         context.listener().message("This node has recovery point " + point.header().describe());
-        BackupBucket.StandbyReport report = new BackupBucket.StandbyReport(point.id().chain().generation(), context.config().nodeId(),
-                point.header().timeMs());
-        if (report.equals(reported)) {
-            return;
-        }
-        try {
-            List<BackupBucket.StandbyReport> earlier = reported != null ? List.of(reported)
-                    : await(bucket.standbyReports()).stream().filter(each -> each.node() == report.node() && !each.equals(report)).toList();
-            await(bucket.create(report));
-            reported = report;
-            await(bucket.deleteReports(earlier));
-        } catch (ObjectStoreException e) {
-            if (!hasWarnedOfReports) {
-                context.listener().message("The cluster cannot show this node's lag, because a write to the bucket has failed: " + e.getMessage());
-            }
-            hasWarnedOfReports = true;
-        }
+        reporter.report(bucket.standbyReports(), point);
     }
 }

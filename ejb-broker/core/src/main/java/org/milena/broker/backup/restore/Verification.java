@@ -2,22 +2,15 @@ package org.milena.broker.backup.restore;
 
 import static org.milena.broker.backup.restore.RestoreContext.await;
 
-import java.nio.ByteBuffer;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.ChainId;
-import org.milena.broker.backup.format.Extent;
+import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.PartitionId;
-import org.milena.broker.backup.format.Run;
+import org.milena.broker.backup.format.PointId;
 import org.milena.broker.backup.format.Snapshot;
-import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.remote.RemoteRecords;
 import org.milena.broker.remote.Slots;
 
@@ -27,42 +20,37 @@ public final class Verification {
     private Verification() {
     }
 
-    /**
-     * Downloads all records of the point, and checks their checksums and that none is missing. Of tiered records, it checks that their objects exist.
-     *
-     * @return the bytes of the records
-     * @throws BackupException.Damaged names the first object that is missing or damaged
-     */
-    public static long verify(BackupBucket bucket, Snapshot point, RestoreContext.Listener listener) {
-        ensureRemoteObjects(bucket, point, point.copies().keySet());
-        Map<PartitionId, Long> all = new LinkedHashMap<>();
-        Map<PartitionId, Long> ends = new HashMap<>();
-        point.copies().forEach((partition, copy) -> {
-            all.put(partition, 0L);
-            ends.put(partition, copy.firstOffset());
-        });
-        AtomicLong bytes = new AtomicLong();
-        new ChainReader(bucket, listener).read(point, all, 1, new RecordSource.Sink() {
-            @Override
-            public void start(PartitionId partition, ByteBuffer replicaStart) {
-                ends.put(partition, ReplicaStart.read(replicaStart).offset());
-            }
+    /** Downloads all records of the point, and checks their checksums and that none is missing. */
+    public static Findings check(BackupBucket bucket, Snapshot point, PointCheck.Tiered tiered, RestoreContext.Listener listener) {
+        PointCheck check = new PointCheck(bucket, point, tiered, bytes -> CompletableFuture.completedFuture(null));
+        while (!check.isDone()) {
+            await(check.step());
+            listener.progress(check.passedBytes(), point.header().totals().bytes());
+        }
+        return check.findings();
+    }
 
-            @Override
-            public void records(Run run, ByteBuffer batches) {
-                long end = ends.put(run.partition(), run.end());
-                if (run.from() > end) {
-                    throw lacks(point, run.partition(), end);
+    /**
+     * The sentence that names the newest complete point before a damaged one that has lost no record.
+     *
+     * @param findings null if the point itself cannot be read
+     */
+    public static String newestWholePoint(PointFinder finder, PointId damaged, Findings findings, RestoreContext.Listener listener) {
+        Optional<PointId> candidate = finder.completeBefore(findings == null ? damaged : damaged.chain().point(findings.firstAffected));
+        while (candidate.isPresent()) {
+            PointId id = candidate.get();
+            try {
+                Snapshot point = await(finder.bucket().snapshot(id));
+                Findings own = check(finder.bucket(), point, PointCheck.Tiered.EXISTENCE, listener);
+                if (own.losses.isEmpty()) {
+                    return "The newest whole point is " + point.header().describe() + ".";
                 }
-                bytes.addAndGet(batches.remaining());
+                candidate = finder.completeBefore(id.chain().point(own.firstAffected));
+            } catch (BackupException.Damaged e) {
+                candidate = finder.completeBefore(id);
             }
-        });
-        point.copies().forEach((partition, copy) -> {
-            if (ends.get(partition) != copy.endOffset()) {
-                throw lacks(point, partition, ends.get(partition));
-            }
-        });
-        return bytes.get();
+        }
+        return "No earlier point is whole.";
     }
 
     /**
@@ -84,21 +72,27 @@ public final class Verification {
                 + " from offset " + offset);
     }
 
-    /** The tiered records that a point names for a partition. */
+    /** The tiered records that a point names for a partition. If its copy of the manifest is damaged, tiered storage's own stands in. */
     public static CompletableFuture<RemoteRecords> remoteRecords(BackupBucket bucket, Snapshot point, PartitionId partition) {
-        Extent manifest = point.copy(partition).remote().manifest();
-        return manifest.isEmpty() ? CompletableFuture.completedFuture(RemoteRecords.NONE) : bucket.read(point.id().chain(), manifest)
+        Copy copy = point.copy(partition);
+        if (copy.remote().manifest().isEmpty()) {
+            return CompletableFuture.completedFuture(RemoteRecords.NONE);
+        }
+        CompletableFuture<RemoteRecords> own = bucket.read(point.id().chain(), copy.remote().manifest())
                 .thenApply(bytes -> RemoteRecords.read(bucket.clusterId(), partition.topicId(), partition.index(), bytes));
+        return BackupException.ifDamaged(own, damage -> RemoteRecords.ofLatestManifest(bucket.store(), bucket.clusterId(), partition.topicId(),
+                partition.index(), copy.remote().endOffset(), copy.leaderEpoch()));
     }
 
-    public static void ensureRemoteObjects(BackupBucket bucket, Snapshot point, Collection<PartitionId> partitions) {
+    /** @throws BackupException.Damaged unless the bucket has all tiered objects of the point, and the point their list */
+    static void ensureRemoteObjects(BackupBucket bucket, Snapshot point) {
         Slots slots = new Slots(8, Runnable::run);
-        partitions.stream().filter(partition -> point.copy(partition).hasRemoteRecords()).map(partition -> slots.run(() ->
-                remoteRecords(bucket, point, partition)
-                        .thenCompose(records -> records.firstMissing(bucket.store(), point.copy(partition).logStartOffset()))))
-                .toList().forEach(missing -> await(missing).ifPresent(key -> {
-                    throw new BackupException.Damaged("The bucket has no object " + key + ", which has tiered records of recovery point "
-                            + point.id());
+        point.copies().keySet().stream().filter(partition -> point.copy(partition).hasRemoteRecords()).map(partition -> slots.run(() ->
+                bucket.read(point.id().chain(), point.copy(partition).remote().manifest())
+                        .thenApply(bytes -> RemoteRecords.read(bucket.clusterId(), partition.topicId(), partition.index(), bytes))
+                        .thenCompose(records -> records.missing(bucket.store(), point.copy(partition).logStartOffset()))))
+                .toList().forEach(missing -> await(missing).stream().findFirst().ifPresent(object -> {
+                    throw new BackupException.Damaged("The bucket has no object " + object.key());
                 }));
     }
 }

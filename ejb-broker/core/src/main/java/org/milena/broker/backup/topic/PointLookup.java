@@ -6,9 +6,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.apache.kafka.common.internals.Topic;
-import org.milena.broker.api.registry.SchemaStorage;
-import org.milena.broker.authorizer.Service;
 import org.milena.broker.backup.format.BackupBucket;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.Catalog;
@@ -30,7 +27,7 @@ public record PointLookup(BackupBucket bucket, Executor blocking) {
 
     /** Whether the broker or a service owns the topic's content. */
     static boolean isReserved(String topic) {
-        return Topic.isInternal(topic) || Service.isReservedTopic(topic) || topic.equals(SchemaStorage.TOPIC);
+        return !Catalog.Topic.belongsToUsers(topic);
     }
 
     static long records(Snapshot point, Catalog.Topic topic) {

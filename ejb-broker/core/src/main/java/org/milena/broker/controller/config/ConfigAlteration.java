@@ -117,6 +117,7 @@ public final class ConfigAlteration {
         Map<String, String> current = topic == null ? Map.of() : topic.configs();
         Map<String, String> next = next(alteration, TopicKeys.KEYS, current);
         JmsRetention.keepGroups(name, current, next, context.image());
+        CleanupHold.keepUnlessReleased(alteration.operations(), current, next);
         ConfigValidation.topic(next, context.config().get());
         RemoteStorageGuard.checkConfigs(name, current, next, context.config().get());
         ConfigLevelGuard.check(TopicKeys.KEYS, ConfigChange.difference(current, next), registered);

@@ -29,6 +29,7 @@ import org.milena.broker.group.ShardContext;
 import org.milena.broker.group.record.GroupKey;
 import org.milena.broker.group.record.GroupRecord;
 import org.milena.broker.group.record.GroupValue.OffsetCommit;
+import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.RetentionGroups;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.common.DeadLetterMarks;
@@ -213,12 +214,14 @@ public final class OffsetCommits {
 
     /** The marks of dead letters are committed in transactions, which cannot ask for a retention of their own. */
     private boolean neverExpires(Group group, String topic) {
-        return group.groupId().equals(DeadLetterMarks.group(topic)) || retentionWaitsFor(group, topic);
+        return group.groupId().equals(DeadLetterMarks.group(topic)) || retentionWaits(group, topic);
     }
 
-    private boolean retentionWaitsFor(Group group, String topic) {
+    /** For this group, or for an operator after a restore. */
+    private boolean retentionWaits(Group group, String topic) {
         TopicImage image = context.metadata().get().topic(topic);
-        return image != null && RetentionGroups.parse(image.configs().get(RetentionGroups.CONFIG)).contains(group.groupId());
+        return image != null && (LogConfig.isCleanupHeld(image.configs())
+                || RetentionGroups.parse(image.configs().get(RetentionGroups.CONFIG)).contains(group.groupId()));
     }
 
     /**

@@ -6,13 +6,17 @@ import java.util.function.Supplier;
 import org.milena.broker.api.BackupReport;
 import org.milena.broker.time.BrokerClock;
 
-/** The recovery points of the cluster. Every broker reports the same series, and none while the backup is off. */
+/** The recovery points of the cluster. Every broker reports the same series. While the backup is off, only held topics count. */
 record BackupMetrics(Supplier<BackupReport> reports, BrokerClock clock) implements MultiCollector {
 
     @Override
     public MetricSnapshots collect() {
         Snapshots out = new Snapshots();
         BackupReport report = reports.get();
+        if (report.isEnabled() || !report.heldTopics().isEmpty()) {
+            out.gauge("milena_backup_held_topics", "Topics whose retention and compaction wait for an operator since a restore",
+                    report.heldTopics().size());
+        }
         if (!report.isEnabled()) {
             return out.build();
         }
@@ -27,6 +31,12 @@ record BackupMetrics(Supplier<BackupReport> reports, BrokerClock clock) implemen
         if (report.oldest() != null) {
             out.gauge("milena_backup_oldest_age_seconds", "How far back the cluster can be restored",
                     seconds(Math.max(0, clock.millis() - report.oldest().toEpochMilli())));
+        }
+        if (report.verification() != null) {
+            out.gauge("milena_backup_verified_age_seconds", "Age of the newest recovery point that was read back and proved restorable; before the "
+                    + "first one, the time since this broker started", seconds(report.verification().ageMs()));
+            out.gauge("milena_backup_damaged", "1 if the last point that was read back has a damaged or missing object",
+                    report.verification().damage().isEmpty() ? 0 : 1);
         }
         report.standbys().forEach(standby -> out.gauge("milena_backup_standby_lag_seconds",
                 "How much older than the newest point the one is that a standby node has last reported", seconds(standby.lagMs()),

@@ -34,8 +34,12 @@ changes_log_directories() {
 
 # run_recovery COMMAND [ARGUMENT...]
 run_recovery() {
-    require_data_in_base
     find_java
+    if [ "$1 ${2:-}" = 'backup release' ]; then # It is a client of the running cluster.
+        shift 2
+        exec "$java" -cp "$home/lib/milena-transactions.jar" org.milena.tools.release.ReleaseCommand "$@"
+    fi
+    require_data_in_base
     if changes_log_directories "$@"; then claim_base; else create_base; fi
     unpack_ear
     choose_ip_stack

@@ -1,13 +1,9 @@
 package org.milena.tools.transactions;
 
-import java.io.EOFException;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.UnknownHostException;
-import java.util.ArrayList;
+import static org.milena.tools.common.Connections.address;
+
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -19,15 +15,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.client.AdminConnection;
-import org.milena.client.ClientConfig;
 import org.milena.client.ClientException;
-import org.milena.client.Endpoint;
-import org.milena.client.SocketIo;
 import org.milena.client.security.SecurityConfig;
-import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaAdminSchemas.Action;
-import org.milena.tools.transactions.Arguments.HostPort;
+import org.milena.tools.common.Connections;
+import org.milena.tools.common.HostPort;
+import org.milena.tools.common.ToolException;
 import org.milena.tools.transactions.OperatorMessages.Response;
 
 /** Sends the tool's requests: a list to any broker, a change to the coordinator of the branch's transactional id. */
@@ -35,19 +29,14 @@ final class Brokers implements AutoCloseable {
 
     private static final short FIND_COORDINATOR_VERSION = 4;
     private static final long RETRY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final String SECURITY_HINT = ". Check security.protocol in --command-config";
 
-    private final List<HostPort> bootstrap;
-    private final ClientConfig config;
-    private final SocketIo sockets;
+    private final Connections connections;
+    private final int timeoutMs;
 
     /** @param timeoutMs for each response, and for the retries of a request that a broker cannot serve yet */
     Brokers(List<HostPort> bootstrap, int timeoutMs, SecurityConfig security) {
-        ClientConfig defaults = ClientConfig.DEFAULT;
-        this.bootstrap = bootstrap;
-        this.sockets = new SocketIo(List.of(), task -> new Thread(task, "milena-transactions-io").start(), security);
-        this.config = new ClientConfig(ClientSoftware.TRANSACTIONS_TOOL.softwareName(), timeoutMs, timeoutMs, defaults.retryBackoffMs(),
-                defaults.metadataMaxAgeMs(), defaults.maxRequestBytes());
+        this.connections = new Connections(bootstrap, timeoutMs, security);
+        this.timeoutMs = timeoutMs;
     }
 
     private interface Attempt<T> {
@@ -57,7 +46,7 @@ final class Brokers implements AutoCloseable {
 
     /** All branches that wait for a transaction manager. */
     List<WaitingBranch> list() throws ToolException {
-        try (AdminConnection broker = any()) {
+        try (AdminConnection broker = connections.any()) {
             return retry(broker, "list the branches: a transaction coordinator is loading, or a disk has failed", () -> {
                 Response response = send(broker, Action.LIST);
                 return response == null ? null : response.branches();
@@ -67,7 +56,7 @@ final class Brokers implements AutoCloseable {
 
     /** @return the XA result; never XAER_RMFAIL */
     int change(Action action, WaitingBranch branch) throws ToolException {
-        try (AdminConnection broker = open(coordinator(branch.transactionalId()))) {
+        try (AdminConnection broker = connections.open(coordinator(branch.transactionalId()))) {
             String what = action == Action.FORGET
                     ? "forget the branch: its transaction markers are still being written, or its partitions are offline"
                     : "confirm the outcome of the branch: its coordinator is loading, or a disk has failed. Run list later to see the outcome";
@@ -81,7 +70,7 @@ final class Brokers implements AutoCloseable {
     private HostPort coordinator(String transactionalId) throws ToolException {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(CoordinatorType.TRANSACTION.id())
                 .setCoordinatorKeys(List.of(transactionalId));
-        try (AdminConnection broker = any()) {
+        try (AdminConnection broker = connections.any()) {
             return retry(broker, "find the coordinator of transactional id " + transactionalId, () -> {
                 Coordinator found = ((FindCoordinatorResponseData) broker.call(ApiKeys.FIND_COORDINATOR, FIND_COORDINATOR_VERSION, request))
                         .coordinators().get(0);
@@ -113,7 +102,7 @@ final class Brokers implements AutoCloseable {
     }
 
     private <T> T retry(AdminConnection broker, String what, Attempt<T> attempt) throws ToolException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(config.requestTimeoutMs());
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try {
             while (true) {
                 T result = attempt.run();
@@ -121,72 +110,17 @@ final class Brokers implements AutoCloseable {
                     return result;
                 }
                 if (System.nanoTime() - deadline > 0) {
-                    throw new ToolException(address(broker) + " was unable for " + config.requestTimeoutMs() + " ms to " + what);
+                    throw new ToolException(address(broker) + " was unable for " + timeoutMs + " ms to " + what);
                 }
                 LockSupport.parkNanos(RETRY_BACKOFF_NANOS);
             }
         } catch (ClientException | RuntimeException e) {
-            Throwable cause = rootCause(e);
-            throw new ToolException(address(broker) + (cause instanceof RuntimeException ? " sent a response that cannot be parsed: " + cause
-                    : " did not respond: " + describe(cause) + ". Run list to see the current state of the branches" + SECURITY_HINT));
+            throw connections.failure(broker, e, "Run list to see the current state of the branches");
         }
-    }
-
-    private AdminConnection open(HostPort address) throws ToolException {
-        AdminConnection broker;
-        try {
-            broker = AdminConnection.open(sockets, new Endpoint(Endpoint.UNKNOWN, address.host(), address.port()), ClientSoftware.TRANSACTIONS_TOOL,
-                    config);
-        } catch (ClientException e) {
-            if (e.isAccessFailure()) {
-                throw new ToolException(e.getMessage());
-            }
-            Throwable cause = rootCause(e);
-            boolean unreachable = cause instanceof ConnectException || cause instanceof NoRouteToHostException
-                    || cause instanceof UnknownHostException || cause instanceof TimeoutException;
-            throw new ToolException(unreachable ? "Cannot connect to " + address + ": " + describe(cause)
-                    : address + " does not respond with the Kafka protocol" + SECURITY_HINT);
-        }
-        if (!broker.serves(PrivateApiKey.OPERATE_XA_BRANCHES)) {
-            broker.close();
-            throw new ToolException(address + " does not support listing or completing XA branches: it is not a Milena broker, "
-                    + "or runs an earlier release");
-        }
-        return broker;
-    }
-
-    private AdminConnection any() throws ToolException {
-        List<String> failures = new ArrayList<>();
-        for (HostPort each : bootstrap) {
-            try {
-                return open(each);
-            } catch (ToolException e) {
-                failures.add(e.getMessage());
-            }
-        }
-        throw new ToolException(String.join("; ", failures));
-    }
-
-    private static HostPort address(AdminConnection broker) {
-        return new HostPort(broker.endpoint().host(), broker.endpoint().port());
-    }
-
-    private static Throwable rootCause(Throwable error) {
-        return error.getCause() == null ? error : rootCause(error.getCause());
-    }
-
-    private String describe(Throwable cause) {
-        if (cause instanceof UnknownHostException) {
-            return "the host is unknown";
-        }
-        if (cause instanceof TimeoutException) {
-            return "timed out after " + config.requestTimeoutMs() + " ms";
-        }
-        return cause instanceof EOFException ? "the connection was closed" : String.valueOf(cause.getMessage());
     }
 
     @Override
     public void close() {
-        sockets.close();
+        connections.close();
     }
 }

@@ -1,32 +1,28 @@
 package org.milena.tools.transactions;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.milena.protocol.schema.XaAdminSchemas.Action;
+import org.milena.tools.common.Terminal;
+import org.milena.tools.common.ToolException;
 import org.milena.tools.transactions.Arguments.Command;
 import org.milena.tools.transactions.WaitingBranch.State;
 
 /** {@code milena-transactions}: lists XA branches that wait for their transaction manager, and ends one without it. */
 public final class TransactionsCommand {
 
-    private final BufferedReader in;
+    private final Terminal terminal;
     private final PrintStream out;
-    private final PrintStream err;
 
-    TransactionsCommand(BufferedReader in, PrintStream out, PrintStream err) {
-        this.in = in;
-        this.out = out;
-        this.err = err;
+    TransactionsCommand(Terminal terminal) {
+        this.terminal = terminal;
+        this.out = terminal.out();
     }
 
     public static void main(String... args) {
-        System.exit(new TransactionsCommand(new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())), System.out, System.err).run(args));
+        System.exit(new TransactionsCommand(Terminal.system()).run(args));
     }
 
     /** @return the exit code */
@@ -41,12 +37,7 @@ public final class TransactionsCommand {
             }
             return 0;
         } catch (ToolException e) {
-            err.println(e.getMessage() + ".");
-            if (e.isUsage()) {
-                err.println();
-                err.println(Arguments.USAGE);
-            }
-            return 1;
+            return terminal.fail(e, Arguments.USAGE);
         }
     }
 
@@ -167,19 +158,8 @@ public final class TransactionsCommand {
     private void confirm(Arguments wanted, String meaning) throws ToolException {
         out.println(meaning);
         out.println();
-        if (wanted.confirmed()) {
-            return;
-        }
-        out.print("Type " + wanted.command().word() + " to confirm: ");
-        out.flush();
-        String answer;
-        try {
-            answer = in.readLine();
-        } catch (IOException e) {
-            answer = null;
-        }
-        if (answer == null || !answer.strip().equals(wanted.command().word())) {
-            throw new ToolException("Not confirmed: nothing was changed");
+        if (!wanted.confirmed()) {
+            terminal.confirm(wanted.command().word());
         }
     }
 }

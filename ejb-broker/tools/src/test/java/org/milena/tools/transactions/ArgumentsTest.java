@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.milena.tools.common.HostPort;
+import org.milena.tools.common.ToolException;
 import org.milena.tools.transactions.Arguments.Command;
-import org.milena.tools.transactions.Arguments.HostPort;
 
 /** What can be typed, and what is said of the rest. Nobody listens at the address: wrong arguments are found before. */
 class ArgumentsTest {

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import org.milena.tools.common.Terminal;
 
 /** What a run of the tool has printed, with line ends of one kind. */
 record Ran(int code, String out, String err) {
@@ -15,8 +16,8 @@ record Ran(int code, String out, String err) {
     static Ran with(String typed, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = new TransactionsCommand(new BufferedReader(new StringReader(typed)), new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8)).run(args);
+        int code = new TransactionsCommand(new Terminal(new BufferedReader(new StringReader(typed)),
+                new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8))).run(args);
         return new Ran(code, text(out), text(err));
     }
 

@@ -89,7 +89,7 @@ class UnreachableTest {
     @Test
     void anApacheKafka() throws IOException {
         assertThat(complaint((in, out) -> answer(in, out, versions(0, 1, 2, 3, 18))))
-                .isEqualTo("ADDRESS does not support listing or completing XA branches: it is not a Milena broker, or runs an earlier release.\n");
+                .isEqualTo("ADDRESS does not support this command: it is not a Milena broker, or runs an earlier release.\n");
     }
 
     @Test

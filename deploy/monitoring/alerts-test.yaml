@@ -99,6 +99,22 @@ tests:
               summary: milena has completed no recovery point for 10m 0s.
               runbook: docs/operate/troubleshooting.md#the-backup-is-stale
 
+  - name: a damaged point alerts although it was verified recently
+    interval: 1m
+    input_series:
+      - {series: 'milena_backup_damaged{job="milena", instance="b1"}', values: 0x4 1x5}
+      - {series: 'milena_backup_verified_age_seconds{job="milena", instance="b1"}', values: 86400x10}
+      - {series: 'milena_backup_interval_seconds{job="milena", instance="b1"}', values: 10x10}
+    alert_rule_test:
+      - {alertname: MilenaBackupUnverified, eval_time: 4m, exp_alerts: []}
+      - alertname: MilenaBackupUnverified
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: milena}
+            exp_annotations:
+              summary: The backup of milena is damaged, or has not been proved restorable for three days.
+              runbook: docs/operate/troubleshooting.md#the-backup-is-damaged-or-unverified
+
   - name: each lagging standby node has one alert, and a fenced cluster only its own
     interval: 1m
     input_series:

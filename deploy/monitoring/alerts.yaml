@@ -220,6 +220,28 @@ groups:
         annotations:
           summary: "{{ $labels.job }} has completed no recovery point for {{ $value | humanizeDuration }}."
           runbook: docs/operate/troubleshooting.md#the-backup-is-stale
+      - alert: MilenaBackupUnverified
+        expr: >-
+          (min by (job) (milena_backup_damaged{job=~"milena.*"}) == 1
+          or min by (job) (milena_backup_verified_age_seconds{job=~"milena.*"})
+          > clamp_min(3 * max by (job) (milena_backup_interval_seconds{job=~"milena.*"}), 3 * 86400))
+          unless on (job) milena_backup_fenced{job=~"milena.*"} == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The backup of {{ $labels.job }} is damaged, or has not been proved restorable for three days."
+          runbook: docs/operate/troubleshooting.md#the-backup-is-damaged-or-unverified
+      - alert: MilenaTopicsHeld
+        expr: >-
+          min by (job) (milena_backup_held_topics{job=~"milena.*"}) > 0
+          unless on (job) milena_backup_fenced{job=~"milena.*"} == 1
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} holds the retention of {{ $value }} topics since a restore, so its disks fill up."
+          runbook: docs/operate/recovery-points.md#release-the-held-topics
       - alert: MilenaStandbyLagging
         expr: >-
           min by (job, standby) (milena_backup_standby_lag_seconds{job=~"milena.*"})

@@ -31,12 +31,26 @@ public class BackupPage {
     /** The cause of a problem can name any topic, so a limited user gets none. */
     public BackupReport getReport() {
         if (report == null) {
-            report = monitoring.backup();
-            if (!report.problem().isEmpty() && me.isLimited()) {
-                report = report.withoutProblem();
-            }
+            report = visible(monitoring.backup());
         }
         return report;
+    }
+
+    private BackupReport visible(BackupReport all) {
+        boolean namesTopics = !all.problem().isEmpty() || !all.damage().isEmpty() || !all.heldTopics().isEmpty();
+        if (!namesTopics || !me.isLimited()) {
+            return all;
+        }
+        return all.withoutProblem().withHeldTopics(all.heldTopics().stream().filter(me.limits().topics()).toList());
+    }
+
+    /** What the last verification has found; empty if it found nothing. */
+    public String getDamage() {
+        return getReport().damage();
+    }
+
+    public long getHeldCount() {
+        return getReport().heldTopics().size();
     }
 
     /** The running and the failed restores of topics that the user may see. */

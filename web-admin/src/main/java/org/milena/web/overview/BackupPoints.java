@@ -1,5 +1,6 @@
 package org.milena.web.overview;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.BackupReport.Standby;
@@ -10,7 +11,7 @@ import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Format;
 import org.milena.web.page.Texts;
 
-/** Describes a fenced cluster, a stale backup, standby nodes that lag, and failed restores of topics. */
+/** Describes a fenced cluster, a stale or unverified backup, held topics, standby nodes that lag, and failed restores of topics. */
 final class BackupPoints {
 
     private BackupPoints() {
@@ -21,9 +22,22 @@ final class BackupPoints {
         if (report.state() == State.FENCED) { // Its points and its standby are expected to stand still.
             return List.of(ProblemList.of("fenced", new Point(Texts.of("Backup", "fenced"), page, true)));
         }
-        ProblemList standbys = ProblemList.of("standbys", report.standbys().stream().filter(Standby::lagging)
-                .map(standby -> new Point(Texts.of("Backup", "standby.lags", standby.node(), Format.duration(standby.lagMs())), page, false)));
-        return report.state() == State.STALE ? List.of(ProblemList.of("backup", new Point(stale(report), page, false)), standbys) : List.of(standbys);
+        List<ProblemList> lists = new ArrayList<>();
+        if (report.state() == State.STALE) {
+            lists.add(ProblemList.of("backup", new Point(stale(report), page, false)));
+        }
+        if (!report.damage().isEmpty()) {
+            lists.add(ProblemList.of("verification", new Point(Texts.of("Backup", "damaged", report.damage()), page, true)));
+        } else if (report.verification() != null && report.verification().overdue()) {
+            String age = Format.duration(report.verification().ageMs());
+            lists.add(ProblemList.of("verification", new Point(Texts.of("Backup", "unverified", age), page, false)));
+        }
+        if (!report.heldTopics().isEmpty()) {
+            lists.add(ProblemList.of("held", new Point(Texts.of("Backup", "held", Format.count(report.heldTopics().size())), page, false)));
+        }
+        lists.add(ProblemList.of("standbys", report.standbys().stream().filter(Standby::lagging)
+                .map(standby -> new Point(Texts.of("Backup", "standby.lags", standby.node(), Format.duration(standby.lagMs())), page, false))));
+        return lists;
     }
 
     static ProblemList failed(List<Job> jobs) {

@@ -15,12 +15,15 @@ import org.milena.broker.api.TopicRestores;
 import org.milena.web.backup.BackupPage;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.BackupView;
+import org.milena.web.rest.view.HeldTopicView;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.NewTopicRestoreInput;
 import org.milena.web.rest.view.PointTopicsView;
+import org.milena.web.rest.view.ReleaseInput;
 import org.milena.web.rest.view.TopicRestoreView;
+import org.milena.web.topics.HeldTopics;
 
-/** The cluster's recovery points, and the restores of single topics from them. */
+/** The cluster's recovery points, the restores of single topics from them, and the topics that a restore has held. */
 @Path("backup")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -31,6 +34,9 @@ public class BackupResource {
     @EJB
     private TopicRestores restores;
     @Inject
+    private HeldTopics held;
+
+    @Inject
     private CurrentUser me;
     @Inject
     private Replies replies;
@@ -38,6 +44,19 @@ public class BackupResource {
     @GET
     public BackupView describe() {
         return BackupView.of(backup.getReport());
+    }
+
+    @GET
+    @Path("held")
+    public Listed<HeldTopicView> held() {
+        return HeldTopicView.allOf(held.plan());
+    }
+
+    @POST
+    @Path("release")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Listed<HeldTopicView> release(ReleaseInput input) {
+        return HeldTopicView.allOf(held.release(input.topics()));
     }
 
     @GET

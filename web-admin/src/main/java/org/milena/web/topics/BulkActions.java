@@ -18,6 +18,7 @@ import org.milena.web.page.Format;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
 import org.milena.web.settings.ConfigValues;
+import org.milena.web.topics.BulkJob.Action;
 import org.milena.web.topics.BulkJob.Item;
 import org.milena.web.topics.BulkJob.Stage;
 import org.milena.web.topics.BulkJob.Status;
@@ -25,6 +26,8 @@ import org.milena.web.topics.Deletions.Cut;
 
 /** Plans and runs a {@link BulkJob}. Each topic is authorized, audited and reported separately, and its failure does not stop the others. */
 final class BulkActions {
+
+    private static final Map<String, String> RELEASE = Collections.singletonMap(ConfigEffects.HELD, null);
 
     private final TopicOperations topics;
     private final Caller caller;
@@ -46,7 +49,7 @@ final class BulkActions {
     private Item plan(BulkJob job, String name) {
         try {
             TopicOverview topic = Await.result(topics.summary(caller, name));
-            if (NameOwner.ofTopic(name).isInternal()) {
+            if (NameOwner.ofTopic(name).isInternal() && job.action() != Action.RELEASE) {
                 return skipped(name, Texts.of("Topics", "bulk.internal"));
             }
             return switch (job.action()) {
@@ -54,6 +57,7 @@ final class BulkActions {
                         .orElseGet(() -> ready(topic, List.of(), Deletions.contents(topic)));
                 case EMPTY -> deletions.messageObstacle(topic).map(cause -> skipped(name, cause)).orElseGet(() -> planEmptying(topic));
                 case CONFIG -> planConfig(topic, job);
+                case RELEASE -> planRelease(topic);
             };
         } catch (OperationException e) {
             return skipped(name, e.getMessage());
@@ -83,6 +87,15 @@ final class BulkActions {
         return ready(topic, List.of(), String.join(" ", sentences));
     }
 
+    private Item planRelease(TopicOverview topic) {
+        Await.result(topics.validateSettings(caller, topic.name(), RELEASE));
+        List<Setting> configs = Await.result(topics.settings(caller, topic.name()));
+        if (!ConfigEffects.isHeld(configs)) {
+            return skipped(topic.name(), Texts.of("Topics", "bulk.not.held"));
+        }
+        return ready(topic, List.of(), String.join(" ", effects.of(topic.name(), configs, ConfigEffects.HELD, "false")));
+    }
+
     private static Map<String, String> change(BulkJob job) {
         return Collections.singletonMap(job.config(), job.value());
     }
@@ -108,6 +121,7 @@ final class BulkActions {
                 case DELETE -> Await.result(topics.delete(caller, item.topic()));
                 case EMPTY -> deletions.deleteMessages(item.topic(), item.cuts());
                 case CONFIG -> Await.result(topics.alterSettings(caller, item.topic(), change(job)));
+                case RELEASE -> Await.result(topics.alterSettings(caller, item.topic(), RELEASE));
             }
             return Item.unplanned(item.topic(), Status.DONE, item.detail());
         } catch (OperationException | InputException e) {

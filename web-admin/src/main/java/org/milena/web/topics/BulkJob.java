@@ -13,7 +13,7 @@ import org.milena.web.topics.Deletions.Cut;
 public record BulkJob(Action action, Stage stage, String config, String value, List<Item> items) implements Serializable {
 
     /** What is done to each topic. */
-    public enum Action { DELETE, EMPTY, CONFIG }
+    public enum Action { DELETE, EMPTY, CONFIG, RELEASE }
 
     /** A job for a config starts as SELECTED, any other as PLANNED. Confirming a PLANNED job makes it FINISHED. */
     public enum Stage { SELECTED, PLANNED, FINISHED }

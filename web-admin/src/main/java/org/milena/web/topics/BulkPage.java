@@ -40,6 +40,9 @@ public class BulkPage {
     @Inject
     private BulkJobs jobs;
 
+    @Inject
+    private HeldTopics held;
+
     private BulkJob job;
     private List<String> configNames;
     private String config = ConfigEffects.TIME;
@@ -55,6 +58,11 @@ public class BulkPage {
         }
         BulkJob started = BulkJob.selected(Action.valueOf(action), selected);
         show(jobs.add(started.action() == Action.CONFIG ? started : actions().plan(started)));
+    }
+
+    /** Plans the release of all topics that a restore has held. */
+    public void startRelease() {
+        show(jobs.add(held.plan()));
     }
 
     public void load() {

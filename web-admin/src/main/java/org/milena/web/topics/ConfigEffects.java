@@ -24,11 +24,17 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
     static final String POLICY = "cleanup.policy";
     static final String TIME = "retention.ms";
     static final String SIZE = "retention.bytes";
+    static final String HELD = "milena.cleanup.held";
     private static final String SEGMENT = "segment.bytes";
 
     /** Whether the topic overrides the broker's default. */
     static boolean isOverride(Setting config) {
         return config.source().equals("TOPIC_CONFIG");
+    }
+
+    /** Whether a restore has suspended the topic's retention and compaction. */
+    static boolean isHeld(List<Setting> configs) {
+        return configs.stream().anyMatch(config -> config.name().equals(HELD) && Boolean.parseBoolean(config.value().strip()));
     }
 
     /**
@@ -43,7 +49,8 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
         String policyBefore = after.get(POLICY);
         after.put(name, value);
         boolean deletes = after.get(POLICY).contains("delete");
-        boolean startsDeleting = deletes && !policyBefore.contains("delete");
+        boolean releases = name.equals(HELD) && isHeld(configs) && !Boolean.parseBoolean(value.strip());
+        boolean startsDeleting = releases || !policyBefore.contains("delete");
 
         TopicOverview summary = Await.result(topics.summary(caller, topic));
         List<String> effects = new ArrayList<>(ConfigWarnings.ofTopic(name, value, summary.replicationFactor()));
@@ -51,6 +58,9 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
         effects.addAll(TieredEffects.of(name, after, summary.tiered()));
         if (policyBefore.contains("compact") != after.get(POLICY).contains("compact")) {
             effects.add(Texts.of("Topics", value.contains("compact") ? "effect.compact" : "effect.uncompact"));
+        }
+        if (releases && policyBefore.contains("compact")) {
+            effects.add(Texts.of("Topics", "effect.release.compact"));
         }
         if (!deletes && List.of(POLICY, TIME, SIZE).contains(name)) {
             effects.add(Texts.of("Topics", "effect.ignored"));
@@ -65,6 +75,9 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
             String defaultSegment = Await.result(topics.defaults(caller)).configs().get(SEGMENT);
             long segment = Math.max(Long.parseLong(after.get(SEGMENT).strip()), Long.parseLong(defaultSegment.strip()));
             effects.add(ofSize(summary, bytes, segment));
+        }
+        if (releases && effects.isEmpty()) {
+            effects.add(Texts.of("Topics", "effect.release.nothing"));
         }
         return effects;
     }

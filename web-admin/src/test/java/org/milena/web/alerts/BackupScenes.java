@@ -5,11 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.testing.FaultyBucket;
 import org.milena.broker.testing.Tiering;
 import org.milena.testing.Wait;
+import org.milena.web.page.Await;
 
 /** The states of the backup, with a directory as the bucket. The test writes the objects that the second site would. */
 final class BackupScenes {
@@ -22,7 +26,7 @@ final class BackupScenes {
     }
 
     static List<AlertScene<Standalone>> all() {
-        return List.of(new AlertScene<>("a stale backup", Duration.ofMinutes(6), Duration.ZERO, List.of(stale())),
+        return List.of(new AlertScene<>("a stale backup", Duration.ZERO, Duration.ZERO, List.of(stale(), unverified(), held())),
                 new AlertScene<>("a stopped standby", Duration.ZERO, Duration.ZERO, List.of(lagging())),
                 new AlertScene<>("a promotion that is cancelled", Duration.ZERO, Duration.ZERO, List.of(fenced())));
     }
@@ -34,6 +38,20 @@ final class BackupScenes {
                     stage.broker().bucket().failAll();
                     Wait.until("the points have stopped", () -> stage.console().monitoring().backup().problem().contains(FaultyBucket.FAILURE));
                 }).leave(stage -> stage.broker().bucket().recover());
+    }
+
+    /** It relies on {@link #stale} to stop the points. */
+    private static State<Standalone> unverified() {
+        return State.of(Standalone.class, "MilenaBackupUnverified", "", "No recovery point has been proved restorable for 4 d")
+                .enter(stage -> stage.skip(Duration.ofDays(4).toMillis()));
+    }
+
+    private static State<Standalone> held() {
+        Caller anna = new Caller("anna", Caller.Origin.CONSOLE, null);
+        NewTopic topic = new NewTopic("restored", 1, 1, Map.of("milena.cleanup.held", "true"));
+        return State.of(Standalone.class, "MilenaTopicsHeld", "", "held since a restore: 1")
+                .enter(stage -> Await.result(stage.console().operations().topics().create(anna, topic)))
+                .leave(stage -> Await.result(stage.console().operations().topics().delete(anna, topic.name())));
     }
 
     private static State<Standalone> lagging() {

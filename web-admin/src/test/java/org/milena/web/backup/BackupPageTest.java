@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.milena.broker.api.TopicRestores;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.config.BackupKeys;
@@ -35,6 +38,9 @@ import org.milena.web.page.Await;
 import org.milena.web.page.Notices;
 import org.milena.web.rest.BackupResource;
 import org.milena.web.rest.view.BackupView;
+import org.milena.web.rest.view.HeldTopicView;
+import org.milena.web.rest.view.ReleaseInput;
+import org.milena.web.topics.BulkJob.Status;
 
 /** A broker's real backup in the console, the REST API and the readiness check. */
 @ExtendWith(FacesRequest.Extension.class)
@@ -122,6 +128,32 @@ class BackupPageTest {
         assertThat(restorePage("/milena/topic-restore?at=2001-01-01").getProblem()).contains("point");
         assertThatThrownBy(restorePage("/milena/topic-restore?topic=unknown")::start).hasMessageContaining("has no topic unknown");
         assertThatThrownBy(page(LIMITED).get(TopicRestorePage.class)::load).hasMessageContaining("administrator");
+    }
+
+    @Test
+    void heldTopicsArePreviewedAndReleasedWithinTheRightsOfTheUser() {
+        TopicOperations topics = broker.broker().operations().topics();
+        Map.of("shop.old", "delete", "shop.state", "compact", "bills", "delete").forEach((name, policy) -> Await.result(topics.create(ANNA,
+                new NewTopic(name, 1, 1, Map.of("milena.cleanup.held", "true", "cleanup.policy", policy)))));
+        NewRecord old = new NewRecord(0, Instant.now().minus(Duration.ofDays(8)), null, new byte[1], List.of());
+        Await.result(broker.broker().operations().records().send(ANNA, "shop.old", old));
+
+        List<HeldTopicView> preview = page(LIMITED).get(BackupResource.class).held().items();
+        assertThat(preview).extracting(HeldTopicView::topic).containsExactly("shop.old", "shop.state");
+        assertThat(preview.get(0).detail()).contains("Messages older than 7 d: about 1.");
+        assertThat(preview.get(1).detail()).contains("Compaction will remove");
+
+        ReleaseInput all = new ReleaseInput(List.of("bills", "shop.old", "shop.state", "shop.unknown"));
+        assertThat(page(VIEWER).get(BackupResource.class).release(all).items()).extracting(HeldTopicView::status).containsOnly(Status.SKIPPED);
+        assertThat(page(LIMITED).get(BackupResource.class).release(all).items()).extracting(HeldTopicView::status)
+                .containsExactly(Status.SKIPPED, Status.DONE, Status.DONE, Status.SKIPPED);
+        assertThat(page(VIEWER).get(BackupPage.class).getReport().heldTopics()).containsExactly("bills");
+    }
+
+    @Test
+    void theClusterProvesItsFirstPointRestorable() {
+        Wait.until("a verified point", () -> rest(VIEWER).verification().orElseThrow().point().isPresent());
+        assertThat(rest(VIEWER).verification().orElseThrow().damage()).isEmpty();
     }
 
     @Test

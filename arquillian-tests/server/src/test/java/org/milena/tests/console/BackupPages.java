@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import com.microsoft.playwright.Page;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.assertj.core.api.Assertions;
@@ -117,6 +118,24 @@ public final class BackupPages {
         page.fill("[id='topic:confirmation']", "broken");
         page.click("[id='topic:delete']");
         Wait.until("the restore is gone", () -> rest.call("GET", "/backup/restores", null, 200).get("total").getAsInt() == 0);
+    }
+
+    public void heldTopicsAreReleased() throws Exception {
+        for (String topic : List.of("held-a", "held-b")) {
+            rest.call("POST", "/topics", "{\"name\": \"" + topic + "\", \"configs\": {\"milena.cleanup.held\": \"true\"}}", 201);
+        }
+        Assertions.assertThat(rest.call("GET", "/backup/held", null, 200).get("total").getAsInt()).isEqualTo(2);
+        Assertions.assertThat(rest.call("POST", "/backup/release", "{\"topics\": [\"held-a\"]}", 200).toString()).contains("\"done\"");
+
+        page.navigate(console.url() + "/backup");
+        assertThat(page.locator("#verified")).isVisible();
+        console.assertAccessible(page);
+        page.click("[id='held:release']");
+        assertThat(page.locator("#items")).containsText("No message is older than 7 d");
+        page.fill("[id='confirm:confirmation']", "1");
+        page.click("[id='confirm:run']");
+        assertThat(page.locator("[role=status].notice")).containsText("1 done");
+        Assertions.assertThat(rest.call("GET", "/backup/held", null, 200).get("total").getAsInt()).isZero();
     }
 
     public void aFenceIsShownOnEveryPage() throws Exception {

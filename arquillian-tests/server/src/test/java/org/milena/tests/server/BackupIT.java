@@ -26,6 +26,7 @@ class BackupIT {
             BackupPages pages = new BackupPages(console, bucket);
             pages.aDeletedTopicIsRestored();
             pages.aFailedRestoreIsShownAndCancelled();
+            pages.heldTopicsAreReleased();
             pages.aFenceIsShownOnEveryPage();
         }
         Servers.SHARED.empty();

@@ -1,5 +1,6 @@
 package org.milena.benchmarks.kafka;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +29,27 @@ record Producing(Values values, int partitions, Map<String, Object> configs, Map
 
     /** Each producer sends as fast as it can. */
     Load saturating(int producers) {
-        return repeating(producers, (writer, meter) -> {
-            for (int count = 0; count < STRIDE; count++) {
-                writer.send();
+        return repeating(producers, Producing::sendStride);
+    }
+
+    /** One producer sends as fast as it can. It begins before the measurement, so that work which follows the records is under way by then. */
+    Load saturatingAfter(Duration leadIn) {
+        return (cluster, meter) -> {
+            try (Topic topic = new Topic(cluster, partitions, topicConfigs); Writer writer = new Writer(topic, values, configs)) {
+                for (long startNanos = System.nanoTime(); System.nanoTime() - startNanos < leadIn.toNanos();) {
+                    sendStride(writer, meter);
+                }
+                long before = writer.flush();
+                meter.measure(() -> repeat(Producing::sendStride, writer, meter) - before);
+                check(topic, List.of(writer));
             }
-        });
+        };
+    }
+
+    private static void sendStride(Writer writer, Meter meter) {
+        for (int count = 0; count < STRIDE; count++) {
+            writer.send();
+        }
     }
 
     /** Each producer waits for each record's acknowledgement. */

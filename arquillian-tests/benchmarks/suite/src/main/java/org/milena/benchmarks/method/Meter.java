@@ -92,6 +92,7 @@ public final class Meter {
         if (nanos.getTotalCount() > 0) {
             values.put(Metric.P50, nanos.getValueAtPercentile(50) / 1e6);
             values.put(Metric.P99, nanos.getValueAtPercentile(99) / 1e6);
+            values.put(Metric.MAX, nanos.getMaxValue() / 1e6);
         }
     }
 

@@ -6,6 +6,8 @@ public enum Metric {
     RATE("rate", "/s", true),
     P50("p50", " ms", false),
     P99("p99", " ms", false),
+    /** The highest latency of the turn. */
+    MAX("longest", " ms", false),
     /** The servers' time for each unit of the rate. */
     CPU("CPU", " µs", false),
     /** How long an event takes, such as a failover. */

@@ -40,7 +40,8 @@ class OperationsManualTest {
     void everyAlertLinksToASectionOnTroubleshooting() throws IOException {
         String rules = read("deploy/monitoring/alerts.yaml");
         List<String> sections = new ArrayList<>();
-        for (String page : List.of(TROUBLESHOOTING, "docs/operate/retention-that-waits.md", "docs/operate/tiered-storage.md")) {
+        for (String page : List.of(TROUBLESHOOTING, "docs/operate/retention-that-waits.md", "docs/operate/tiered-storage.md",
+                "docs/operate/recovery-points.md")) {
             groups("(?m)^###? (.*)", read(page)).forEach(title -> sections.add(page + "#" + title.toLowerCase(Locale.ROOT).replace(' ', '-')));
         }
         assertThat(groups("runbook: (.*)", rules)).isNotEmpty().hasSameSizeAs(groups("alert: (.*)", rules)).isSubsetOf(sections);

@@ -37,7 +37,7 @@ class LogConfigsTest {
                 Map.entry("compression.zstd.level", "-7"), Map.entry("message.timestamp.type", "LogAppendTime"),
                 Map.entry("message.timestamp.before.max.ms", "14"), Map.entry("message.timestamp.after.max.ms", "15"),
                 Map.entry("max.decompressed.message.bytes", "16"), Map.entry(RetentionKeys.GROUPS, ""),
-                Map.entry(RetentionKeys.MAX_HELD_BYTES, "17"));
+                Map.entry(RetentionKeys.MAX_HELD_BYTES, "17"), Map.entry(LogConfig.CLEANUP_HELD, "false"));
         Set<String> all = new HashSet<>(TopicKeys.KEYS.all().keySet());
         all.removeIf(key -> key.endsWith(".replication.throttled.replicas")); // not the log's
         all.remove("unclean.leader.election.enable");

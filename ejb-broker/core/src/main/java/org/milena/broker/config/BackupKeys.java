@@ -1,5 +1,6 @@
 package org.milena.broker.config;
 
+import static org.milena.common.config.ConfigKey.Unit.BYTES_PER_SECOND;
 import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
@@ -27,7 +28,7 @@ public final class BackupKeys {
         keys.key(RETENTION_MS, Type.LONG, "604800000", Scope.BROKER).atLeast(1).in(MILLISECONDS)
                 .add("How far back the cluster can be restored. Deleted records and topics stay in the bucket at least as long. It must be the "
                         + "same on all brokers.");
-        keys.key(VERIFY_RATE, Type.LONG, "10485760", Scope.BROKER).atLeast(0)
+        keys.key(VERIFY_RATE, Type.LONG, "10485760", Scope.BROKER).atLeast(0).in(BYTES_PER_SECOND)
                 .add("How fast the controller reads the newest recovery point back from the bucket, once a day. 0 turns that off. It must be the "
                         + "same on all brokers.");
     }

@@ -73,7 +73,9 @@ final class PeriodicVerification {
             return false;
         }
         boolean hasNewChain = !last.damage().isEmpty() && !PointId.parse(last.checked()).chain().equals(PointId.parse(status.newest().id()).chain());
-        return hasNewChain || Math.abs(environment.clock().millis() - last.checkedMs()) >= INTERVAL_MS;
+        // After an outage, the first pass may have read the last point from before it.
+        boolean hasProvedAnOldPoint = last.damage().isEmpty() && status.newest().timeMs() - last.pointMs() >= INTERVAL_MS;
+        return hasNewChain || hasProvedAnOldPoint || Math.abs(environment.clock().millis() - last.checkedMs()) >= INTERVAL_MS;
     }
 
     private void proceed(PointCheck check, int failures, CompletableFuture<Findings> result) {

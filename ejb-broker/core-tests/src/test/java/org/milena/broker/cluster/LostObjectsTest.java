@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.cluster.SimBucket.Outcome;
 import org.milena.broker.config.RemoteStorageKeys;
+import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.remote.RemoteProblem.Kind;
 import org.milena.broker.remote.StoredManifest;
 
@@ -203,5 +204,18 @@ class LostObjectsTest {
         topic.bucket().keys(manifests).forEach(topic.bucket().objects::remove);
         topic.archive("a");
         assertThat(topic.consume()).containsExactly("a");
+    }
+
+    @Test
+    void aLogWhoseRecordsAreAllTieredIsNotSuspectAfterARestart() {
+        SimTieredTopic topic = SimTieredTopic.on(1, Map.of());
+        SimNode broker = topic.leaderNode();
+        topic.archive("a");
+
+        broker.shutDown();
+        broker.start();
+        topic.awaitServing();
+
+        assertThat(LogIntegrity.of(topic.log()).orElseThrow().isSuspect()).isFalse();
     }
 }

@@ -38,7 +38,10 @@ record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, 
 
     /** The offset below which this manifest describes the log. */
     long endOffset() {
-        return segments.isEmpty() ? logStartOffset : last().endOffset();
+        if (!segments.isEmpty()) {
+            return last().endOffset();
+        }
+        return remote == null ? logStartOffset : Math.max(logStartOffset, remote.localStartOffset());
     }
 
     boolean hasOpenSegment() {

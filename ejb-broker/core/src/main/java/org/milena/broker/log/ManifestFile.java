@@ -177,8 +177,9 @@ final class ManifestFile {
             }
             described.add(segment.describeClosed(next));
         }
-        EpochHistory epochs = new EpochHistory(log.epochs().snapshot().entries().stream().filter(entry -> entry.startOffset() < end).toList());
-        return new LogManifest(log.topicPartition(), log.topicId(), log.logStartOffset(), log.tier().marker(), epochs, log.epochs().exactFrom(),
-                described);
+        RemoteMarker remote = log.tier().marker();
+        long storedEnd = remote == null ? end : Math.max(end, remote.localStartOffset());
+        EpochHistory epochs = new EpochHistory(log.epochs().snapshot().entries().stream().filter(entry -> entry.startOffset() < storedEnd).toList());
+        return new LogManifest(log.topicPartition(), log.topicId(), log.logStartOffset(), remote, epochs, log.epochs().exactFrom(), described);
     }
 }

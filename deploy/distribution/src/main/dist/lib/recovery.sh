@@ -43,6 +43,17 @@ run_recovery() {
     if changes_log_directories "$@"; then claim_base; else create_base; fi
     unpack_ear
     choose_ip_stack
+    previous=
+    for argument; do # The command runs in the base, but the operator means the current directory.
+        shift
+        case $previous:$argument in
+            --export:/* | *:--export=/*) ;;
+            --export:*) argument=$PWD/$argument ;;
+            *:--export=*) argument=--export=$PWD/${argument#*=} ;;
+        esac
+        set -- "$@" "$argument"
+        previous=$argument
+    done
     set -f
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-1}"
     cd "$base" || exit

@@ -26,7 +26,6 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.platform.Platform;
@@ -69,8 +68,9 @@ final class BackupSetup {
                 logs.network().timer());
         logs.manager().compactBelow(leader::compactionLimit);
         registerBetweenBrokers(partitions, apis, BackupRequests.api(Optional.of(leader)));
-        context.deletionGate().watch(() -> FenceWatch.isFenced(bucket, context.metadata().image()), scheduler);
-        context.observe((before, after) -> fence(partitions.replicas().hold(), BackupStatus.of(after)));
+        Runnable applyFence = () -> fence(partitions.replicas().hold(), context);
+        context.deletionGate().watch(() -> FenceWatch.isFenced(bucket, context.metadata().image()), scheduler, applyFence);
+        context.observe((before, after) -> applyFence.run());
 
         TopicAdministration topics = partitions.topics();
         BackupMetadata metadata = new BackupMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),
@@ -116,14 +116,18 @@ final class BackupSetup {
         return pool;
     }
 
-    private static void fence(CommitHold hold, BackupStatus status) {
-        if (status.isFenced() == hold.isFenced()) {
-            return;
+    private static void fence(CommitHold hold, BrokerContext context) {
+        boolean isFenced;
+        synchronized (hold) { // The metadata and the bucket report on different threads.
+            isFenced = context.deletionGate().isFenced();
+            if (isFenced == hold.isFenced()) {
+                return;
+            }
+            hold.fence(isFenced ? FENCED : null);
         }
-        hold.fence(status.isFenced() ? FENCED : null);
-        if (status.isFenced()) {
+        if (isFenced) {
             LOG.log(Level.ERROR, "{0} (generation {1,number,#}). Move the clients there, and stop this cluster. If the promotion was a mistake and "
-                    + "no server has started there, run milena promote --cancel", FENCED, status.fencedBy());
+                    + "no server has started there, run milena promote --cancel", FENCED, Restore.generationOf(context.metadata().image()) + 1);
         } else {
             LOG.log(Level.INFO, "The promotion of another site was cancelled, so this cluster accepts writes again");
         }

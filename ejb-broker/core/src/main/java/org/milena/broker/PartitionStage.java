@@ -35,7 +35,7 @@ record PartitionStage(Topology topology, Executor metadataThread, ProducerIds pr
         Function<ReplicaManager, TopicAdministration> administration = replicas -> new TopicAdministration(
                 new AdminContext(context.config(), store, context.metadata(), logs.manager(),
                         new ReplicaReconciler(context.config(), logs.manager(), replicas, disks::get), metadataThread, disks::get,
-                        transactions::deleteTopic), context.clock());
+                        transactions::deleteTopic, context.deletionGate()), context.clock());
         Topology topology = context.environment().members().get()
                 .<Topology>map(members -> new Clustered(context, logs, clusterId, administration, members))
                 .orElseGet(() -> new Standalone(context, logs, clusterId, administration));

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.JmsOperations;
@@ -79,7 +80,10 @@ record ConfigEffects(TopicOperations topics, RecordOperations records, Caller ca
         if (releases && effects.isEmpty()) {
             effects.add(Texts.of("Topics", "effect.release.nothing"));
         }
-        return effects;
+        if (releases) {
+            effects.add(Texts.of("Topics", "effect.release.offsets"));
+        }
+        return effects.stream().distinct().collect(Collectors.toCollection(ArrayList::new));
     }
 
     /** The consequences for JMS clients. */

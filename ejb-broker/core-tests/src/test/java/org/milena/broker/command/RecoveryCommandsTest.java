@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -187,6 +188,10 @@ class RecoveryCommandsTest {
             assertThat(node.run(1, line)).contains("would serve its records without ACLs", "--insecure");
         }
         assertThat(node.data.resolve("logs")).doesNotExist();
+        node.configs.put("milena.acl.mode", "enforce");
+        node.run(0, "restore");
+        node.configs.remove("milena.acl.mode");
+        assertThatThrownBy(this::restoredValues).isInstanceOf(BackupException.class).hasMessageContaining("without ACLs");
         node.run(0, "restore --insecure");
         assertThat(restoredValues()).containsExactly("secret");
     }
@@ -221,7 +226,24 @@ class RecoveryCommandsTest {
         assertThat(Files.readAllLines(export.resolve("orders-0.jsonl"))).satisfiesExactly(
                 line -> assertThat(line).contains("\"offset\":1,", "\"value\":\"open at the point\"", "\"transaction\":\"committed\""),
                 line -> assertThat(line).contains("\"key\":null", "\"value\":\"\\\"later\\\"\"").doesNotContain("transaction"));
-        assertThat(original.run(1, "backup tail --export " + export)).as("a second export").contains("FileAlreadyExists");
+        assertThat(original.run(1, "backup tail --export " + export)).as("a second export").contains("exists already");
+        assertThat(node.run(0, "backup verify --at " + Instant.now().truncatedTo(ChronoUnit.MILLIS)))
+                .contains("lacks the last records of the cluster before");
+    }
+
+    @Test
+    void aRestoredNodeThatHasWrittenOnlyToNewTopicsIsComparedWithItsOwnSuccessor() throws Exception {
+        broker.close();
+        node.run(0, "restore");
+        broker = node.startBroker(new FaultyAccessStore());
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties(), new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("created-later", "in the final point")).get();
+        }
+        awaitPoint();
+        original.run(0, "promote --planned");
+        broker.close();
+
+        assertThat(node.run(0, "backup tail")).contains("after recovery point 1-", "That is 0 in all");
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImages;
+import org.milena.broker.replication.DeletionGate;
 import org.milena.broker.replication.ReplicaReconciler;
 import org.milena.broker.testing.SameThreadExecutor;
 import org.milena.broker.time.BrokerClock;
@@ -63,7 +64,8 @@ public final class AdminFixture {
         cache.addFollower(config);
         context = new AdminContext(config, store, cache, logs, new ReplicaReconciler(config, logs, logs, directory -> disksOf.apply(directory)),
                 task -> queue.execute(task), directory -> disksOf.apply(directory),
-                (topic, deletion) -> deletable.apply(topic).thenCompose(yes -> deletion.get()));
+                (topic, deletion) -> deletable.apply(topic).thenCompose(yes -> deletion.get()),
+                new DeletionGate(config, cache::image, BrokerClock.SYSTEM));
         admin = new TopicAdministration(context, new BrokerClock() {
             @Override public long millis() {
                 return 0;

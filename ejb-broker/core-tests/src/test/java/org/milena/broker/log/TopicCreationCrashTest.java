@@ -28,6 +28,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.replication.AppendGate;
+import org.milena.broker.replication.DeletionGate;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.ReplicaReconciler;
 import org.milena.broker.testing.SameThreadExecutor;
@@ -102,7 +103,7 @@ class TopicCreationCrashTest {
         ReplicaManager replicas = new ReplicaManager(logs, AppendGate.OPEN, metadata::image);
         topics = new TopicAdministration(new AdminContext(config, mortal(store), metadata, logs,
                 new ReplicaReconciler(config, logs, replicas, directory -> waiting::add), new SameThreadExecutor(), directory -> waiting::add,
-                (topic, deletion) -> deletion.get()), fixture.clock());
+                (topic, deletion) -> deletion.get(), new DeletionGate(config, metadata::image, fixture.clock())), fixture.clock());
         topics.start(store.clusterId("cluster"), List.of(new BrokerImage(1, "localhost", 9092, null)));
     }
 

@@ -156,7 +156,7 @@ class QuotaAdminTest {
     @Test
     void quotasCannotBeSetDuringARollingUpgrade() {
         TestGate upgrading = new TestGate().lacking(Feature.SECURITY, List.of(3));
-        AdminContext context = new AdminContext(null, null, broker.broker().metadata(), null, null, null, null, null);
+        AdminContext context = new AdminContext(null, null, broker.broker().metadata(), null, null, null, null, null, null);
         var request = new AlterClientQuotasRequest.Builder(List.of(change(entity("user", "anna"), RATE, 1.0)), false).build().data();
         assertThat(new QuotaAlteration(context, null, upgrading).alter(request).entries().get(0).errorMessage()).contains("brokers [3]");
     }

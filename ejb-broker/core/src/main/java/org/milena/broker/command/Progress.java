@@ -29,7 +29,7 @@ final class Progress implements RestoreContext.Listener {
     @Override
     public void message(String text) {
         if (!text.equals(lastMessage)) { // Each retry repeats the messages of its attempt.
-            out.println(text.endsWith(".") ? text : text + ".");
+            out.println(text.endsWith(".") || text.endsWith(":") ? text : text + ".");
         }
         lastMessage = text;
         restart();

@@ -6,12 +6,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.Catalog;
 import org.milena.broker.backup.format.Copy;
@@ -27,6 +33,30 @@ import org.milena.broker.log.StoredLog;
 final class TailCommand {
 
     private static final String ROW = "%-40s  %12s  %12s  %10s";
+
+    /** What tells the generation of a node. One that has left no trace has the same later records as a node of the generation before. */
+    private record Traces(int lastEpoch, Set<Uuid> topicIds) {
+
+        /** The restored topics of a generation have higher leader epochs than those before. A promotion alone has none. */
+        boolean hasWrittenSince(Generations.Origin origin) {
+            return origin.epochFloor() > 0 && origin.epochFloor() <= lastEpoch;
+        }
+
+        /** A new topic begins with leader epoch 0 in every generation. */
+        boolean hasTopicCreatedBetween(PointFinder finder, PointId origin, PointId later) {
+            Set<Uuid> created = topicIdsOf(read(finder, later));
+            try {
+                created.removeAll(topicIdsOf(read(finder, origin)));
+            } catch (BackupException expired) { // Nothing can be compared with that point anyway.
+                return true;
+            }
+            return !Collections.disjoint(created, topicIds);
+        }
+
+        private static Set<Uuid> topicIdsOf(Snapshot point) {
+            return point.catalog().topics().stream().map(Catalog.Topic::id).collect(Collectors.toCollection(HashSet::new));
+        }
+    }
 
     private final Session session;
     private final Arguments arguments;
@@ -49,7 +79,7 @@ final class TailCommand {
             for (StoredLog log : logs) {
                 lastEpoch = Math.max(lastEpoch, log.lastEpoch());
             }
-            Snapshot point = find(finder, lastEpoch);
+            Snapshot point = find(finder, new Traces(lastEpoch, logs.stream().map(StoredLog::topicId).collect(Collectors.toSet())));
             session.print("Node " + session.config().nodeId() + " has these records from after recovery point " + point.header().describe() + ":");
             session.print(String.format(Locale.ROOT, ROW, "PARTITION", "FIRST OFFSET", "LAST OFFSET", "RECORDS"));
             for (StoredLog log : logs) {
@@ -57,6 +87,8 @@ final class TailCommand {
                     report(log, point.copy(new PartitionId(log.topicId(), log.partition().partition())));
                 }
             }
+        } catch (FileAlreadyExistsException e) {
+            throw new BackupException(e.getFile() + " exists already. Export to another directory", e);
         } catch (IOException e) {
             throw new UncheckedIOException("A file cannot be read or written: " + e, e);
         }
@@ -65,27 +97,32 @@ final class TailCommand {
         session.print("Other nodes may have more. The last records of a partition may never have been acknowledged.");
     }
 
-    private Snapshot find(PointFinder finder, int lastEpoch) {
+    private Snapshot find(PointFinder finder, Traces node) {
         return session.retries().limited(() -> {
-            PointId id = arguments.selection().point() != null ? arguments.selection().point() : restoredPoint(finder, lastEpoch);
-            return finder.find(new Selection(id, Long.MAX_VALUE, true));
+            PointId id = arguments.selection().point() != null ? arguments.selection().point() : restoredPoint(finder, node);
+            return read(finder, id);
         });
     }
 
-    /** The point at which the history of the latest generation leaves this node's. Each generation has higher leader epochs than those before. */
-    private static PointId restoredPoint(PointFinder finder, int lastEpoch) {
+    private static Snapshot read(PointFinder finder, PointId id) {
+        return finder.find(new Selection(id, Long.MAX_VALUE, true));
+    }
+
+    /** The point at which the history of the latest generation leaves this node's. */
+    private static PointId restoredPoint(PointFinder finder, Traces node) {
         PointId point = null;
         long generation = await(finder.bucket().generations().latest()).number();
         for (Optional<Generations.Origin> origin = finder.origin(generation); origin.isPresent(); origin = finder.origin(generation)) {
-            boolean isOnlyPromoted = origin.get().epochFloor() == 0;
-            if (!isOnlyPromoted && origin.get().epochFloor() <= lastEpoch) {
+            if (node.hasWrittenSince(origin.get()) || point != null && node.hasTopicCreatedBetween(finder, origin.get().point(), point)) {
                 break;
             }
             point = origin.get().point();
             generation = Math.min(generation - 1, point.chain().generation());
         }
         if (point == null) {
-            throw new BackupException("The bucket knows of no restore that has replaced this node's cluster. Name a recovery point with --point");
+            boolean hasLostOrigin = generation > 0 && finder.origin(generation).isEmpty();
+            throw new BackupException((hasLostOrigin ? "The bucket does not say from which point generation " + generation + " has started"
+                    : "The bucket knows of no restore that has replaced this node's cluster") + ". Name a recovery point with --point");
         }
         return point;
     }

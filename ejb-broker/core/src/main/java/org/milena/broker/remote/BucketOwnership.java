@@ -8,7 +8,6 @@ import org.milena.broker.metadata.BucketOwner;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.objects.ObjectMissingException;
 import org.milena.broker.objects.ObjectStoreException;
-import org.milena.broker.replication.DeletionGate;
 
 /**
  * Whether this broker may change the bucket. The controller {@linkplain OwnershipRenewal renews} the cluster's ownership periodically. A broker
@@ -121,7 +120,7 @@ final class BucketOwnership {
         BucketOwner state = state();
         long nowMs = environment.clock().millis();
         if (state.isForeign()) {
-            boolean isFenced = DeletionGate.isFenced(environment.config(), environment.image());
+            boolean isFenced = environment.deletions().isFenced();
             return new RemoteProblem(RemoteProblem.Kind.OWNERSHIP, isFenced ? FENCED_MESSAGE : foreignMessage(state), nowMs);
         }
         Confirmation last = confirmation;

@@ -3,6 +3,7 @@ package org.milena.broker.replication;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.milena.broker.config.BackupKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.metadata.BackupStatus;
@@ -10,12 +11,14 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
-import org.milena.common.retry.Backoff;
 
 /**
  * Whether this broker may delete records, on its disks or in the bucket. A fenced cluster may not, because it has the only copy of the records that
  * came after the restored point. A cluster that was down during the restore learns of its fence only from the bucket. So with the backup on, the
- * gate is closed from the start until the bucket has answered, or has failed for ten minutes. Thread-safe; nothing blocks.
+ * gate is closed from the start until the bucket has answered, or has failed for ten minutes.
+ *
+ * <p>The controller puts a fence into the metadata. Each broker also keeps asking the bucket, because the cluster may have been replaced for the very
+ * reason that it has no database or no controller. Thread-safe; nothing blocks.
  */
 public final class DeletionGate {
 
@@ -23,7 +26,9 @@ public final class DeletionGate {
 
     /** A bucket that fails must not fill the disks. */
     private static final long PATIENCE_MS = 600_000;
-    private static final Backoff RETRY = new Backoff(250, 10_000);
+    private static final long POLL_MS = 5_000;
+    /** While the gate is closed, something waits for it. */
+    private static final long CLOSED_POLL_MS = 1_000;
 
     private final Supplier<BrokerConfig> config;
     private final Supplier<MetadataImage> metadata;
@@ -39,33 +44,44 @@ public final class DeletionGate {
         this.clock = clock;
     }
 
-    /** For a request to delete something, which does not wait for the bucket. */
-    public static void refuseIfFenced(BrokerConfig config, MetadataImage image) {
-        if (isFenced(config, image)) {
+    /** Refuses a request to delete something unless the gate is open. */
+    public void ensureOpen() {
+        if (isFenced()) {
             throw new PolicyViolationException("This cluster is fenced, because another site has taken its place. It deletes nothing, since it may "
                     + "have records that the other lacks");
         }
+        if (!isOpen()) {
+            throw new TimeoutException("This broker deletes nothing until the backup's bucket has confirmed that no other site has taken the "
+                    + "cluster's place. It waits for that for up to ten minutes after its start");
+        }
     }
 
-    public static boolean isFenced(BrokerConfig config, MetadataImage image) {
-        return BackupStatus.of(image).isFenced() && BackupKeys.isEnabled(config);
+    /** Whether the metadata or the bucket says so. */
+    public boolean isFenced() {
+        return canBeFenced() && (finding == Finding.FENCED || BackupStatus.of(metadata.get()).isFenced());
     }
 
-    /** Asks the bucket until it says that the cluster is not fenced. From then on, the controller looks. */
-    public void watch(Supplier<CompletableFuture<Boolean>> isFenced, Timer timer) {
+    /**
+     * Asks the bucket every few seconds, until the timer stops.
+     *
+     * @param onChange runs on any thread when the bucket gives another answer than before
+     */
+    public void watch(Supplier<CompletableFuture<Boolean>> isFenced, Timer timer, Runnable onChange) {
         askingSinceMs = clock.monotonicMillis();
         fence = isFenced;
-        ask(timer, 0);
+        ask(timer, onChange);
     }
 
-    private void ask(Timer timer, int attempts) {
+    private void ask(Timer timer, Runnable onChange) {
         fence.get().whenComplete((isFenced, error) -> {
+            Finding before = finding;
             if (error == null) {
                 finding = isFenced ? Finding.FENCED : Finding.NOT_FENCED;
             }
-            if (finding != Finding.NOT_FENCED) {
-                timer.schedule(RETRY.delayMs(attempts), () -> ask(timer, attempts + 1));
+            if (finding != before) {
+                onChange.run();
             }
+            timer.schedule(isOpen() ? POLL_MS : CLOSED_POLL_MS, () -> ask(timer, onChange));
         });
     }
 

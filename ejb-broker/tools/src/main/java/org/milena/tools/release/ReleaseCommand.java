@@ -79,7 +79,7 @@ public record ReleaseCommand(Terminal terminal, Clock clock) {
         }
         topic.maxBytes().ifPresent(bytes -> effects.add("retention.bytes deletes the oldest records beyond " + bytes + " bytes in a partition"));
         if (topic.isCompacted()) {
-            effects.add("compaction keeps only the latest record of each key");
+            effects.add("compaction keeps only the latest record of each key, and none without a key");
         }
         return (effects.isEmpty() ? "nothing is deleted" : String.join("; ", effects)) + ".";
     }

@@ -36,7 +36,7 @@ class BrokerLogDirsTest {
                     return method.invoke(store, arguments);
                 });
         BrokerConfig config = BrokerConfig.of(Map.of("node.id", "1"));
-        BrokerLogDirs logDirs = new BrokerLogDirs(new AdminContext(() -> config, recording, null, null, null, null, null, null), registered);
+        BrokerLogDirs logDirs = new BrokerLogDirs(new AdminContext(() -> config, recording, null, null, null, null, null, null, null), registered);
         startBroker2(1, "/a");
         assertThat(logDirs.of(2)).containsExactly(Path.of("/a"));
         startBroker2(2, "/b");

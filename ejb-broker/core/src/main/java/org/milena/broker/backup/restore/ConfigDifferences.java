@@ -3,12 +3,15 @@ package org.milena.broker.backup.restore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.Catalog;
 import org.milena.broker.backup.format.Circumstances;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.Protection;
 
-/** Compares the configs that the topics had at a point with those that they get on this node. */
+/** Compares the configs of a point's cluster with those of this node. */
 public final class ConfigDifferences {
 
     private static final int NAMED_TOPICS = 10;
@@ -35,8 +38,19 @@ public final class ConfigDifferences {
         return sentences;
     }
 
+    /** @throws BackupException if this node would serve the point's records with less protection than its cluster had */
+    static void ensureProtected(Catalog point, BrokerConfig node) {
+        Set<Protection> own = Protection.of(node.with(point.brokerConfigs(), Map.of()));
+        List<String> lacking = point.circumstances().protections().stream().filter(each -> !own.contains(each)).sorted()
+                .map(Protection::label).toList();
+        if (!lacking.isEmpty()) {
+            throw new BackupException("The cluster of the recovery point was secured, but this node would serve its records without "
+                    + String.join(" and ", lacking) + ". First run milena secure, or use a bundle. To go on without, run restore with --insecure");
+        }
+    }
+
     private static String names(List<String> topics) {
         String first = String.join(", ", topics.subList(0, Math.min(topics.size(), NAMED_TOPICS)));
-        return topics.size() <= NAMED_TOPICS ? first : first + " and " + (topics.size() - NAMED_TOPICS) + " more";
+        return topics.size() <= NAMED_TOPICS ? first : first + " and " + (topics.size() - NAMED_TOPICS) + " more that do not set it";
     }
 }

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
 import org.milena.broker.backup.format.Extent;
 import org.milena.broker.backup.format.PartitionId;
 import org.milena.broker.log.ReplicaStart;
 
-/** What a {@link PointCheck} has found in one recovery point. Only that check changes it. */
+/** What a {@link PointCheck} has found in one recovery point. Only the checks change it. */
 public final class Findings {
 
     /** Offsets that no object of the point has any more. */
@@ -38,6 +39,7 @@ public final class Findings {
     /** The first point of the chain that has one of the losses. */
     long firstAffected = Long.MAX_VALUE;
     boolean hasDamagedChain;
+    PointCheck.Tiered tiered = PointCheck.Tiered.EXISTENCE;
 
     public List<String> damage() {
         return List.copyOf(damage);
@@ -66,6 +68,9 @@ public final class Findings {
         } else {
             lines.add("These records are lost:");
             losses.forEach(loss -> lines.add("  " + loss));
+        }
+        if (losses.stream().anyMatch(loss -> loss.partition().topic().equals(Topic.GROUP_METADATA_TOPIC_NAME))) {
+            lines.add("Groups may lose their committed offsets with the records of " + Topic.GROUP_METADATA_TOPIC_NAME + ".");
         }
         return lines;
     }

@@ -152,7 +152,7 @@ public final class PointFinder {
         listener.message(loss);
     }
 
-    /** A time names a point only while the cluster's clock has run steadily. */
+    /** A time names a point only while one cluster has run, with a steady clock. */
     private List<String> doubts(PointHeader chosen, long atMs) {
         List<String> doubts = new ArrayList<>();
         chains().stream().filter(chain -> chain.id().generation() == chosen.id().chain().generation())
@@ -165,7 +165,18 @@ public final class PointFinder {
             doubts.add("Warning: point " + chosen.describe() + " is " + (atMs - chosen.outcomesMs()) / 1_000 + " s before the time that you gave. "
                     + "The backup has paused then, or the cluster's clock has jumped ahead. Later points may have records from before your time");
         }
+        abandonedBefore(chosen.id(), atMs).ifPresent(abandoned -> doubts.add("Warning: the cluster was restored before the time that you gave. Point "
+                + chosen.id() + " lacks the last records of the cluster before, which point " + abandoned + " has"));
         return doubts;
+    }
+
+    /** The last point up to a time that a replaced cluster has written after the restored one, which may be the chosen point itself. */
+    private Optional<PointId> abandonedBefore(PointId chosen, long atMs) {
+        Stream<PointId> ancestors = Stream.concat(Stream.of(chosen), origin(chosen.chain().generation()).map(Generations.Origin::point).stream());
+        return ancestors.flatMap(restored -> {
+            List<BackupBucket.Chain> own = chains().stream().filter(chain -> chain.id().generation() == restored.chain().generation()).toList();
+            return searchIn(own, Selection.at(atMs), new ArrayList<>()).filter(last -> last.compareTo(restored) > 0).stream();
+        }).findFirst();
     }
 
     private BackupException nothingFound(Selection selection) {

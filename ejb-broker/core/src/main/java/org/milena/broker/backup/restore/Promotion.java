@@ -66,6 +66,9 @@ public final class Promotion {
         if (!promoted.equals(wanted)) {
             throw new BackupException("Recovery point " + promoted + " has been promoted already. To choose another, first run promote --cancel");
         }
+        if (!selection.isNewest()) {
+            waitFor(number, Generations.Mark.FENCED, RESPONSE_MS);
+        }
         Generations.Generation after = await(generations.latest());
         boolean isFinal = after.has(Generations.Mark.FINAL) && await(generations.origin(number, Generations.Mark.FINAL)).point().equals(promoted);
         if (isPlanned && !isFinal) {

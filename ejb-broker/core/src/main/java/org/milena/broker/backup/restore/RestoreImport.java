@@ -112,6 +112,9 @@ public record RestoreImport(BrokerConfig config, Disk disk, BrokerClock clock, S
             throw new BackupException("The log directories were restored for a cluster of the nodes " + state.nodes() + ", but this broker is "
                     + "standalone. Give it the cluster's database, or empty the directories and restore with --nodes " + config.nodeId());
         }
+        if (!state.allowsInsecure()) { // The configs may have been replaced since the restore.
+            ConfigDifferences.ensureProtected(state.point().catalog(), config);
+        }
         if (state.ready().mode() == Restore.Mode.TAKEN_OVER && !ObjectStoreKeys.isSet(config)) {
             throw new BackupException("The first start after a restore needs the bucket. Set " + ObjectStoreKeys.URL);
         }

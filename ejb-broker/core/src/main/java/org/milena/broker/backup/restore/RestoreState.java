@@ -22,10 +22,11 @@ import org.milena.broker.metadata.Restore;
  *
  * @param fromNumber while the point is not reached: no earlier one has records that the logs lack
  * @param ready      null until the server may start
+ * @param allowsInsecure whether the operator has accepted that the node is less protected than the point's cluster
  * @param hasGaps    whether the operator has accepted a loss, so that the logs may lack records of the point
  */
 record RestoreState(String clusterId, Nodes nodes, List<String> logDirs, Phase phase, Snapshot point, long fromNumber, Ready ready,
-                    boolean hasGaps) {
+                    boolean hasGaps, boolean allowsInsecure) {
 
     /** How far the logs are. */
     enum Phase {
@@ -56,7 +57,7 @@ record RestoreState(String clusterId, Nodes nodes, List<String> logDirs, Phase p
                 Decoder in = Decoder.unseal("The file " + file, disk.readAll(file));
                 return new RestoreState(in.text(), new Nodes(in.map(in::integer, in::text)), in.list(in::text), Phase.valueOf(in.text()),
                         Snapshot.read(in), in.number(), in.nullable(() -> new Ready(Restore.Mode.valueOf(in.text()), in.text(), in.number())),
-                        in.hasMore() && in.flag());
+                        in.hasMore() && in.flag(), in.hasMore() && in.flag());
             } catch (IOException e) {
                 throw new BackupException("The file " + file + " cannot be read: " + e.getMessage(), e);
             }
@@ -71,21 +72,22 @@ record RestoreState(String clusterId, Nodes nodes, List<String> logDirs, Phase p
         Encoder out = new Encoder().text(clusterId);
         out.map(nodes.racks(), node -> out.number(node), out::text).list(logDirs, out::text).text(phase.name());
         point.write(out);
-        out.number(fromNumber).nullable(ready, end -> out.text(end.mode.name()).text(end.tip).number(end.generation)).flag(hasGaps);
+        out.number(fromNumber).nullable(ready, end -> out.text(end.mode.name()).text(end.tip).number(end.generation)).flag(hasGaps)
+                .flag(allowsInsecure);
         disk.createDirectories(directories.get(0));
         disk.replace(directories.get(0).resolve(NAME), out.seal(), true);
     }
 
     RestoreState with(Phase nextPhase, Snapshot nextPoint, long nextFromNumber) {
-        return new RestoreState(clusterId, nodes, logDirs, nextPhase, nextPoint, nextFromNumber, null, hasGaps);
+        return new RestoreState(clusterId, nodes, logDirs, nextPhase, nextPoint, nextFromNumber, null, hasGaps, allowsInsecure);
     }
 
-    RestoreState with(Ready end) {
-        return new RestoreState(clusterId, nodes, logDirs, phase, point, fromNumber, end, hasGaps);
+    RestoreState with(Ready end, boolean acceptsInsecure) {
+        return new RestoreState(clusterId, nodes, logDirs, phase, point, fromNumber, end, hasGaps, acceptsInsecure);
     }
 
     RestoreState withGaps() {
-        return new RestoreState(clusterId, nodes, logDirs, phase, point, fromNumber, ready, true);
+        return new RestoreState(clusterId, nodes, logDirs, phase, point, fromNumber, ready, true, allowsInsecure);
     }
 
     boolean isAt(PointId id) {

@@ -20,7 +20,6 @@ import org.milena.broker.backup.format.PartitionId;
 import org.milena.broker.backup.format.Snapshot;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
-import org.milena.broker.config.Protection;
 import org.milena.broker.config.RemoteStorageKeys;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.Disk;
@@ -66,7 +65,7 @@ public final class RestoredNode implements AutoCloseable {
     private RestoreState state;
     private volatile FileLogManager logs;
     private Findings accepted = new Findings();
-    private boolean allowsInsecure;
+    private volatile boolean allowsInsecure;
 
     /**
      * @param nodes null for those of an unfinished restore, or else for the brokers of the point
@@ -188,12 +187,8 @@ public final class RestoredNode implements AutoCloseable {
         if (isTiered && !config.flag(RemoteStorageKeys.SYSTEM_ENABLE)) {
             throw new BackupException("The recovery point has tiered topics. Set " + RemoteStorageKeys.SYSTEM_ENABLE + "=true on this node");
         }
-        Set<Protection> own = Protection.of(config.with(point.catalog().brokerConfigs(), Map.of()));
-        List<String> lacking = point.catalog().circumstances().protections().stream().filter(each -> !own.contains(each)).sorted()
-                .map(Protection::label).toList();
-        if (!lacking.isEmpty() && !allowsInsecure) {
-            throw new BackupException("The cluster of the recovery point was secured, but this node would serve its records without "
-                    + String.join(" and ", lacking) + ". First run milena secure, or use a bundle. To go on without, add --insecure");
+        if (!allowsInsecure) {
+            ConfigDifferences.ensureProtected(point.catalog(), config);
         }
     }
 
@@ -206,7 +201,7 @@ public final class RestoredNode implements AutoCloseable {
         check(clusterId, point);
         if (state == null) {
             save(new RestoreState(clusterId, nodesFor(point), RestoreState.names(config.logDirs()), RestoreState.Phase.FILLING, point, 1, null,
-                    false));
+                    false, allowsInsecure));
             open();
         }
         if (state.hasGaps() && (accepted.losses.isEmpty() || !state.point().id().equals(point.id()))) {
@@ -345,7 +340,7 @@ public final class RestoredNode implements AutoCloseable {
             });
             checkpoint();
         }
-        save(state.with(ready));
+        save(state.with(ready, allowsInsecure));
     }
 
     /** Leaves the directories empty again, unless they have had a whole point. */

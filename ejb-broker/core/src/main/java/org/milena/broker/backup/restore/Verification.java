@@ -27,13 +27,14 @@ public final class Verification {
             await(check.step());
             listener.progress(check.passedBytes(), point.header().totals().bytes());
         }
+        check.findings().tiered = tiered;
         return check.findings();
     }
 
     /**
      * The sentence that names the newest complete point before a damaged one that has lost no record.
      *
-     * @param findings null if the point itself cannot be read
+     * @param findings null if the point itself cannot be read. Earlier points are checked as thoroughly as this one was
      */
     public static String newestWholePoint(PointFinder finder, PointId damaged, Findings findings, RestoreContext.Listener listener) {
         Optional<PointId> candidate = finder.completeBefore(findings == null ? damaged : damaged.chain().point(findings.firstAffected));
@@ -41,7 +42,7 @@ public final class Verification {
             PointId id = candidate.get();
             try {
                 Snapshot point = await(finder.bucket().snapshot(id));
-                Findings own = check(finder.bucket(), point, PointCheck.Tiered.EXISTENCE, listener);
+                Findings own = check(finder.bucket(), point, findings == null ? PointCheck.Tiered.EXISTENCE : findings.tiered, listener);
                 if (own.losses.isEmpty()) {
                     return "The newest whole point is " + point.header().describe() + ".";
                 }

@@ -12,6 +12,7 @@ import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataStore;
+import org.milena.broker.replication.DeletionGate;
 import org.milena.broker.replication.ReplicaReconciler;
 
 /**
@@ -22,10 +23,11 @@ import org.milena.broker.replication.ReplicaReconciler;
  * @param serial runs one task at a time, in order; it may block on the database, and on no disk of the logs
  * @param disks for each log directory an executor that runs one task at a time, in order, and may block on that directory's disk
  * @param deletions lets topics be deleted, or not
+ * @param gate is closed while another site may have taken this cluster's place
  */
 public record AdminContext(Supplier<BrokerConfig> config, MetadataStore store, MetadataCache cache, LogManager logs,
                            ReplicaReconciler broker, Executor serial, Function<LogDirectory, Executor> disks,
-                           DeletionGuard deletions) {
+                           DeletionGuard deletions, DeletionGate gate) {
 
     /** Somebody may still need what a topic holds. */
     @FunctionalInterface

@@ -17,7 +17,6 @@ import org.milena.broker.config.LogConfigs;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.broker.replication.DeletionGate;
 
 /**
  * Elects a replica outside the ISR for a partition without a leader, which may lose committed records. A replica that has the log is preferred. If
@@ -72,7 +71,7 @@ public final class UncleanElections {
     }
 
     private Set<TopicPartition> elect(BiPredicate<TopicImage, PartitionImage> allowed, String cause) {
-        if (DeletionGate.isFenced(context.config().get(), context.image())) { // The other replicas would be truncated.
+        if (context.gate().isFenced()) { // The other replicas would be truncated.
             return Set.of();
         }
         PartitionBatch changes = new PartitionBatch(context, failover, Level.WARNING, (topic, before, after) -> "unclean election (" + cause

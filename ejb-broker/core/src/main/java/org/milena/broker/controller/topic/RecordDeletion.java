@@ -27,7 +27,6 @@ import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.broker.replication.DeletionGate;
 
 /**
  * DeleteRecords: moves log starts up, each partition on the threads of its own directory, so that a stalled disk holds up no other. Then each
@@ -128,7 +127,7 @@ public final class RecordDeletion {
         if (topic.internal()) {
             throw new InvalidTopicException("Cannot delete records of internal topic " + tp.topic());
         }
-        DeletionGate.refuseIfFenced(context.config().get(), image);
+        context.gate().ensureOpen();
         PartitionLog log = context.logs().log(tp).orElseThrow(() -> new NotLeaderOrFollowerException("This broker is not the leader of " + tp));
         if (log.config().held()) {
             throw new PolicyViolationException("The configs of topic " + tp.topic()

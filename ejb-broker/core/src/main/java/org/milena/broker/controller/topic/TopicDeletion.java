@@ -29,7 +29,6 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.OutcomeUnknownException;
 import org.milena.broker.metadata.RemoteDeletions;
 import org.milena.broker.metadata.SchemaTopic;
-import org.milena.broker.replication.DeletionGate;
 
 /** Deletes topics; called on the serial executor. */
 public final class TopicDeletion {
@@ -121,7 +120,7 @@ public final class TopicDeletion {
         if (resolved.getOrDefault(topic.id(), 1) > 1) {
             throw new InvalidRequestException("The provided topic name maps to an ID that was already supplied.");
         }
-        DeletionGate.refuseIfFenced(context.config().get(), context.image());
+        context.gate().ensureOpen();
         SchemaTopic.requireNotOwned(topic.name(), context.image(), "delete");
         return topic;
     }

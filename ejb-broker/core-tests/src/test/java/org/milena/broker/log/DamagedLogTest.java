@@ -126,6 +126,18 @@ class DamagedLogTest {
     }
 
     @Test
+    void theManifestGoesOnAfterACrashThatHasFollowedARoll() throws IOException {
+        fixture.open();
+        log().rollIfDue(fixture.now.addAndGet(WEEK_MS + 1));
+        fixture.append("after the roll");
+        disk.kill();
+        fixture.open();
+        fixture.close();
+
+        assertThat(ManifestFile.read(disk, DIRECTORY, new TopicPartition("orders", 0)).orElseThrow().endOffset()).isEqualTo(36);
+    }
+
+    @Test
     void aLogWithADamagedManifestStaysSuspectUntilItIsTrusted() {
         disk.flipBit(DIRECTORY.resolve(ManifestFile.NAME), 20, 0);
         fixture.open();

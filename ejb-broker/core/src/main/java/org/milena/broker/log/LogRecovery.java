@@ -311,10 +311,21 @@ final class LogRecovery {
                 break;
             }
             if (!later.isEmpty()) {
-                segment.seal(); // the crash may have come before its indexes were written
+                seal(segment, later.get(0));
             }
         }
         return end;
+    }
+
+    /**
+     * The crash may have come before the indexes of a scanned segment were written. The log flushes only from its recovery point on, and its manifest
+     * ends at the first segment whose indexes are not on disk.
+     */
+    private void seal(LogSegment segment, long endOffset) throws IOException {
+        segment.seal();
+        if (endOffset <= recoveryPoint && !segment.flush(true)) {
+            unfinishedFrom = Math.min(unfinishedFrom, segment.baseOffset());
+        }
     }
 
     /** Reads no file. What its size or the directory shows to be wrong is checked as soon as the log is open. */

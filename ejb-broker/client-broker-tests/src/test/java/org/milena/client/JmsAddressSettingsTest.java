@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,9 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.jms.DestinationDefaults;
-import org.milena.protocol.schema.JmsCatalogSchemas;
+import org.milena.protocol.message.CatalogAction;
+import org.milena.protocol.message.JmsCatalogRequestData;
+import org.milena.protocol.message.JmsCatalogResponseData;
 
 /** The address settings of a server that had Artemis become the configs of its destinations, as far as its principal could set them itself. */
 class JmsAddressSettingsTest {
@@ -131,10 +131,11 @@ class JmsAddressSettingsTest {
         refused(Errors.INVALID_CONFIG, "group.share.max.delivery.count.limit", () -> many.resolve(true, "many", RECEIVE));
         refused(Errors.INVALID_CONFIG, "milena.jms.address.settings is invalid", () -> catalog("root", "#:attempts=3").resolve(true, "q", SEND));
 
-        Struct reserved = JmsCatalogSchemas.withDefaults(JmsCatalogSchemas.request(JmsCatalogSchemas.Action.RECEIVE_FROM_QUEUE, "reserved", ""),
-                new DestinationDefaults("_schemas", "", 0, 0, 0));
+        JmsCatalogRequestData reserved =
+                new DestinationDefaults("_schemas", "", 0, 0, 0).addTo(CatalogAction.RECEIVE_FROM_QUEUE.request("reserved", ""));
         Deadline deadline = Deadline.after(120_000);
-        Struct response = jms.cluster("root", 0).any(deadline).send(PrivateApiKey.JMS_CATALOG, reserved, each -> each).await(deadline);
-        assertThat(Errors.forCode(response.getShort(JmsCatalogSchemas.ERROR.name))).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION);
+        BrokerConnection connection = jms.cluster("root", 0).any(deadline);
+        JmsCatalogResponseData response = connection.send(connection.call(reserved, 1, JmsCatalogResponseData.class)).await(deadline);
+        assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION);
     }
 }

@@ -37,7 +37,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.SkippingClock;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.PendingCommitSchemas;
+import org.milena.protocol.message.MessageLimits;
 import org.milena.testing.FakeGuard;
 import org.milena.testing.Wait;
 
@@ -159,7 +159,7 @@ class PendingCommitReporterTest {
     @Test
     void allCommitsAreCountedAndTheOldestDescribed() throws Exception {
         EmbeddedBroker broker = start();
-        int total = PendingCommitSchemas.MAX_COMMITS + 7;
+        int total = MessageLimits.PENDING_COMMITS + 7;
         for (int i = 1; i <= total; i++) {
             guard.addPending("1:" + i + ":", "db-1/orders", System.currentTimeMillis() - i * HOUR_MS, "😀".repeat(50_000));
         }
@@ -168,7 +168,7 @@ class PendingCommitReporterTest {
 
         assertThat(gauge(broker, COUNT)).isEqualTo(total);
         assertThat(listed(broker).omitted()).isEqualTo(7);
-        assertThat(listed(broker).commits()).hasSize(PendingCommitSchemas.MAX_COMMITS).first().extracting(Commit::xid, Commit::cause)
+        assertThat(listed(broker).commits()).hasSize(MessageLimits.PENDING_COMMITS).first().extracting(Commit::xid, Commit::cause)
                 .containsExactly("1:" + total + ":", "😀".repeat(499) + "…");
     }
 

@@ -3,7 +3,6 @@ package org.milena.client;
 import java.io.IOException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 
@@ -48,8 +47,8 @@ public final class AdminConnection implements AutoCloseable {
         return connection.send(api, version, request).await(Deadline.after(timeoutMs));
     }
 
-    public Struct call(PrivateApiKey api, Struct request) throws ClientException {
-        return connection.send(api, request, response -> response).await(Deadline.after(timeoutMs));
+    public <R extends ApiMessage> R call(ApiMessage request, Class<R> responseType) throws ClientException {
+        return connection.send(request, responseType).await(Deadline.after(timeoutMs));
     }
 
     @Override

@@ -1,36 +1,13 @@
 package org.milena.client;
 
-import static org.milena.protocol.schema.XaBranchSchemas.ACTION;
-import static org.milena.protocol.schema.XaBranchSchemas.BRANCHES;
-import static org.milena.protocol.schema.XaBranchSchemas.CODE;
-import static org.milena.protocol.schema.XaBranchSchemas.FORMAT_ID;
-import static org.milena.protocol.schema.XaBranchSchemas.GLOBAL_ID;
-import static org.milena.protocol.schema.XaBranchSchemas.GROUP;
-import static org.milena.protocol.schema.XaBranchSchemas.LAST_SEQUENCE;
-import static org.milena.protocol.schema.XaBranchSchemas.OFFSET;
-import static org.milena.protocol.schema.XaBranchSchemas.OFFSETS;
-import static org.milena.protocol.schema.XaBranchSchemas.OUTCOME;
-import static org.milena.protocol.schema.XaBranchSchemas.PARTITION;
-import static org.milena.protocol.schema.XaBranchSchemas.PROCESS;
-import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_EPOCH;
-import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_ID;
-import static org.milena.protocol.schema.XaBranchSchemas.QUALIFIER;
-import static org.milena.protocol.schema.XaBranchSchemas.RECORDS;
-import static org.milena.protocol.schema.XaBranchSchemas.REQUEST;
-import static org.milena.protocol.schema.XaBranchSchemas.REQUEST_V1;
-import static org.milena.protocol.schema.XaBranchSchemas.RESOURCE_MANAGER;
-import static org.milena.protocol.schema.XaBranchSchemas.RESULTS;
-import static org.milena.protocol.schema.XaBranchSchemas.SINGLE_BATCHES;
-import static org.milena.protocol.schema.XaBranchSchemas.TOPIC;
-import static org.milena.protocol.schema.XaBranchSchemas.TOPIC_ID;
-import static org.milena.protocol.schema.XaBranchSchemas.TRANSACTIONAL_ID;
-
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.XaBranchesRequestData;
+import org.milena.protocol.message.XaBranchesRequestData.BranchOffset;
+import org.milena.protocol.message.XaBranchesRequestData.BranchRecords;
+import org.milena.protocol.message.XaBranchesRequestData.RequestedBranch;
+import org.milena.protocol.message.XaBranchesResponseData;
 
 /** Converts between the messages of XaBranches and the client's types. */
 final class BranchMessages {
@@ -55,52 +32,33 @@ final class BranchMessages {
     }
 
     /** About no branch, or one of which nothing need be there. */
-    static Struct request(Action action, ServerProcess process, BranchName... branch) {
-        return request(new Struct(REQUEST), action, process, List.of(branch), BranchContents.NONE);
+    static XaBranchesRequestData request(BranchAction action, ServerProcess process, BranchName... branches) {
+        return new XaBranchesRequestData().setAction((byte) action.ordinal()).setResourceManager(process.server()).setProcess(process.process())
+                .setBranches(Arrays.stream(branches).map(BranchMessages::write).toList());
     }
 
     /** @param acknowledged all that the branch is to hold, for prepare and commit in one phase */
-    static Struct request(Action action, ServerProcess process, BranchName branch, BranchContents acknowledged) {
-        return request(new Struct(REQUEST), action, process, List.of(branch), acknowledged);
-    }
-
-    /** A prepare in version 1, which lets the broker flush the vote beside the records. */
-    static Struct prepareSingleBatches(ServerProcess process, BranchName branch, BranchContents acknowledged) {
-        return request(new Struct(REQUEST_V1).set(SINGLE_BATCHES.name, true), Action.PREPARE, process, List.of(branch), acknowledged);
-    }
-
-    private static Struct request(Struct request, Action action, ServerProcess process, List<BranchName> branches, BranchContents acknowledged) {
-        request.set(ACTION.name, (byte) action.ordinal()).set(RESOURCE_MANAGER.name, process.server()).set(PROCESS.name, process.process());
-        request.set(BRANCHES.name, branches.stream().map(branch -> fill(request.instance(BRANCHES.name).set(TRANSACTIONAL_ID.name, branch.transactionalId())
-                .set(PRODUCER_ID.name, branch.producerId()).set(PRODUCER_EPOCH.name, branch.producerEpoch())
-                .set(FORMAT_ID.name, branch.xid().getFormatId()).set(GLOBAL_ID.name, ByteBuffer.wrap(branch.xid().getGlobalTransactionId()))
-                .set(QUALIFIER.name, ByteBuffer.wrap(branch.xid().getBranchQualifier())), acknowledged)).toArray());
+    static XaBranchesRequestData request(BranchAction action, ServerProcess process, BranchName branch, BranchContents acknowledged) {
+        XaBranchesRequestData request = request(action, process, branch);
+        request.branches().get(0)
+                .setRecords(acknowledged.records().stream().map(each -> new BranchRecords().setTopicId(each.topicId())
+                        .setPartition(each.partition()).setLastSequence(each.lastSequence())).toList())
+                .setOffsets(acknowledged.offsets().stream().map(each -> new BranchOffset().setGroup(each.groupId())
+                        .setTopic(each.partition().topic()).setPartition(each.partition().partition()).setOffset(each.offset())).toList());
         return request;
     }
 
-    private static Struct fill(Struct branch, BranchContents acknowledged) {
-        return branch.set(RECORDS.name, acknowledged.records().stream().map(each -> branch.instance(RECORDS.name).set(TOPIC_ID.name, each.topicId())
-                        .set(PARTITION.name, each.partition()).set(LAST_SEQUENCE.name, each.lastSequence())).toArray())
-                .set(OFFSETS.name, acknowledged.offsets().stream().map(each -> branch.instance(OFFSETS.name).set(GROUP.name, each.groupId())
-                        .set(TOPIC.name, each.partition().topic()).set(PARTITION.name, each.partition().partition())
-                        .set(OFFSET.name, each.offset())).toArray());
+    private static RequestedBranch write(BranchName branch) {
+        return new RequestedBranch().setTransactionalId(branch.transactionalId()).setProducerId(branch.producerId())
+                .setProducerEpoch(branch.producerEpoch()).setFormatId(branch.xid().getFormatId())
+                .setGlobalId(branch.xid().getGlobalTransactionId()).setQualifier(branch.xid().getBranchQualifier());
     }
 
-    static Response response(Struct response) {
-        List<Answer> answers = new ArrayList<>();
-        for (Object each : response.getArray(RESULTS.name)) {
-            Struct answer = (Struct) each;
-            BranchXid xid = new BranchXid(answer.getInt(FORMAT_ID.name), bytes(answer, GLOBAL_ID), bytes(answer, QUALIFIER));
-            answers.add(new Answer(answer.getInt(CODE.name), new BranchName(answer.getString(TRANSACTIONAL_ID.name), answer.getLong(PRODUCER_ID.name),
-                    answer.getShort(PRODUCER_EPOCH.name), xid), (Byte) answer.get(OUTCOME.name) == 0));
-        }
-        return new Response(response.getInt(CODE.name), answers);
-    }
-
-    private static byte[] bytes(Struct struct, Field field) {
-        ByteBuffer buffer = struct.getBytes(field.name).duplicate();
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(bytes);
-        return bytes;
+    static Response response(XaBranchesResponseData response) {
+        return new Response(response.xaCode(), response.branches().stream().map(each -> {
+            BranchXid xid = new BranchXid(each.formatId(), each.globalId(), each.qualifier());
+            BranchName branch = new BranchName(each.transactionalId(), each.producerId(), each.producerEpoch(), xid);
+            return new Answer(each.xaCode(), branch, each.outcome() == 0);
+        }).toList());
     }
 }

@@ -5,9 +5,10 @@ import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.XaBranchesRequestData;
+import org.milena.protocol.message.XaBranchesResponseData;
 
 /** Asks brokers about branches, again and again until there is an answer or the time is over. Thread-safe. */
 final class BranchRequests {
@@ -50,12 +51,12 @@ final class BranchRequests {
      *
      * @return XA_OK or the code of an XAException; XAER_RMFAIL: nobody knows
      */
-    int ask(Action action, BranchName branch) {
+    int ask(BranchAction action, BranchName branch) {
         return ask(action, branch, BranchContents.NONE).code();
     }
 
     /** The same, of a branch that is to hold all this: for prepare and commit in one phase. */
-    Result ask(Action action, BranchName branch, BranchContents acknowledged) {
+    Result ask(BranchAction action, BranchName branch, BranchContents acknowledged) {
         Deadline patience = Deadline.after(cluster.config().deliveryTimeoutMs());
         try {
             Attempt attempt = deadline -> askCoordinator(action, branch, acknowledged, deadline);
@@ -73,7 +74,7 @@ final class BranchRequests {
     }
 
     /** The same, but only once. @throws ClientException nobody can say now */
-    int askOnce(Action action, BranchName branch, Deadline deadline) throws ClientException {
+    int askOnce(BranchAction action, BranchName branch, Deadline deadline) throws ClientException {
         return code(askCoordinator(action, branch, BranchContents.NONE, deadline));
     }
 
@@ -82,8 +83,13 @@ final class BranchRequests {
     }
 
     /** The request of {@link #ask}, for a chain. */
-    BrokerConnection.Call<BranchMessages.Response> call(BrokerConnection broker, Action action, BranchName branch, BranchContents contents) {
-        return broker.call(PrivateApiKey.XA_BRANCHES, request(broker, action, branch, contents), BranchMessages::response);
+    BrokerConnection.Call<BranchMessages.Response> call(BrokerConnection broker, BranchAction action, BranchName branch, BranchContents contents) {
+        return call(broker, request(broker, action, branch, contents));
+    }
+
+    private static BrokerConnection.Call<BranchMessages.Response> call(BrokerConnection broker, XaBranchesRequestData request) {
+        int version = request.singleBatches() ? SINGLE_BATCHES_VERSION : 0;
+        return broker.call(request, version, XaBranchesResponseData.class).map(BranchMessages::response);
     }
 
     /** The result of that call; null if the caller has to {@link #ask} again. */
@@ -95,12 +101,13 @@ final class BranchRequests {
         return new Result(code(response), null);
     }
 
-    private Struct request(BrokerConnection broker, Action action, BranchName branch, BranchContents contents) {
-        return action == Action.PREPARE && contents.singleBatches() && broker.serves(PrivateApiKey.XA_BRANCHES, SINGLE_BATCHES_VERSION)
-                ? BranchMessages.prepareSingleBatches(process, branch, contents) : BranchMessages.request(action, process, branch, contents);
+    private XaBranchesRequestData request(BrokerConnection broker, BranchAction action, BranchName branch, BranchContents contents) {
+        boolean mayVoteEarly = action == BranchAction.PREPARE && contents.singleBatches()
+                && broker.serves(PrivateApiKey.XA_BRANCHES, SINGLE_BATCHES_VERSION);
+        return BranchMessages.request(action, process, branch, contents).setSingleBatches(mayVoteEarly);
     }
 
-    private BranchMessages.Response askCoordinator(Action action, BranchName branch, BranchContents contents, Deadline deadline)
+    private BranchMessages.Response askCoordinator(BranchAction action, BranchName branch, BranchContents contents, Deadline deadline)
             throws ClientException {
         try {
             BrokerConnection broker = cluster.transactionCoordinator(branch.transactionalId(), deadline);
@@ -159,7 +166,7 @@ final class BranchRequests {
 
     private List<BranchMessages.Answer> listed(boolean patient, BranchXid... decided) throws ClientException {
         BranchName[] named = Stream.of(decided).map(xid -> new BranchName("", -1, (short) -1, xid)).toArray(BranchName[]::new);
-        Struct request = BranchMessages.request(Action.RECOVER, process, named);
+        XaBranchesRequestData request = BranchMessages.request(BranchAction.RECOVER, process, named);
         Deadline all = Deadline.after(cluster.config().deliveryTimeoutMs());
         BranchMessages.Response response = relayed(patient ? all : all.within(RECOVER_MS), patience ->
                 repeat(patience, deadline -> check(send(cluster.relay(deadline), request, deadline))));
@@ -176,7 +183,7 @@ final class BranchRequests {
 
     /** Takes the resource manager's name for this process. @throws ClientException another keeps it, or nobody can be asked now */
     void takeName(Deadline patience) throws ClientException {
-        Struct request = BranchMessages.request(Action.TAKE_NAME, process);
+        XaBranchesRequestData request = BranchMessages.request(BranchAction.TAKE_NAME, process);
         ClientException taken = null;
         for (int i = 0; ; i++) {
             try {
@@ -204,11 +211,11 @@ final class BranchRequests {
         }
     }
 
-    private BranchMessages.Response send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
+    private BranchMessages.Response send(BrokerConnection broker, XaBranchesRequestData request, Deadline deadline) throws ClientException {
         if (!broker.servesBranches()) {
             throw ClientException.noBranches(broker.endpoint());
         }
-        BranchMessages.Response response = broker.send(PrivateApiKey.XA_BRANCHES, request, BranchMessages::response).await(deadline);
+        BranchMessages.Response response = broker.send(call(broker, request)).await(deadline);
         if (response.code() == XAException.XAER_RMFAIL) {
             BranchRights.checkName(broker, process.server(), deadline);
         }

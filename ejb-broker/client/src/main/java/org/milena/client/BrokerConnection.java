@@ -16,13 +16,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.milena.client.security.HandshakeException;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateAcknowledgeTypes;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 
 /**
  * Requests and answers over one {@link Transport}. Begins with ApiVersions, where this client reports its software name (KIP-511).
@@ -194,9 +192,9 @@ final class BrokerConnection implements AutoCloseable {
         return send(call(key, version, request));
     }
 
-    /** Sends a private request, in the version of its schema. */
-    <T> Answer<T> send(PrivateApiKey api, Struct request, Function<Struct, T> response) {
-        return send(call(api, request, response));
+    /** Sends a private request in version 0. */
+    <R extends ApiMessage> Answer<R> send(ApiMessage request, Class<R> responseType) {
+        return send(call(request, 0, responseType));
     }
 
     <T> Answer<T> send(Call<T> call) {
@@ -219,12 +217,13 @@ final class BrokerConnection implements AutoCloseable {
                 });
     }
 
-    <T> Call<T> call(PrivateApiKey api, Struct request, Function<Struct, T> response) {
-        short version = api.versionOf(request);
-        RequestHeaderData header = header(api.id(), version);
-        ByteBuffer frame = RequestUtils.serialize(header, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request), version);
+    /** Encodes a private request. */
+    <R extends ApiMessage> Call<R> call(ApiMessage request, int version, Class<R> responseType) {
+        PrivateApiKey api = PrivateApiKey.of(request);
+        RequestHeaderData header = header(api.id(), (short) version);
+        ByteBuffer frame = RequestUtils.serialize(header, PrivateApiKey.REQUEST_HEADER_VERSION, request, (short) version);
         return new Call<>(api.apiName(), PrivateApiKey.RESPONSE_HEADER_VERSION, header.correlationId(),
-                frame, bytes -> response.apply(api.responseSchema(version).read(bytes)));
+                frame, bytes -> responseType.cast(api.readResponse(bytes, (short) version)));
     }
 
     private CompletableFuture<ByteBuffer> sent(ByteBuffer frame) {
@@ -255,6 +254,11 @@ final class BrokerConnection implements AutoCloseable {
 
     /** An encoded request, and how to read its response. */
     record Call<T>(String key, short headerVersion, int id, ByteBuffer frame, Function<ByteBuffer, T> body) {
+
+        /** A conversion that fails counts as a response that cannot be parsed. */
+        <U> Call<U> map(Function<T, U> conversion) {
+            return new Call<>(key, headerVersion, id, frame, body.andThen(conversion));
+        }
 
         T read(ByteBuffer bytes) {
             int answered = new ResponseHeaderData(new ByteBufferAccessor(bytes), headerVersion).correlationId();

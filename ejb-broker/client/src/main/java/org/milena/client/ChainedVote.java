@@ -5,7 +5,7 @@ import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
 
 /**
  * Ends a branch with one request, which has its last writes and asks for the vote (decision 101). Writes that belong to another broker go
@@ -16,13 +16,13 @@ final class ChainedVote {
     private final Cluster cluster;
     private final BranchRequests requests;
     private final Branch branch;
-    private final Action action;
+    private final BranchAction action;
     private final Deadline deadline;
     private final List<DeferredWrite> chained = new ArrayList<>(2);
     private BranchMessages.Response response;
 
     /** @param action PREPARE or COMMIT_ONE_PHASE */
-    ChainedVote(Cluster cluster, BranchRequests requests, Branch branch, Action action) {
+    ChainedVote(Cluster cluster, BranchRequests requests, Branch branch, BranchAction action) {
         this.cluster = cluster;
         this.requests = requests;
         this.branch = branch;
@@ -128,12 +128,12 @@ final class ChainedVote {
 
     /** A rollback keeps a late chain from committing, or finds that it has. */
     private BranchRequests.Result fence(ClientException failure) {
-        BranchRequests.Result result = requests.ask(Action.ROLLBACK, branch.name(), BranchContents.NONE);
+        BranchRequests.Result result = requests.ask(BranchAction.ROLLBACK, branch.name(), BranchContents.NONE);
         if (result.code() == XAResource.XA_OK) {
             branch.doom(failure);
             return new BranchRequests.Result(XAException.XA_RBROLLBACK, null);
         }
-        boolean isCommitted = result.code() == XAException.XA_HEURCOM && action == Action.COMMIT_ONE_PHASE;
+        boolean isCommitted = result.code() == XAException.XA_HEURCOM && action == BranchAction.COMMIT_ONE_PHASE;
         return new BranchRequests.Result(isCommitted ? XAResource.XA_OK : XAException.XAER_RMFAIL, result.accessFailure());
     }
 }

@@ -5,7 +5,6 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.PrivateApiKey;
 
 /** Asks the coordinator of one group, wherever it is at the moment. Thread-safe. */
@@ -35,10 +34,10 @@ final class GroupCoordinator {
     }
 
     /** As {@link #ask}, for an optional private API. Sends nothing and returns no response if the coordinator does not list the API. */
-    Optional<Struct> askIfSupported(PrivateApiKey api, Struct request, Deadline deadline) throws ClientException {
+    <R extends ApiMessage> Optional<R> askIfSupported(ApiMessage request, Class<R> responseType, Deadline deadline) throws ClientException {
         try {
             BrokerConnection broker = cluster.membershipCoordinator(groupId, deadline);
-            return broker.serves(api) ? Optional.of(broker.send(api, request, response -> response).await(deadline)) : Optional.empty();
+            return broker.serves(PrivateApiKey.of(request)) ? Optional.of(broker.send(request, responseType).await(deadline)) : Optional.empty();
         } catch (ClientException e) {
             cluster.forgetGroup(groupId);
             throw e;

@@ -7,14 +7,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.jms.DestinationDefaults;
 import org.milena.protocol.jms.JmsNames;
 import org.milena.protocol.jms.ReplyTopics;
 import org.milena.protocol.jms.SubscriptionId;
-import org.milena.protocol.schema.JmsCatalogSchemas;
-import org.milena.protocol.schema.JmsCatalogSchemas.Action;
+import org.milena.protocol.message.CatalogAction;
+import org.milena.protocol.message.JmsCatalogRequestData;
+import org.milena.protocol.message.JmsCatalogResponseData;
 
 /**
  * Has the broker find or create what is behind JMS destinations, subscriptions and client ids. Each method retries temporary failures for
@@ -61,7 +61,7 @@ public final class JmsCatalog {
         requireCatalog(cluster.any(Deadline.after(patienceMs)));
         for (DestinationDefaults each : addressSettings().all()) {
             if (!each.equals(DestinationDefaults.NONE)) {
-                call("An address setting", JmsCatalogSchemas.withDefaults(JmsCatalogSchemas.request(Action.CHECK_DEFAULTS, "", ""), each),
+                call("An address setting", each.addTo(CatalogAction.CHECK_DEFAULTS.request("", "")),
                         Needs.UNKNOWN, cluster::any);
             }
         }
@@ -80,10 +80,9 @@ public final class JmsCatalog {
     public JmsDestination resolve(boolean queue, String jmsName, Use use) throws ClientException {
         String topic = valid(() -> JmsNames.topic(queue, jmsName));
         String what = (queue ? "Queue " : "Topic ") + jmsName;
-        Action sends = queue ? Action.SEND_TO_QUEUE : Action.SEND_TO_TOPIC;
-        Action receives = queue ? Action.RECEIVE_FROM_QUEUE : Action.RECEIVE_FROM_TOPIC;
-        Struct request = JmsCatalogSchemas.withDefaults(JmsCatalogSchemas.request(use == Use.SEND ? sends : receives, topic, ""),
-                addressSettings().of(queue, jmsName));
+        CatalogAction sends = queue ? CatalogAction.SEND_TO_QUEUE : CatalogAction.SEND_TO_TOPIC;
+        CatalogAction receives = queue ? CatalogAction.RECEIVE_FROM_QUEUE : CatalogAction.RECEIVE_FROM_TOPIC;
+        JmsCatalogRequestData request = addressSettings().of(queue, jmsName).addTo((use == Use.SEND ? sends : receives).request(topic, ""));
         if (use == Use.SEND) { // a sender has no right on the group, and so cannot look up its coordinator
             return destination(call(what, request, Needs.toWrite(topic), cluster::any));
         }
@@ -103,10 +102,10 @@ public final class JmsCatalog {
         if (selector.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE) {
             throw ClientException.refused("The selector of a subscription can have at most " + Short.MAX_VALUE + " bytes", Errors.INVALID_REQUEST);
         }
-        Struct request = JmsCatalogSchemas.request(Action.SUBSCRIBE, topic, group).set(JmsCatalogSchemas.MEMBER.name, memberId)
-                .set(JmsCatalogSchemas.SELECTOR.name, selector).set(JmsCatalogSchemas.NO_LOCAL.name, subscription.noLocal())
-                .set(JmsCatalogSchemas.SHARED.name, subscription.shared());
-        return destination(call("The " + id, JmsCatalogSchemas.withDefaults(request, addressSettings().of(false, subscription.topicJmsName())),
+        JmsCatalogRequestData request = CatalogAction.SUBSCRIBE.request(topic, group).setMember(memberId)
+                .setSelector(selector).setNoLocal(subscription.noLocal())
+                .setShared(subscription.shared());
+        return destination(call("The " + id, addressSettings().of(false, subscription.topicJmsName()).addTo(request),
                 toReceive(topic).inGroup(group), coordinator(group)));
     }
 
@@ -114,12 +113,12 @@ public final class JmsCatalog {
     public void unsubscribe(String clientId, String name, boolean durable) throws ClientException {
         SubscriptionId id = new SubscriptionId(clientId, name, durable);
         String group = valid(id::groupId);
-        call("The " + id, JmsCatalogSchemas.request(Action.UNSUBSCRIBE, "", group), Needs.UNKNOWN.inGroup(group), coordinator(group));
+        call("The " + id, CatalogAction.UNSUBSCRIBE.request("", group), Needs.UNKNOWN.inGroup(group), coordinator(group));
     }
 
     /** The reply topic of the caller's principal, which is created if it is missing. */
     public JmsDestination replyTopic() throws ClientException {
-        return destination(call("The topic for temporary destinations", JmsCatalogSchemas.request(Action.REPLY_TOPIC, "", ""),
+        return destination(call("The topic for temporary destinations", CatalogAction.REPLY_TOPIC.request("", ""),
                 Needs.toRead(ReplyTopics.PREFIX + "* by removing the ACL that denies it"), cluster::any));
     }
 
@@ -127,7 +126,7 @@ public final class JmsCatalog {
     public void claimClientId(String clientId, String owner) throws ClientException {
         String key = valid(() -> SubscriptionId.clientIdKey(clientId));
         try {
-            call("Client id " + clientId, JmsCatalogSchemas.request(Action.CLAIM_CLIENT_ID, "", key).set(JmsCatalogSchemas.MEMBER.name, owner),
+            call("Client id " + clientId, CatalogAction.CLAIM_CLIENT_ID.request("", key).setMember(owner),
                     Needs.UNKNOWN.inGroup(key), deadline -> claimConnection(key, deadline));
         } catch (ClientException e) {
             if (e.error() != Errors.DUPLICATE_RESOURCE) { // otherwise the holder may be another owner of this catalog
@@ -141,7 +140,7 @@ public final class JmsCatalog {
     public void releaseClientId(String clientId, String owner) throws ClientException {
         String key = valid(() -> SubscriptionId.clientIdKey(clientId));
         claims.remove(key);
-        call("Client id " + clientId, JmsCatalogSchemas.request(Action.RELEASE_CLIENT_ID, "", key).set(JmsCatalogSchemas.MEMBER.name, owner),
+        call("Client id " + clientId, CatalogAction.RELEASE_CLIENT_ID.request("", key).setMember(owner),
                 Needs.UNKNOWN.inGroup(key), coordinator(key));
     }
 
@@ -167,20 +166,21 @@ public final class JmsCatalog {
         }
     }
 
-    private Struct call(String what, Struct request, Needs needs, Route route) throws ClientException {
+    private JmsCatalogResponseData call(String what, JmsCatalogRequestData request, Needs needs, Route route) throws ClientException {
         Deadline deadline = Deadline.after(patienceMs);
         ClientException failure = null;
         boolean mayBeDone = false;
         for (int attempt = 0; ; attempt++) {
             try {
-                Struct response = attempt(request, route, deadline);
-                Errors error = Errors.forCode(response.getShort(JmsCatalogSchemas.ERROR.name));
+                JmsCatalogResponseData response = attempt(request, route, deadline);
+                Errors error = Errors.forCode(response.errorCode());
                 // The attempt whose response was lost has deleted the subscription.
-                if (error == Errors.NONE || mayBeDone && error == Errors.GROUP_ID_NOT_FOUND && Action.of(request) == Action.UNSUBSCRIBE) {
+                boolean isDeleted = mayBeDone && error == Errors.GROUP_ID_NOT_FOUND && CatalogAction.of(request) == CatalogAction.UNSUBSCRIBE;
+                if (error == Errors.NONE || isDeleted) {
                     return response;
                 }
                 mayBeDone |= error == Errors.NOT_CONTROLLER || error == Errors.REQUEST_TIMED_OUT;
-                throw ClientException.of(what + ": " + Objects.requireNonNullElse(response.getString(JmsCatalogSchemas.MESSAGE.name),
+                throw ClientException.of(what + ": " + Objects.requireNonNullElse(response.errorMessage(),
                         error.message()), error, needs);
             } catch (ClientException e) {
                 mayBeDone |= e.outcomeUnknown();
@@ -199,9 +199,9 @@ public final class JmsCatalog {
         }
     }
 
-    private Struct attempt(Struct request, Route route, Deadline deadline) throws ClientException {
-        Struct response = send(route.broker(deadline), request, deadline);
-        int coordinator = response.getInt(JmsCatalogSchemas.COORDINATOR.name);
+    private JmsCatalogResponseData attempt(JmsCatalogRequestData request, Route route, Deadline deadline) throws ClientException {
+        JmsCatalogResponseData response = send(route.broker(deadline), request, deadline);
+        int coordinator = response.coordinatorId();
         return coordinator >= 0 && cluster.nodeIds(deadline).contains(coordinator) ? send(cluster.node(coordinator, deadline), request, deadline)
                 : response;
     }
@@ -213,20 +213,21 @@ public final class JmsCatalog {
         }
     }
 
-    private static Struct send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
+    private static JmsCatalogResponseData send(BrokerConnection broker, JmsCatalogRequestData request, Deadline deadline) throws ClientException {
         requireCatalog(broker);
-        if (!broker.serves(PrivateApiKey.JMS_CATALOG, PrivateApiKey.JMS_CATALOG.versionOf(request))) {
+        short version = (short) (DestinationDefaults.of(request).equals(DestinationDefaults.NONE) ? 0 : 1);
+        if (!broker.serves(PrivateApiKey.JMS_CATALOG, version)) {
             throw ClientException.refused(broker.endpoint() + " runs Milena 0.4, which cannot apply the system property "
                     + JmsAddressSettings.PROPERTY + ". Upgrade the brokers", Errors.UNSUPPORTED_VERSION);
         }
-        return broker.send(PrivateApiKey.JMS_CATALOG, request, response -> response).await(deadline);
+        return broker.send(broker.call(request, version, JmsCatalogResponseData.class)).await(deadline);
     }
 
-    private static JmsDestination destination(Struct response) {
-        String group = response.getString(JmsCatalogSchemas.GROUP.name);
-        return new JmsDestination(response.getString(JmsCatalogSchemas.TOPIC.name), group.isEmpty() ? null : group,
-                (Boolean) response.get(JmsCatalogSchemas.FOREIGN_TEXT.name), response.getInt(JmsCatalogSchemas.MAX_MESSAGE_BYTES.name),
-                response.getString(JmsCatalogSchemas.DEAD_LETTER_TOPIC.name), response.getString(JmsCatalogSchemas.EXPIRY_TOPIC.name),
-                response.getInt(JmsCatalogSchemas.MAX_LOCKS.name), response.getInt(JmsCatalogSchemas.DELIVERY_LIMIT.name));
+    private static JmsDestination destination(JmsCatalogResponseData response) {
+        String group = response.groupId();
+        return new JmsDestination(response.topic(), group.isEmpty() ? null : group,
+                response.foreignText(), response.maxMessageBytes(),
+                response.deadLetterTopic(), response.expiryTopic(),
+                response.maxLocks(), response.deliveryLimit());
     }
 }

@@ -1,19 +1,5 @@
 package org.milena.client;
 
-import static org.milena.protocol.schema.ShareWatchSchemas.ADDED;
-import static org.milena.protocol.schema.ShareWatchSchemas.ENDED;
-import static org.milena.protocol.schema.ShareWatchSchemas.ERROR;
-import static org.milena.protocol.schema.ShareWatchSchemas.GROUP;
-import static org.milena.protocol.schema.ShareWatchSchemas.ID;
-import static org.milena.protocol.schema.ShareWatchSchemas.MAX_ADDED;
-import static org.milena.protocol.schema.ShareWatchSchemas.MAX_WAIT;
-import static org.milena.protocol.schema.ShareWatchSchemas.PARTITION;
-import static org.milena.protocol.schema.ShareWatchSchemas.REMOVED;
-import static org.milena.protocol.schema.ShareWatchSchemas.REQUEST;
-import static org.milena.protocol.schema.ShareWatchSchemas.SELECTOR;
-import static org.milena.protocol.schema.ShareWatchSchemas.TOPIC_ID;
-import static org.milena.protocol.schema.ShareWatchSchemas.WATCH;
-
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -32,9 +18,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.client.ShareWatches.Watch;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.WatchShareRecordsRequestData;
+import org.milena.protocol.message.WatchShareRecordsRequestData.AddedWatch;
+import org.milena.protocol.message.WatchShareRecordsResponseData;
+import org.milena.protocol.message.WatchShareRecordsResponseData.EndedWatch;
 
 /** The watches at one broker. Its thread sends their changes and receives their ends. The monitor is not held during I/O or a callback. */
 final class LeaderWatches implements Runnable {
@@ -137,14 +127,14 @@ final class LeaderWatches implements Runnable {
     }
 
     private void exchange(BrokerConnection connection, int maxWaitMs) throws ClientException, InterruptedException {
-        Deque<BrokerConnection.Answer<Struct>> inFlight = new ArrayDeque<>();
+        Deque<BrokerConnection.Answer<WatchShareRecordsResponseData>> inFlight = new ArrayDeque<>();
         while (true) {
             if (connection.isRetired()) {
                 throw ClientException.of("The login at " + connection.endpoint() + " is about to expire", Errors.NETWORK_EXCEPTION);
             }
-            Struct request = inFlight.size() < 2 ? nextRequest(inFlight.isEmpty(), maxWaitMs) : null;
+            WatchShareRecordsRequestData request = inFlight.size() < 2 ? nextRequest(inFlight.isEmpty(), maxWaitMs) : null;
             if (request != null) {
-                inFlight.add(connection.send(PrivateApiKey.WATCH_SHARE_RECORDS, request, response -> response));
+                inFlight.add(connection.send(request, WatchShareRecordsResponseData.class));
             } else if (inFlight.isEmpty()) {
                 return;
             } else {
@@ -157,24 +147,25 @@ final class LeaderWatches implements Runnable {
     }
 
     /** Returns null if there is nothing to send. */
-    private synchronized Struct nextRequest(boolean noneWaits, int maxWaitMs) {
+    private synchronized WatchShareRecordsRequestData nextRequest(boolean noneWaits, int maxWaitMs) {
         changed = new CompletableFuture<>();
         if (unsent.isEmpty() && removed.isEmpty() && (!noneWaits || watches.isEmpty())) {
             return null;
         }
-        List<Watch> added = unsent.stream().limit(MAX_ADDED).toList();
+        List<Watch> added = unsent.stream().limit(MessageLimits.ADDED_WATCHES).toList();
         added.forEach(unsent::remove);
-        Struct request = new Struct(REQUEST).set(MAX_WAIT.name, watches.isEmpty() ? 0 : maxWaitMs).set(REMOVED.name, removed.toArray())
-                .set(ADDED.name, added.stream().map(LeaderWatches::encode).toArray());
+        WatchShareRecordsRequestData request =
+                new WatchShareRecordsRequestData().setMaxWaitMs(watches.isEmpty() ? 0 : maxWaitMs).setRemoved(List.copyOf(removed))
+                .setAdded(added.stream().map(LeaderWatches::encode).toList());
         removed.clear();
         return request;
     }
 
-    private static Struct encode(Watch watch) {
+    private static AddedWatch encode(Watch watch) {
         ShareWatches.Target target = watch.target;
-        return new Struct(WATCH).set(ID.name, watch.id).set(GROUP.name, target.groupId()).set(TOPIC_ID.name, target.topicId())
-                .set(PARTITION.name, target.partition())
-                .set(SELECTOR.name, StandardCharsets.UTF_8.encode(Objects.requireNonNullElse(target.selector(), "")));
+        return new AddedWatch().setId(watch.id).setGroupId(target.groupId()).setTopicId(target.topicId())
+                .setPartition(target.partition())
+                .setSelector(StandardCharsets.UTF_8.encode(Objects.requireNonNullElse(target.selector(), "")));
     }
 
     private void await(CompletableFuture<?> response, boolean orChange, long maxWaitMs) throws InterruptedException {
@@ -189,15 +180,14 @@ final class LeaderWatches implements Runnable {
         }
     }
 
-    private void received(Struct response) {
-        for (Object each : response.getArray(ENDED.name)) {
-            Struct outcome = (Struct) each;
+    private void received(WatchShareRecordsResponseData response) {
+        for (EndedWatch outcome : response.ended()) {
             Watch watch;
             synchronized (this) {
-                watch = watches.remove(outcome.getLong(ID.name));
+                watch = watches.remove(outcome.id());
             }
             if (watch != null) {
-                watch.end(Errors.forCode(outcome.getShort(ERROR.name)));
+                watch.end(Errors.forCode(outcome.errorCode()));
             }
         }
     }

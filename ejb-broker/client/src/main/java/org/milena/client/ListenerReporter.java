@@ -4,9 +4,10 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ListenerSchemas;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.ReportListenerRequestData;
+import org.milena.protocol.message.ReportListenerRequestData.ReportedListener;
+import org.milena.protocol.message.ReportListenerResponseData;
 
 /**
  * Reports the status of listeners to their group's coordinator, for the console and the broker's metrics. The coordinator keeps a report in memory
@@ -40,12 +41,13 @@ public final class ListenerReporter {
 
     private boolean send(ListenerReport report, boolean withdrawn, int timeoutMs) {
         try {
-            Struct request = new Struct(ListenerSchemas.REPORT_REQUEST).set(ListenerSchemas.GROUP_ID.name, groupId)
-                    .set(ListenerSchemas.WITHDRAWN.name, withdrawn).set(ListenerSchemas.LISTENER.name, status(report));
-            Optional<Struct> response = coordinator.askIfSupported(PrivateApiKey.REPORT_LISTENER, request, Deadline.fixed(timeoutMs));
+            ReportListenerRequestData request = new ReportListenerRequestData().setGroupId(groupId)
+                    .setWithdrawn(withdrawn).setListener(status(report));
+            Optional<ReportListenerResponseData> response =
+                    coordinator.askIfSupported(request, ReportListenerResponseData.class, Deadline.fixed(timeoutMs));
             if (response.isPresent()) {
-                coordinator.check(Errors.forCode(response.get().getShort(ListenerSchemas.ERROR.name)), "The coordinator refused the report",
-                        response.get().getString(ListenerSchemas.MESSAGE.name));
+                coordinator.check(Errors.forCode(response.get().errorCode()), "The coordinator refused the report",
+                        response.get().errorMessage());
             }
             return response.isPresent();
         } catch (ClientException | RuntimeException e) {
@@ -54,22 +56,22 @@ public final class ListenerReporter {
         }
     }
 
-    private static Struct status(ListenerReport report) {
-        return new Struct(ListenerSchemas.STATUS)
-                .set(ListenerSchemas.APPLICATION.name, name(report.application()))
-                .set(ListenerSchemas.SERVER.name, name(report.server()))
-                .set(ListenerSchemas.NAME.name, name(report.listener()))
-                .set(ListenerSchemas.METHOD.name, name(report.method()))
-                .set(ListenerSchemas.STATE.name, name(report.state()))
-                .set(ListenerSchemas.LAST_ERROR.name, ListenerSchemas.truncate(report.lastError(), ListenerSchemas.MAX_ERROR_LENGTH))
-                .set(ListenerSchemas.LAST_ERROR_TIME.name, report.lastErrorTimeMs())
-                .set(ListenerSchemas.PROCESSED_RECORDS.name, report.processedRecords())
-                .set(ListenerSchemas.FAILED_DELIVERIES.name, report.failedDeliveries())
-                .set(ListenerSchemas.DEAD_LETTERS.name, report.deadLetters())
-                .set(ListenerSchemas.PROCESSING_TIME.name, report.processingTimeMs());
+    private static ReportedListener status(ListenerReport report) {
+        return new ReportedListener()
+                .setApplication(name(report.application()))
+                .setServer(name(report.server()))
+                .setName(name(report.listener()))
+                .setMethod(name(report.method()))
+                .setState(name(report.state()))
+                .setLastError(MessageLimits.truncate(report.lastError(), MessageLimits.TEXT_CHARS))
+                .setLastErrorTimeMs(report.lastErrorTimeMs())
+                .setProcessedRecords(report.processedRecords())
+                .setFailedDeliveries(report.failedDeliveries())
+                .setDeadLetters(report.deadLetters())
+                .setProcessingTimeMs(report.processingTimeMs());
     }
 
     private static String name(String text) {
-        return text == null ? "" : ListenerSchemas.truncate(text, ListenerSchemas.MAX_NAME_LENGTH);
+        return text == null ? "" : MessageLimits.truncate(text, MessageLimits.LISTENER_NAME_CHARS);
     }
 }

@@ -10,11 +10,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.common.LogThrottle;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ListenerSchemas;
-import org.milena.protocol.schema.PendingCommitSchemas;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.ReportPendingCommitsRequestData;
+import org.milena.protocol.message.ReportPendingCommitsRequestData.ReportedCommit;
+import org.milena.protocol.message.ReportPendingCommitsResponseData;
 
 /**
  * Reports the pending commits of this JVM to every broker of a cluster (decision 100). {@link #run} polls the guards until {@link #close}, and uses
@@ -99,30 +100,29 @@ public final class PendingCommitReporter implements Runnable, AutoCloseable {
             LOG.log(Level.DEBUG, "Broker {0,number,#} does not support reports of pending commits", broker);
             return;
         }
-        Struct response = connection.send(PrivateApiKey.REPORT_PENDING_COMMITS, request(pending), struct -> struct).await(deadline);
-        Errors error = Errors.forCode(response.getShort(PendingCommitSchemas.ERROR.name));
+        Errors error = Errors.forCode(connection.send(request(pending), ReportPendingCommitsResponseData.class).await(deadline).errorCode());
         if (error != Errors.NONE) {
             throw ClientException.of("The report was refused with " + error, error);
         }
     }
 
-    private Struct request(List<PendingCommit> pending) {
+    private ReportPendingCommitsRequestData request(List<PendingCommit> pending) {
         long nowMs = System.currentTimeMillis();
-        Object[] oldest = pending.stream().sorted(Comparator.comparingLong(PendingCommit::sinceMs)).limit(PendingCommitSchemas.MAX_COMMITS)
-                .map(commit -> new Struct(PendingCommitSchemas.COMMIT)
-                        .set(PendingCommitSchemas.XID.name, truncate(commit.xid(), PendingCommitSchemas.MAX_NAME_LENGTH))
-                        .set(PendingCommitSchemas.DATABASE.name, truncate(commit.database(), PendingCommitSchemas.MAX_NAME_LENGTH))
-                        .set(PendingCommitSchemas.AGE.name, nowMs - commit.sinceMs())
-                        .set(PendingCommitSchemas.CAUSE.name, truncate(commit.cause(), PendingCommitSchemas.MAX_CAUSE_LENGTH)))
-                .toArray();
-        return new Struct(PendingCommitSchemas.REQUEST)
-                .set(PendingCommitSchemas.RESOURCE_MANAGER.name, resourceManager)
-                .set(PendingCommitSchemas.COMMITS.name, oldest)
-                .set(PendingCommitSchemas.TOTAL.name, pending.size());
+        List<ReportedCommit> oldest = pending.stream().sorted(Comparator.comparingLong(PendingCommit::sinceMs)).limit(MessageLimits.PENDING_COMMITS)
+                .map(commit -> new ReportedCommit()
+                        .setXid(truncate(commit.xid(), MessageLimits.XA_NAME_CHARS))
+                        .setDatabase(truncate(commit.database(), MessageLimits.XA_NAME_CHARS))
+                        .setAgeMs(nowMs - commit.sinceMs())
+                        .setCause(truncate(commit.cause(), MessageLimits.TEXT_CHARS)))
+                .toList();
+        return new ReportPendingCommitsRequestData()
+                .setResourceManager(resourceManager)
+                .setCommits(oldest)
+                .setTotal(pending.size());
     }
 
     private static String truncate(String text, int maxLength) {
-        return text == null ? "" : ListenerSchemas.truncate(text, maxLength);
+        return text == null ? "" : MessageLimits.truncate(text, maxLength);
     }
 
     private void onFailure(String receiver, Exception cause) {

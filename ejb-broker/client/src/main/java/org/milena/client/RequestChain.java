@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.RequestChainSchemas;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.RequestChainRequestData;
+import org.milena.protocol.message.RequestChainRequestData.ChainedRequest;
+import org.milena.protocol.message.RequestChainResponseData;
+import org.milena.protocol.message.RequestChainResponseData.ChainedResponse;
 
 /** Requests that go to one broker together. It serves each only after the one before it has succeeded. Used by one thread. */
 final class RequestChain {
@@ -21,7 +23,7 @@ final class RequestChain {
     }
 
     private final BrokerConnection broker;
-    private final List<Link<?>> links = new ArrayList<>(RequestChainSchemas.MAX_REQUESTS);
+    private final List<Link<?>> links = new ArrayList<>(MessageLimits.CHAINED_REQUESTS);
 
     RequestChain(BrokerConnection broker) {
         this.broker = broker;
@@ -38,15 +40,15 @@ final class RequestChain {
 
     /** @throws ClientException if there is no response. The broker may have served any number of the requests, or may still do so */
     void send(Deadline deadline) throws ClientException {
-        Struct request = new Struct(RequestChainSchemas.REQUEST)
-                .set(RequestChainSchemas.REQUESTS.name, links.stream().map(link -> link.call.frame()).toArray());
-        broker.send(PrivateApiKey.REQUEST_CHAIN, request, this::read).await(deadline).forEach(Runnable::run);
+        RequestChainRequestData request = new RequestChainRequestData()
+                .setRequests(links.stream().map(link -> new ChainedRequest().setRequests(link.call.frame())).toList());
+        broker.send(broker.call(request, 0, RequestChainResponseData.class).map(this::read)).await(deadline).forEach(Runnable::run);
     }
 
-    private List<Runnable> read(Struct response) {
+    private List<Runnable> read(RequestChainResponseData response) {
         List<Runnable> received = new ArrayList<>(links.size());
-        for (Object each : response.getArray(RequestChainSchemas.RESPONSES.name)) {
-            received.add(links.get(received.size()).read((ByteBuffer) each));
+        for (ChainedResponse each : response.responses()) {
+            received.add(links.get(received.size()).read(each.responses()));
         }
         return received;
     }

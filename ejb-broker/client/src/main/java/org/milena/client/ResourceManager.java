@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
 
 /**
  * The branches of distributed transactions that go by one name, and what a transaction manager does with them; as {@link XAResource} wants it, but
@@ -55,7 +55,7 @@ public final class ResourceManager {
     }
 
     /** A branch of which nobody knows whether the broker heard how it is to end: as the transaction manager has decided. */
-    private record Unheard(Branch branch, Action decision) {
+    private record Unheard(Branch branch, BranchAction decision) {
     }
 
     /**
@@ -114,7 +114,7 @@ public final class ResourceManager {
         if (entry == null) {
             throw failure(XAException.XAER_NOTA, "There is no branch " + BranchXid.of(xid), null);
         }
-        BranchRequests.Result vote = vote(cluster, entry, Action.PREPARE);
+        BranchRequests.Result vote = vote(cluster, entry, BranchAction.PREPARE);
         if (vote == null) {
             if (!entry.branch.isWatched()) {
                 return XAResource.XA_RDONLY;
@@ -156,13 +156,13 @@ public final class ResourceManager {
             commits.whenDone(() -> commitOnce(cluster, branch));
             throw waitsForDatabase(branch.xid());
         }
-        check(requests(cluster).ask(Action.COMMIT, branch), branch.xid());
+        check(requests(cluster).ask(BranchAction.COMMIT, branch), branch.xid());
     }
 
     /** Saves the wait for the next pass of recovery, which repeats the commit if this fails. */
     private void commitOnce(Cluster cluster, BranchName branch) {
         try {
-            requests(cluster).askOnce(Action.COMMIT, branch, Deadline.after(SETTLE_MS));
+            requests(cluster).askOnce(BranchAction.COMMIT, branch, Deadline.after(SETTLE_MS));
         } catch (ClientException e) {
             LOG.log(System.Logger.Level.DEBUG, "The commit of branch " + branch.xid() + " of " + name() + " is left to recovery", e);
         }
@@ -181,7 +181,7 @@ public final class ResourceManager {
         branch.tellWatchers(true);
         if (isFirstAttempt) {
             entry.databases.whenDone(() -> {
-                Unheard unheard = new Unheard(branch, Action.COMMIT);
+                Unheard unheard = new Unheard(branch, BranchAction.COMMIT);
                 unsettled.put(branch.xid(), unheard);
                 settle(cluster, unheard, Deadline.after(SETTLE_MS));
             });
@@ -202,10 +202,10 @@ public final class ResourceManager {
             return;
         }
         commitDatabases(cluster, entry);
-        int code = requests(cluster).ask(Action.COMMIT, entry.branch.name());
+        int code = requests(cluster).ask(BranchAction.COMMIT, entry.branch.name());
         entry.branch.tellWatchers(code == XAResource.XA_OK || code == XAException.XAER_RMFAIL || code == XAException.XA_HEURCOM);
         if (code == XAException.XAER_RMFAIL) { // it stays known, with its transactional id: whoever asks again is to hear that it is committed
-            unsettled.put(xid, new Unheard(entry.branch, Action.COMMIT));
+            unsettled.put(xid, new Unheard(entry.branch, BranchAction.COMMIT));
         } else {
             unsettled.remove(xid);
             branches.remove(xid);
@@ -217,7 +217,7 @@ public final class ResourceManager {
     }
 
     private void commitInOnePhase(Cluster cluster, Entry entry) throws XAException {
-        BranchRequests.Result result = vote(cluster, entry, Action.COMMIT_ONE_PHASE);
+        BranchRequests.Result result = vote(cluster, entry, BranchAction.COMMIT_ONE_PHASE);
         if (result == null) {
             entry.branch.tellWatchers(true);
             return;
@@ -228,7 +228,7 @@ public final class ResourceManager {
             case XAException.XA_RBROLLBACK, XAException.XA_HEURRB, XAException.XAER_NOTA -> throw rolledBack(entry);
             default -> {
                 branches.remove(entry.branch.xid());
-                unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.COMMIT_ONE_PHASE));
+                unsettled.put(entry.branch.xid(), new Unheard(entry.branch, BranchAction.COMMIT_ONE_PHASE));
                 // No transaction manager asks again in one phase. This code all hand on to whoever committed, XAER_RMFAIL they don't.
                 throw failure(XAException.XA_HEURHAZ, "It is unknown whether branch " + entry.branch.xid() + " was committed. "
                         + "The outcome will be logged when the broker reports it", result.accessFailure());
@@ -239,7 +239,7 @@ public final class ResourceManager {
     public void rollback(Cluster cluster, Xid xid) throws XAException {
         Entry entry = branches.remove(BranchXid.of(xid));
         if (entry == null) {
-            check(requests(cluster).ask(Action.ROLLBACK, inDoubt(cluster, xid)), xid);
+            check(requests(cluster).ask(BranchAction.ROLLBACK, inDoubt(cluster, xid)), xid);
             return;
         }
         entry.branch.cut();
@@ -248,18 +248,18 @@ public final class ResourceManager {
             entry.branch.tellWatchers(false);
             return;
         }
-        BranchRequests.Result result = requests(cluster).ask(Action.ROLLBACK, sent, BranchContents.NONE);
+        BranchRequests.Result result = requests(cluster).ask(BranchAction.ROLLBACK, sent, BranchContents.NONE);
         entry.branch.tellWatchers(false);
         int code = result.code();
         if (code == XAResource.XA_OK) {
             entry.branch.release();
         } else if (entry.prepareAsked) {
             if (code == XAException.XAER_RMFAIL) {
-                unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.ROLLBACK));
+                unsettled.put(entry.branch.xid(), new Unheard(entry.branch, BranchAction.ROLLBACK));
             }
             check(code, xid);
         } else if (result.accessFailure() != null || code == XAException.XAER_RMFAIL) { // tried again, since it holds up partitions
-            unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.ROLLBACK));
+            unsettled.put(entry.branch.xid(), new Unheard(entry.branch, BranchAction.ROLLBACK));
         }
         // Else nobody can commit it, and the broker rolls it back by its timeout.
     }
@@ -269,7 +269,7 @@ public final class ResourceManager {
             return; // told that nobody knows, it wants to know no more
         }
         branches.remove(BranchXid.of(xid));
-        check(requests(cluster).ask(Action.FORGET, inDoubt(cluster, xid)), xid);
+        check(requests(cluster).ask(BranchAction.FORGET, inDoubt(cluster, xid)), xid);
     }
 
     /**
@@ -331,10 +331,10 @@ public final class ResourceManager {
 
     private void settle(Cluster cluster, Unheard unheard, Deadline deadline) {
         Branch branch = unheard.branch;
-        boolean toCommit = unheard.decision == Action.COMMIT;
+        boolean toCommit = unheard.decision == BranchAction.COMMIT;
         int code;
         try {
-            code = requests(cluster).askOnce(toCommit ? Action.COMMIT : Action.ROLLBACK, branch.name(), deadline);
+            code = requests(cluster).askOnce(toCommit ? BranchAction.COMMIT : BranchAction.ROLLBACK, branch.name(), deadline);
         } catch (ClientException e) {
             LOG.log(System.Logger.Level.DEBUG, "The outcome of branch " + branch.xid() + " of " + name() + " is not known yet", e);
             return;
@@ -343,7 +343,7 @@ public final class ResourceManager {
             return; // the transaction manager has asked again, and knows
         }
         boolean committed = code == XAException.XA_HEURCOM || toCommit && code == XAResource.XA_OK;
-        if (!toCommit && code == XAResource.XA_OK || committed && unheard.decision == Action.COMMIT_ONE_PHASE) {
+        if (!toCommit && code == XAResource.XA_OK || committed && unheard.decision == BranchAction.COMMIT_ONE_PHASE) {
             branch.release(); // else it is committed, and still known; or ended by an operator: until that is forgotten the id is not free
         }
         LOG.log(System.Logger.Level.INFO, "Branch {0} of {1}, whose outcome was unknown, {2}", branch.xid(), name(),
@@ -386,7 +386,7 @@ public final class ResourceManager {
     }
 
     /** Null: nothing was sent in it, and there is nothing to vote on. @throws XAException it was doomed, and is rolled back now */
-    private BranchRequests.Result vote(Cluster cluster, Entry entry, Action action) throws XAException {
+    private BranchRequests.Result vote(Cluster cluster, Entry entry, BranchAction action) throws XAException {
         Branch branch = entry.branch;
         BranchRequests requests = requests(cluster);
         BranchRequests.Result chained = branch.finish(new ChainedVote(cluster, requests, branch, action));
@@ -399,7 +399,7 @@ public final class ResourceManager {
             branches.remove(branch.xid());
             return null;
         }
-        if (action == Action.PREPARE) {
+        if (action == BranchAction.PREPARE) {
             entry.prepareAsked = true;
         }
         return chained != null ? chained : requests.ask(action, branch.name(), branch.contents());

@@ -13,15 +13,16 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ShareRecordSchemas;
-import org.milena.protocol.schema.ShareRecordSchemas.State;
+import org.milena.protocol.message.ListShareRecordsRequestData;
+import org.milena.protocol.message.ListShareRecordsResponseData;
+import org.milena.protocol.message.ListShareRecordsResponseData.ListedRecord;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.ShareRecordState;
 
 /** Reads the records that wait for a member of a share group, partition by partition, without acquiring them. Used by one thread at a time. */
 public final class ShareBrowser {
 
-    private static final Set<State> WAITING = EnumSet.of(State.AVAILABLE, State.WAITING_FOR_KEY);
+    private static final Set<ShareRecordState> WAITING = EnumSet.of(ShareRecordState.AVAILABLE, ShareRecordState.WAITING_FOR_KEY);
 
     /** A commit returns before its markers are written, and a client expects to see what it has just committed. */
     private static final long MARKER_WAIT_MS = 250;
@@ -76,25 +77,23 @@ public final class ShareBrowser {
     }
 
     private void list() throws ClientException {
-        Struct request = new Struct(ShareRecordSchemas.LIST_REQUEST).set(ShareRecordSchemas.GROUP.name, config.groupId())
-                .set(ShareRecordSchemas.TOPIC.name, topic.name()).set(ShareRecordSchemas.PARTITION.name, partition)
-                .set(ShareRecordSchemas.FROM_OFFSET.name, nextPage).set(ShareRecordSchemas.MAX_RECORDS.name, ShareRecordSchemas.MAX_PAGE_RECORDS);
-        Struct page = leaders.ask(partition,
-                (leader, deadline) -> checked(leader.send(PrivateApiKey.LIST_SHARE_RECORDS, request, response -> response).await(deadline)));
-        for (Object element : page.getArray(ShareRecordSchemas.RECORDS.name)) {
-            Struct record = (Struct) element;
-            int state = (Byte) record.get(ShareRecordSchemas.STATE.name);
-            if (WAITING.stream().anyMatch(each -> each.ordinal() == state)) {
-                listed.put(record.getLong(ShareRecordSchemas.OFFSET.name), record.getInt(ShareRecordSchemas.DELIVERIES.name));
+        ListShareRecordsRequestData request = new ListShareRecordsRequestData().setGroupId(config.groupId())
+                .setTopic(topic.name()).setPartition(partition)
+                .setFromOffset(nextPage).setMaxRecords(MessageLimits.LISTED_RECORDS);
+        ListShareRecordsResponseData page = leaders.ask(partition,
+                (leader, deadline) -> checked(leader.send(request, ListShareRecordsResponseData.class).await(deadline)));
+        for (ListedRecord record : page.records()) {
+            if (WAITING.stream().anyMatch(each -> each.ordinal() == record.state())) {
+                listed.put(record.offset(), record.deliveryCount());
             }
         }
-        nextPage = page.getLong(ShareRecordSchemas.NEXT_OFFSET.name);
+        nextPage = page.nextOffset();
     }
 
-    private Struct checked(Struct response) throws ClientException {
-        Errors error = Errors.forCode(response.getShort(ShareRecordSchemas.ERROR.name));
+    private ListShareRecordsResponseData checked(ListShareRecordsResponseData response) throws ClientException {
+        Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.NONE) {
-            String message = response.getString(ShareRecordSchemas.MESSAGE.name);
+            String message = response.errorMessage();
             throw ClientException.of("The records of " + topic.name() + "-" + partition + " cannot be listed: "
                     + (message == null ? error.message() : message), error, Needs.toRead(topic.name()).inGroup(config.groupId()));
         }

@@ -7,10 +7,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ListenerSchemas;
-import org.milena.protocol.schema.SplitTransactionSchemas;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.ReportSplitTransactionRequestData;
+import org.milena.protocol.message.ReportSplitTransactionResponseData;
 
 /**
  * Reports a resource manager's split transactions, and keeps each report until a broker has recorded it. Throws nothing. Thread-safe.
@@ -29,7 +29,7 @@ final class SplitReports {
     private final String resourceManager;
     private final LongSupplier nanoTime;
     /** A thread removes a request while it sends it. */
-    private final BlockingQueue<Struct> pending = new LinkedBlockingQueue<>(MAX_PENDING);
+    private final BlockingQueue<ReportSplitTransactionRequestData> pending = new LinkedBlockingQueue<>(MAX_PENDING);
     private volatile long nextRepeatNanos;
 
     SplitReports(String resourceManager, LongSupplier nanoTime) {
@@ -48,7 +48,7 @@ final class SplitReports {
             return;
         }
         for (int left = pending.size(); left > 0 && !deadline.over(); left--) {
-            Struct request = pending.poll();
+            ReportSplitTransactionRequestData request = pending.poll();
             if (request == null || !sendOrKeep(cluster, request, deadline)) {
                 return;
             }
@@ -60,7 +60,7 @@ final class SplitReports {
     }
 
     /** Returns whether the broker accepts reports now. */
-    private boolean sendOrKeep(Cluster cluster, Struct request, Deadline deadline) {
+    private boolean sendOrKeep(Cluster cluster, ReportSplitTransactionRequestData request, Deadline deadline) {
         try {
             Errors error = Uninterrupted.ask(deadline, () -> send(cluster, request, deadline));
             if (error == Errors.NONE) {
@@ -70,54 +70,48 @@ final class SplitReports {
                 keep(request);
                 return true;
             }
-            LOG.log(Level.DEBUG, "Split transaction {0} is not reported yet: {1}", xid(request), error);
+            LOG.log(Level.DEBUG, "Split transaction {0} is not reported yet: {1}", request.xid(), error);
         } catch (ClientException | RuntimeException e) {
-            LOG.log(Level.DEBUG, () -> "Split transaction " + xid(request) + " is not reported yet", e);
+            LOG.log(Level.DEBUG, () -> "Split transaction " + request.xid() + " is not reported yet", e);
         }
         cluster.forgetTransactionalId(resourceManager);
         keep(request);
         return false;
     }
 
-    private void keep(Struct request) {
+    private void keep(ReportSplitTransactionRequestData request) {
         nextRepeatNanos = nanoTime.getAsLong() + RETRY_BACKOFF_NANOS;
         if (!pending.offer(request)) {
-            LOG.log(Level.WARNING, "Split transaction " + xid(request) + " of " + resourceManager + " will be missing from the console and "
+            LOG.log(Level.WARNING, "Split transaction " + request.xid() + " of " + resourceManager + " will be missing from the console and "
                     + "the metrics: " + MAX_PENDING + " other reports are waiting for a broker. Find the split transactions in this log");
         }
     }
 
-    private Errors send(Cluster cluster, Struct request, Deadline deadline) throws ClientException {
+    private Errors send(Cluster cluster, ReportSplitTransactionRequestData request, Deadline deadline) throws ClientException {
         BrokerConnection broker = cluster.transactionCoordinator(resourceManager, deadline);
         if (!broker.serves(PrivateApiKey.REPORT_SPLIT_TRANSACTION)) {
             return Errors.UNSUPPORTED_VERSION;
         }
         try {
-            Struct response = broker.send(PrivateApiKey.REPORT_SPLIT_TRANSACTION, request, struct -> struct).await(deadline);
-            return Errors.forCode(response.getShort(SplitTransactionSchemas.ERROR.name));
+            return Errors.forCode(broker.send(request, ReportSplitTransactionResponseData.class).await(deadline).errorCode());
         } catch (ClientException | RuntimeException e) {
-            request.set(SplitTransactionSchemas.REPEATED.name, true); // only the response may have been lost
+            request.setRepeated(true); // only the response may have been lost
             throw e;
         }
     }
 
-    private Struct request(SplitTransaction split) {
-        return new Struct(SplitTransactionSchemas.REQUEST)
-                .set(SplitTransactionSchemas.RESOURCE_MANAGER.name, resourceManager)
-                .set(SplitTransactionSchemas.REPEATED.name, false)
-                .set(SplitTransactionSchemas.XID.name, truncate(split.xid(), SplitTransactionSchemas.MAX_NAME_LENGTH))
-                .set(SplitTransactionSchemas.COMMITTED.name, split.committed())
-                .set(SplitTransactionSchemas.SOURCE.name, truncate(split.source(), SplitTransactionSchemas.MAX_NAME_LENGTH))
-                .set(SplitTransactionSchemas.RECORDS.name, truncate(split.records(), SplitTransactionSchemas.MAX_TEXT_LENGTH))
-                .set(SplitTransactionSchemas.CAUSE.name, truncate(split.cause(), SplitTransactionSchemas.MAX_TEXT_LENGTH))
-                .set(SplitTransactionSchemas.TIME.name, split.timeMs());
-    }
-
-    private static String xid(Struct request) {
-        return request.getString(SplitTransactionSchemas.XID.name);
+    private ReportSplitTransactionRequestData request(SplitTransaction split) {
+        return new ReportSplitTransactionRequestData()
+                .setResourceManager(resourceManager)
+                .setXid(truncate(split.xid(), MessageLimits.XA_NAME_CHARS))
+                .setCommitted(split.committed())
+                .setSource(truncate(split.source(), MessageLimits.XA_NAME_CHARS))
+                .setRecords(truncate(split.records(), MessageLimits.TEXT_CHARS))
+                .setCause(truncate(split.cause(), MessageLimits.TEXT_CHARS))
+                .setTimeMs(split.timeMs());
     }
 
     private static String truncate(String text, int maxLength) {
-        return text == null ? "" : ListenerSchemas.truncate(text, maxLength);
+        return text == null ? "" : MessageLimits.truncate(text, maxLength);
     }
 }

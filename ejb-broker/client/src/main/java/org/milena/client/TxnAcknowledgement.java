@@ -1,28 +1,12 @@
 package org.milena.client;
 
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.AWAIT_RELEASE;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.BACKOFF;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.ERROR;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.FIRST_OFFSET;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.GROUP;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.LAST_OFFSET;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.MEMBER;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.MESSAGE;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PARTITION;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_EPOCH;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_ID;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.RANGES;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.REQUEST;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.REQUEST_V1;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TOPIC_ID;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID;
-
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData.AcceptedRange;
+import org.milena.protocol.message.TxnShareAcknowledgeResponseData;
 
 /**
  * Accepts records of a share group as part of a transaction, which it may begin. The request goes to the broker that granted the locks.
@@ -39,7 +23,7 @@ final class TxnAcknowledgement implements DeferredWrite {
     private final int backoffMs;
     private final boolean awaitsRelease;
     /** The response in a chain, until {@link #send} has taken it. */
-    private Struct chained;
+    private TxnShareAcknowledgeResponseData chained;
 
     /** @param locks of one partition, in offset order */
     TxnAcknowledgement(Cluster cluster, BatchOwner owner, List<RecordLock> locks, int backoffMs) {
@@ -109,16 +93,16 @@ final class TxnAcknowledgement implements DeferredWrite {
         }
     }
 
-    private BrokerConnection.Call<Struct> call(BrokerConnection broker, ProducerIdentity identity) throws ClientException {
+    private BrokerConnection.Call<TxnShareAcknowledgeResponseData> call(BrokerConnection broker, ProducerIdentity identity) throws ClientException {
         if (!broker.serves(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE)) {
             throw ClientException.of(broker.endpoint() + " cannot acknowledge records in a transaction", Errors.UNSUPPORTED_VERSION);
         }
         locks.forEach(lock -> lock.sentToTransaction(identity.id()));
-        return broker.call(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, request(identity), struct -> struct);
+        return broker.call(request(identity), awaitsRelease ? 1 : 0, TxnShareAcknowledgeResponseData.class);
     }
 
-    private Struct attempt(Deadline deadline) throws ClientException {
-        Struct received = chained;
+    private TxnShareAcknowledgeResponseData attempt(Deadline deadline) throws ClientException {
+        TxnShareAcknowledgeResponseData received = chained;
         chained = null;
         if (received != null) {
             return received;
@@ -130,30 +114,29 @@ final class TxnAcknowledgement implements DeferredWrite {
     }
 
     private void sendOnce(Deadline deadline) throws ClientException {
-        Struct response = attempt(deadline);
-        Errors error = Errors.forCode(response.getShort(ERROR.name));
+        TxnShareAcknowledgeResponseData response = attempt(deadline);
+        Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.NONE) {
-            String message = response.getString(MESSAGE.name);
+            String message = response.errorMessage();
             throw ClientException.of("The acknowledgement of " + locks.get(0) + " in share group " + holder.groupId() + " was refused with " + error
                     + ": " + (message == null ? error.message() : message), error,
                     Needs.toRead(partition.topic()).inGroup(holder.groupId()).inTransaction(owner.transactionalId()));
         }
     }
 
-    private Struct request(ProducerIdentity identity) {
-        Struct request = awaitsRelease ? new Struct(REQUEST_V1).set(AWAIT_RELEASE.name, true) : new Struct(REQUEST);
-        request.set(TRANSACTIONAL_ID.name, owner.transactionalId()).set(PRODUCER_ID.name, identity.id())
-                .set(PRODUCER_EPOCH.name, identity.epoch()).set(GROUP.name, holder.groupId()).set(MEMBER.name, holder.memberId())
-                .set(TOPIC_ID.name, partition.topicId()).set(PARTITION.name, partition.partition()).set(BACKOFF.name, backoffMs);
-        List<Struct> ranges = new ArrayList<>();
-        Struct last = null;
+    private TxnShareAcknowledgeRequestData request(ProducerIdentity identity) {
+        TxnShareAcknowledgeRequestData request = new TxnShareAcknowledgeRequestData().setAwaitRelease(awaitsRelease)
+                .setTransactionalId(owner.transactionalId()).setProducerId(identity.id())
+                .setProducerEpoch(identity.epoch()).setGroupId(holder.groupId()).setMemberId(holder.memberId())
+                .setTopicId(partition.topicId()).setPartition(partition.partition()).setBackoffMs(backoffMs);
+        AcceptedRange last = null;
         for (RecordLock lock : locks) {
-            if (last == null || last.getLong(LAST_OFFSET.name) + 1 != lock.firstOffset()) {
-                last = request.instance(RANGES.name).set(FIRST_OFFSET.name, lock.firstOffset());
-                ranges.add(last);
+            if (last == null || last.lastOffset() + 1 != lock.firstOffset()) {
+                last = new AcceptedRange().setFirstOffset(lock.firstOffset());
+                request.ranges().add(last);
             }
-            last.set(LAST_OFFSET.name, lock.lastOffset());
+            last.setLastOffset(lock.lastOffset());
         }
-        return request.set(RANGES.name, ranges.toArray());
+        return request;
     }
 }

@@ -32,7 +32,6 @@ import org.milena.broker.platform.Platform;
 import org.milena.broker.remote.RemoteLogManager;
 import org.milena.broker.replication.CommitHold;
 import org.milena.broker.time.Scheduler;
-import org.milena.protocol.StructMessage;
 
 /** Wires the backup. With it off, no thread is started and the bucket is not opened. */
 final class BackupSetup {
@@ -103,7 +102,7 @@ final class BackupSetup {
         return new TopicRestoreRequests(lookup, router, apis.authorizer());
     }
 
-    private static void registerBetweenBrokers(PartitionStage partitions, ApiRegistry apis, Api<StructMessage, StructMessage> api) {
+    private static void registerBetweenBrokers(PartitionStage partitions, ApiRegistry apis, Api<?, ?> api) {
         if (partitions.topology() instanceof Clustered) {
             apis.register(api);
         }

@@ -1,11 +1,11 @@
 package org.milena.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +15,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Schema;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.protocol.types.Type;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.milena.protocol.schema.BacklogSchemas;
 
 /** The private APIs stay compatible with the brokers, connectors and tools of earlier releases. */
 class PrivateApiKeyTest {
@@ -37,18 +36,31 @@ class PrivateApiKeyTest {
         List<String> lines = new ArrayList<>();
         for (PrivateApiKey api : PrivateApiKey.values()) {
             for (short version = api.oldestVersion(); version <= api.latestVersion(); version++) {
-                lines.add("%d v%d %s %s -> %s".formatted(api.id(), version, api.sender().softwareName(), layout(api.requestSchema(version)),
-                        layout(api.responseSchema(version))));
+                lines.add("%d v%d %s %s -> %s".formatted(api.id(), version, api.sender().softwareName(), layout(schema(api.newRequest(), version)),
+                        layout(schema(api.newResponse(), version))));
             }
         }
         return lines;
+    }
+
+    static Schema schema(ApiMessage message, short version) {
+        try {
+            return ((Schema[]) message.getClass().getField("SCHEMAS").get(null))[version];
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** On the wire, an element with one field is just that field. */
+    private static Type unwrapped(Type element) {
+        return element instanceof Schema schema && schema.numFields() == 1 ? schema.get(0).def.type : element;
     }
 
     private static String layout(Type type) {
         if (type instanceof Schema schema) {
             return Arrays.stream(schema.fields()).map(field -> layout(field.def.type)).collect(Collectors.joining(",", "{", "}"));
         }
-        return type.arrayElementType().map(element -> (type.isNullable() ? "?[" : "[") + layout(element) + "]").orElse(type.toString());
+        return type.arrayElementType().map(element -> (type.isNullable() ? "?[" : "[") + layout(unwrapped(element)) + "]").orElse(type.toString());
     }
 
     @Test
@@ -84,15 +96,17 @@ class PrivateApiKeyTest {
 
     @Test
     void anUnknownVersionIsUnsupported() {
-        assertThatThrownBy(() -> PrivateApiKey.XA_BRANCHES.requestSchema((short) 99)).isInstanceOf(UnsupportedVersionException.class)
+        assertThatThrownBy(() -> PrivateApiKey.XA_BRANCHES.readRequest(ByteBuffer.allocate(0), (short) 99))
+                .isInstanceOf(UnsupportedVersionException.class)
                 .hasMessage("Version 99 of XaBranches is not supported");
-        assertThatThrownBy(() -> PrivateApiKey.XA_BRANCHES.responseSchema((short) -1)).isInstanceOf(UnsupportedVersionException.class);
+        assertThatThrownBy(() -> PrivateApiKey.XA_BRANCHES.readResponse(ByteBuffer.allocate(0), (short) -1))
+                .isInstanceOf(UnsupportedVersionException.class);
     }
 
-    @Test
-    void aRequestIsSentInTheVersionOfItsSchema() {
-        Struct request = new Struct(BacklogSchemas.REQUEST);
-        assertThat(PrivateApiKey.DESCRIBE_BACKLOGS.versionOf(request)).isZero();
-        assertThatIllegalArgumentException().isThrownBy(() -> PrivateApiKey.PING.versionOf(request));
+    @ParameterizedTest
+    @EnumSource
+    void aResponseHasTheVersionsOfItsRequest(PrivateApiKey api) {
+        assertThat(api.newResponse().highestSupportedVersion()).isEqualTo(api.latestVersion());
+        assertThat(api.newResponse().apiKey()).as("-1 if APIs share it").isIn(api.id(), (short) -1);
     }
 }

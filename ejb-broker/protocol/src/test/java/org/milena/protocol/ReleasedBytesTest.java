@@ -5,15 +5,26 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.types.BoundField;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.protocol.types.Type;
 import org.junit.jupiter.api.Test;
-import org.milena.protocol.schema.XaBranchSchemas;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.CatalogAction;
+import org.milena.protocol.message.FinishAction;
+import org.milena.protocol.message.KeyWait;
+import org.milena.protocol.message.OperatorAction;
+import org.milena.protocol.message.ShareRecordAction;
+import org.milena.protocol.message.ShareRecordState;
+import org.milena.protocol.message.ShareStateAction;
 import org.milena.testing.release.FrozenList;
 import org.milena.testing.release.JavaApi;
 
@@ -23,6 +34,12 @@ import org.milena.testing.release.JavaApi;
  */
 class ReleasedBytesTest {
 
+    private static final Map<Class<?>, String> RELEASED_NAMES = Map.of(BranchAction.class, "XaBranchSchemas$Action",
+            OperatorAction.class, "XaAdminSchemas$Action", ShareStateAction.class, "ShareStateSchemas$Action",
+            ShareRecordAction.class, "ShareRecordSchemas$Action", ShareRecordState.class, "ShareRecordSchemas$State",
+            KeyWait.class, "ShareRecordSchemas$KeyWait", FinishAction.class, "FinishRecordSchemas$Action",
+            CatalogAction.class, "JmsCatalogSchemas$Action");
+
     private final FrozenList today = new FrozenList();
 
     @Test
@@ -30,20 +47,21 @@ class ReleasedBytesTest {
         today.offer("header versions " + PrivateApiKey.REQUEST_HEADER_VERSION + " and " + PrivateApiKey.RESPONSE_HEADER_VERSION);
         for (PrivateApiKey api : PrivateApiKey.values()) {
             for (short version = api.oldestVersion(); version <= api.latestVersion(); version++) {
-                describe(api, version, "request", api.requestSchema(version));
-                describe(api, version, "response", api.responseSchema(version));
+                describe(api, version, "request", api.newRequest());
+                describe(api, version, "response", api.newResponse());
             }
         }
 
         today.assertCompatibleWith("private-api-bytes", "0.5");
     }
 
-    /** The schemas' enums are sent as their ordinals. The constants are Milena's tags and codes within Kafka's own messages. */
+    /** The enums are sent as their ordinals. The constants are Milena's tags and codes within Kafka's own messages. */
     @Test
     void codesAndTagsKeepTheirNumbers() throws Exception {
-        for (Class<?> type : JavaApi.publicTypesBeside(XaBranchSchemas.class)) {
+        for (Class<?> type : JavaApi.publicTypesBeside(BranchAction.class)) {
             if (type.isEnum()) {
-                today.offerOrdinals(type);
+                String name = RELEASED_NAMES.getOrDefault(type, type.getSimpleName());
+                Stream.of(type.getEnumConstants()).forEach(constant -> today.offer(name + " " + constant + " = " + ((Enum<?>) constant).ordinal()));
             }
         }
         for (Class<?> type : List.of(PrivateAcknowledgeTypes.class, PrivateProduceFields.class)) {
@@ -55,18 +73,23 @@ class ReleasedBytesTest {
         today.assertCompatibleWith("private-api-codes", "0.5");
     }
 
-    private void describe(PrivateApiKey api, short version, String direction, Schema schema) {
+    private void describe(PrivateApiKey api, short version, String direction, ApiMessage message) {
+        Schema schema = PrivateApiKeyTest.schema(message, version);
         String name = api.id() + " v" + version + " " + direction;
-        String full = encode(api, version, struct(schema, false));
-        String withNulls = encode(api, version, struct(schema, true));
+        String full = encode(message, version, struct(schema, false));
+        String withNulls = encode(message, version, struct(schema, true));
         today.offer(name + ": " + full);
         if (!withNulls.equals(full)) {
             today.offer(name + " with nulls: " + withNulls);
         }
     }
 
-    private static String encode(PrivateApiKey api, short version, Struct struct) {
-        ByteBuffer bytes = MessageUtil.toByteBufferAccessor(new StructMessage(api, struct), version).buffer();
+    /** The sample passes through the generated code in both directions. */
+    private static String encode(ApiMessage message, short version, Struct sample) {
+        ByteBuffer written = ByteBuffer.allocate(sample.sizeOf());
+        sample.writeTo(written);
+        message.read(new ByteBufferAccessor(written.flip()), version);
+        ByteBuffer bytes = MessageUtil.toByteBufferAccessor(message, version).buffer();
         return "0x" + HexFormat.of().formatHex(MessageUtil.byteBufferToArray(bytes));
     }
 

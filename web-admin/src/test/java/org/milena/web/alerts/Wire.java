@@ -3,31 +3,27 @@ package org.milena.web.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData.AcknowledgementBatch;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.api.operation.GroupListener;
-import org.milena.broker.handler.group.ListenerMessages;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.protocol.PrivateAcknowledgeTypes;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ListenerSchemas;
-import org.milena.protocol.schema.PendingCommitSchemas;
-import org.milena.protocol.schema.SplitTransactionSchemas;
+import org.milena.protocol.message.ReportListenerRequestData;
+import org.milena.protocol.message.ReportListenerRequestData.ReportedListener;
+import org.milena.protocol.message.ReportPendingCommitsRequestData;
+import org.milena.protocol.message.ReportPendingCommitsRequestData.ReportedCommit;
+import org.milena.protocol.message.ReportSplitTransactionRequestData;
 import org.milena.testing.Wait;
 
 /** Sends the requests of Milena's connector, which Kafka's clients do not have. */
@@ -66,38 +62,31 @@ record Wire(EmbeddedBroker broker) {
     }
 
     void reportListener(String group, String state) throws IOException {
-        GroupListener listener = new GroupListener("shop", "web-1", "paid", "Orders.paid", state, null, null, 1, 0, 0, Duration.ZERO);
-        Object status = ListenerMessages.describeResponse(Errors.NONE, List.of(listener))
-                .getArray(ListenerSchemas.LISTENERS.name)[0];
-        send(PrivateApiKey.REPORT_LISTENER, new Struct(ListenerSchemas.REPORT_REQUEST).set(ListenerSchemas.GROUP_ID.name, group)
-                .set(ListenerSchemas.WITHDRAWN.name, false).set(ListenerSchemas.LISTENER.name, status));
+        ReportedListener status = new ReportedListener().setApplication("shop").setServer("web-1").setName("paid").setMethod("Orders.paid")
+                .setState(state).setProcessedRecords(1);
+        send(new ReportListenerRequestData().setGroupId(group).setListener(status));
     }
 
     void reportSplit(String source) throws IOException {
-        send(PrivateApiKey.REPORT_SPLIT_TRANSACTION, new Struct(SplitTransactionSchemas.REQUEST)
-                .set(SplitTransactionSchemas.RESOURCE_MANAGER.name, "web-1").set(SplitTransactionSchemas.REPEATED.name, false)
-                .set(SplitTransactionSchemas.XID.name, "1:01:02").set(SplitTransactionSchemas.COMMITTED.name, true)
-                .set(SplitTransactionSchemas.SOURCE.name, source).set(SplitTransactionSchemas.RECORDS.name, "orders-3 at offset 17")
-                .set(SplitTransactionSchemas.CAUSE.name, "The connection was lost").set(SplitTransactionSchemas.TIME.name, 0L));
+        send(new ReportSplitTransactionRequestData()
+                .setResourceManager("web-1").setRepeated(false)
+                .setXid("1:01:02").setCommitted(true)
+                .setSource(source).setRecords("orders-3 at offset 17")
+                .setCause("The connection was lost").setTimeMs(0L));
     }
 
     void reportPendingCommit(Duration age) throws IOException {
-        Struct commit = new Struct(PendingCommitSchemas.COMMIT).set(PendingCommitSchemas.XID.name, "7:01:03")
-                .set(PendingCommitSchemas.DATABASE.name, "db-1/orders").set(PendingCommitSchemas.AGE.name, age.toMillis())
-                .set(PendingCommitSchemas.CAUSE.name, "The connection was lost");
-        send(PrivateApiKey.REPORT_PENDING_COMMITS, new Struct(PendingCommitSchemas.REQUEST).set(PendingCommitSchemas.RESOURCE_MANAGER.name, "web-1")
-                .set(PendingCommitSchemas.COMMITS.name, new Object[] {commit}).set(PendingCommitSchemas.TOTAL.name, 1));
+        ReportedCommit commit = new ReportedCommit().setXid("7:01:03")
+                .setDatabase("db-1/orders").setAgeMs(age.toMillis())
+                .setCause("The connection was lost");
+        send(new ReportPendingCommitsRequestData().setResourceManager("web-1")
+                .setCommits(List.of(commit)).setTotal(1));
     }
 
-    private void send(PrivateApiKey api, Struct request) throws IOException {
-        ByteBuffer header = MessageUtil.toByteBufferAccessor(new RequestHeaderData().setRequestApiKey(api.id()).setClientId("wire"),
-                PrivateApiKey.REQUEST_HEADER_VERSION).buffer();
-        int size = header.remaining() + request.sizeOf();
-        ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + size).putInt(size).put(header);
-        request.writeTo(frame);
+    private void send(ApiMessage request) throws IOException {
         try (WireClient wire = connect()) {
-            wire.send(frame.flip());
-            assertThat(wire.receive().getShort(Integer.BYTES)).as("the error of " + api).isZero();
+            wire.send(PrivateMessages.frame(request, 0));
+            assertThat(wire.receive().getShort(Integer.BYTES)).as("the error of " + request).isZero();
         }
     }
 

@@ -42,7 +42,6 @@ import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.broker.group.OffsetReset;
 import org.milena.broker.handler.group.ListenerReports;
@@ -56,14 +55,14 @@ import org.milena.broker.handler.transaction.SplitRequests;
 import org.milena.broker.operation.finish.FinishMessages;
 import org.milena.broker.operation.tiered.DisplacedMessages;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.FinishRecordSchemas;
-import org.milena.protocol.schema.JmsCatalogSchemas;
-import org.milena.protocol.schema.ShareRecordSchemas;
-import org.milena.protocol.schema.ShareWatchSchemas;
-import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
-import org.milena.protocol.schema.XaAdminSchemas;
-import org.milena.protocol.schema.XaBranchSchemas;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.CatalogAction;
+import org.milena.protocol.message.FinishAction;
+import org.milena.protocol.message.OperatorAction;
+import org.milena.protocol.message.ShareRecordAction;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData;
+import org.milena.protocol.message.WatchShareRecordsRequestData;
+import org.milena.protocol.message.WatchShareRecordsRequestData.AddedWatch;
 
 /** The requests of {@link RoleMatrixTest}, by the name of their row. Only resources named "own" are within the prefixes of the limited users. */
 final class MatrixRequests {
@@ -92,7 +91,7 @@ final class MatrixRequests {
         }
         for (PrivateApiKey api : PrivateApiKey.values()) {
             if (api.apiName().equals(row)) {
-                return new StructMessage(api, new Struct(api.requestSchema(api.latestVersion())));
+                return api.newRequest();
             }
         }
         throw new IllegalArgumentException("No request for the row " + row);
@@ -103,7 +102,7 @@ final class MatrixRequests {
     }
 
     private void add(String variant, ApiMessage request) {
-        String api = request instanceof StructMessage message ? message.api().apiName() : ApiKeys.forId(request.apiKey()).name;
+        String api = PrivateApiKey.of(request) != null ? PrivateApiKey.of(request).apiName() : ApiKeys.forId(request.apiKey()).name;
         requests.put(api + ":" + variant, request);
     }
 
@@ -125,8 +124,7 @@ final class MatrixRequests {
             request.topics().add(new DescribeProducersRequestData.TopicRequest().setName(name));
             return request;
         });
-        addBoth("topic", name -> new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS,
-                BacklogMessages.request(List.of(new BacklogMessages.Position(new TopicPartition(name, 0), 0)))));
+        addBoth("topic", name -> BacklogMessages.request(List.of(new BacklogMessages.Position(new TopicPartition(name, 0), 0))));
         addBoth("topic", name -> DisplacedMessages.listRequest(name, List.of(0)));
         addBoth("topic", name -> DisplacedMessages.exportRequest(new TopicPartition(name, 0), 1, 0));
         addBoth("topic", name -> DisplacedMessages.discardRequest(new TopicPartition(name, 0), 1));
@@ -170,12 +168,11 @@ final class MatrixRequests {
         addBoth("group", name -> new ConsumerGroupDescribeRequestData().setGroupIds(List.of(name)));
         addBoth("group", name -> new ShareGroupDescribeRequestData().setGroupIds(List.of(name)));
         addBoth("group", name -> new StreamsGroupDescribeRequestData().setGroupIds(List.of(name)));
-        requests.put("TxnShareAcknowledge", new StructMessage(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
-                .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, OWN).set(TxnShareAcknowledgeSchemas.GROUP.name, OWN)));
-        requests.put("WatchShareRecords", new StructMessage(PrivateApiKey.WATCH_SHARE_RECORDS, new Struct(ShareWatchSchemas.REQUEST)
-                .set(ShareWatchSchemas.ADDED.name, new Object[] {new Struct(ShareWatchSchemas.WATCH).set(ShareWatchSchemas.GROUP.name, OWN)})));
-        requests.put("JmsCatalog", new StructMessage(PrivateApiKey.JMS_CATALOG,
-                JmsCatalogSchemas.request(JmsCatalogSchemas.Action.RECEIVE_FROM_QUEUE, OWN, "")));
+        requests.put("TxnShareAcknowledge", new TxnShareAcknowledgeRequestData()
+                .setTransactionalId(OWN).setGroupId(OWN));
+        requests.put("WatchShareRecords", new WatchShareRecordsRequestData()
+                .setAdded(List.of(new AddedWatch().setGroupId(OWN))));
+        requests.put("JmsCatalog", CatalogAction.RECEIVE_FROM_QUEUE.request(OWN, ""));
         requests.put("ReportListener", ListenerReports.request(OWN, ListenerReports.RUNNING));
         addBoth("group", name -> new DeleteGroupsRequestData().setGroupsNames(List.of(name)));
         addBoth("group", name -> new LeaveGroupRequestData().setGroupId(name));
@@ -193,8 +190,8 @@ final class MatrixRequests {
         delete.topics().add(new OffsetDeleteRequestData.OffsetDeleteRequestTopic().setName(topic));
         add(variant, delete);
         shareOffsets(variant, group, topic);
-        add(variant, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, OffsetResetMessages.request(group, OffsetReset.MemberHandling.REQUIRE_EMPTY,
-                List.of(new OffsetResetMessages.Entry(new TopicPartition(topic, 0), 0)))));
+        add(variant, OffsetResetMessages.request(group, OffsetReset.MemberHandling.REQUIRE_EMPTY,
+                List.of(new OffsetResetMessages.Entry(new TopicPartition(topic, 0), 0))));
     }
 
     private void shareOffsets(String variant, String group, String topic) {
@@ -204,9 +201,9 @@ final class MatrixRequests {
         alter.topics().add(new AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic().setTopicName(topic));
         add(variant, alter);
         add(variant, ShareRecordMessages.listRequest(group, new TopicPartition(topic, 0), 0, 1));
-        add(variant, ShareRecordMessages.alterRequest(group, new TopicPartition(topic, 0), 0, ShareRecordSchemas.Action.MOVE_TO_DEAD_LETTERS));
+        add(variant, ShareRecordMessages.alterRequest(group, new TopicPartition(topic, 0), 0, ShareRecordAction.MOVE_TO_DEAD_LETTERS));
         add(variant, FinishMessages.request(
-                new FinishMessages.Request(FinishRecordSchemas.Action.MOVE, group, new TopicPartition("own", 0), topic, -1), List.of()));
+                new FinishMessages.Request(FinishAction.MOVE, group, new TopicPartition("own", 0), topic, -1), List.of()));
         add(variant, new DeleteShareGroupOffsetsRequestData().setGroupId(group)
                 .setTopics(List.of(new DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic().setTopicName(topic))));
     }
@@ -217,12 +214,12 @@ final class MatrixRequests {
         addBoth("transaction", name -> new InitProducerIdRequestData().setTransactionalId(name));
         requests.put("ReportPendingCommits", PendingCommitRequests.request(OWN));
         requests.put("ReportSplitTransaction", SplitRequests.request(OWN));
-        requests.put("XaBranches", new StructMessage(PrivateApiKey.XA_BRANCHES, BranchMessages.request(XaBranchSchemas.Action.RECOVER, OWN)));
+        requests.put("XaBranches", BranchMessages.request(BranchAction.RECOVER, OWN));
         add("idempotent", new InitProducerIdRequestData().setTransactionalId(null));
         addBoth("topic", name -> new WriteTxnMarkersRequestData().setMarkers(List.of(new WriteTxnMarkersRequestData.WritableTxnMarker()
                 .setTopics(List.of(new WriteTxnMarkersRequestData.WritableTxnMarkerTopic().setName(name))))));
-        for (XaAdminSchemas.Action action : XaAdminSchemas.Action.values()) {
-            add(action.name(), new StructMessage(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action)));
+        for (OperatorAction action : OperatorAction.values()) {
+            add(action.name(), OperatorMessages.request(action));
         }
     }
 

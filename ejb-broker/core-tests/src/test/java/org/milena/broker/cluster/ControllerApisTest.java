@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.controller.channel.ControllerMessages;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ControllerSchemas;
+import org.milena.protocol.message.AlterIsrRequestData;
 
 /** Tests who may send and who serves the requests from brokers to the controller. {@link ReplicationTest} covers their effects. */
 class ControllerApisTest {
@@ -24,14 +23,12 @@ class ControllerApisTest {
         return cluster.nodes.stream().filter(node -> isController == (node.image().controllerId() == node.id)).findAny().orElseThrow();
     }
 
-    private Struct emptyAlterIsr() {
-        Struct request = new Struct(ControllerSchemas.ISR_REQUEST);
-        return request.set("broker", 7).set("incarnation", 1L).set("controller_epoch", cluster.store.view().controllerEpoch()).set("number", 1L)
-                .set("changes", new Object[0]);
+    private AlterIsrRequestData emptyAlterIsr() {
+        return new AlterIsrRequestData().setBroker(7).setIncarnation(1).setControllerEpoch(cluster.store.view().controllerEpoch()).setNumber(1);
     }
 
-    private CompletableFuture<Struct> sendAlterIsr(SimNode node, int sender) {
-        CompletableFuture<Struct> response = node.serve(sender, PrivateApiKey.ALTER_ISR, emptyAlterIsr());
+    private CompletableFuture<ApiMessage> sendAlterIsr(SimNode node, int sender) {
+        CompletableFuture<ApiMessage> response = node.serve(sender, 0, emptyAlterIsr());
         cluster.world.run();
         return response;
     }
@@ -44,7 +41,7 @@ class ControllerApisTest {
 
     @Test
     void aClientMayNotSendControllerRequests() {
-        CompletableFuture<Struct> response = sendAlterIsr(node(true), -1);
+        CompletableFuture<ApiMessage> response = sendAlterIsr(node(true), -1);
         assertThatThrownBy(response::join).hasRootCauseInstanceOf(ClusterAuthorizationException.class)
                 .hasRootCauseMessage("Only a broker of this cluster may send this request");
     }

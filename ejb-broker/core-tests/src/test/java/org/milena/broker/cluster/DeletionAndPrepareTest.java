@@ -13,8 +13,8 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +23,8 @@ import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.transaction.TransactionTopic;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.CoordinatorSchemas;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.CoordinateTransactionsRequestData;
 
 /** Rules 23. Broker 1 is the controller, broker 2 is the transaction coordinator, and broker 3 leads the topic. */
 class DeletionAndPrepareTest {
@@ -69,7 +69,7 @@ class DeletionAndPrepareTest {
     }
 
     private XaAnswer prepare(SimBranch branch, int coordinator) {
-        return await(branch.request(cluster.node(coordinator), Action.PREPARE));
+        return await(branch.request(cluster.node(coordinator), BranchAction.PREPARE));
     }
 
     private CompletableFuture<Errors> delete(String topic) {
@@ -160,7 +160,7 @@ class DeletionAndPrepareTest {
 
         assertThat(await(delete(TOPIC))).isEqualTo(Errors.POLICY_VIOLATION);
 
-        assertThat(await(branch.request(cluster.node(2), Action.COMMIT))).isEqualTo(XaAnswer.OK);
+        assertThat(await(branch.request(cluster.node(2), BranchAction.COMMIT))).isEqualTo(XaAnswer.OK);
         advance(400);
         assertThat(prepare(beginWithRecord(2), 2)).isEqualTo(XaAnswer.OK);
     }
@@ -207,7 +207,7 @@ class DeletionAndPrepareTest {
         assertThat(await(deletion)).isEqualTo(Errors.NONE);
         topics.create("input", 3);
 
-        assertThat(await(branch.request(cluster.node(2), Action.COMMIT))).isEqualTo(XaAnswer.OK);
+        assertThat(await(branch.request(cluster.node(2), BranchAction.COMMIT))).isEqualTo(XaAnswer.OK);
 
         advance(1_000);
         assertThat(topics.leader(TOPIC).lastStableOffset()).as("the record and its marker").isEqualTo(2);
@@ -221,12 +221,12 @@ class DeletionAndPrepareTest {
     void aCoordinatorGetsTheReleasedRequestWhileABrokerOfRelease04IsRegistered() {
         cluster.store.register(new Member(4, cluster.store.newIncarnation(4, 0), 0, Member.State.STOPPED, List.of(), null, 5));
         cluster.world.advance(1_000);
-        List<Struct> queries = new ArrayList<>();
+        List<ApiMessage> queries = new ArrayList<>();
         cluster.privateRequestFilter = request -> request.api() != PrivateApiKey.COORDINATE_TRANSACTIONS || queries.add(request.content());
 
         assertThat(await(delete(TOPIC))).isEqualTo(Errors.NONE);
 
-        assertThat(queries).extracting(query -> query.get(CoordinatorSchemas.ACTION.name)).containsExactly((byte) 1);
+        assertThat(queries).extracting(query -> ((CoordinateTransactionsRequestData) query).action()).containsExactly((byte) 1);
         assertThat(cluster.store.load().configs()).doesNotContainKey("deletion");
     }
 }

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.testing.Logged;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.MetadataChangedRequestData;
 
 /** The heartbeat loop of a running broker, in simulated time. */
 class HeartbeatLoopTest {
@@ -27,7 +26,7 @@ class HeartbeatLoopTest {
     void wakeUpsShareOneHeartbeatAndDoNotShortenTheInterval() {
         assertThat(node.heartbeatsDuring(10 * Membership.HEARTBEAT_INTERVAL_MS)).isEqualTo(10);
         for (int i = 0; i < 3; i++) {
-            node.serve(1, PrivateApiKey.METADATA_CHANGED, ControllerMessages.senderRequest(1));
+            node.serve(1, 0, new MetadataChangedRequestData().setBroker(1));
         }
         assertThat(node.heartbeatsDuring(0)).isEqualTo(1);
         assertThat(node.heartbeatsDuring(10 * Membership.HEARTBEAT_INTERVAL_MS)).isEqualTo(10);

@@ -6,14 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.SimCluster.PrivateRequest;
 import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ControllerSchemas;
+import org.milena.protocol.message.AlterIsrRequestData;
+import org.milena.protocol.message.ControllerResponseData;
 
 /** Tests requests that reach the controller after their sender has timed out and sent newer ones. Broker 1 is the controller. */
 class LateRequestsTest {
@@ -27,7 +28,7 @@ class LateRequestsTest {
     }
 
     private void deliver(PrivateRequest request) {
-        cluster.node(request.to()).serve(request.from(), request.api(), request.content());
+        cluster.node(request.to()).serve(request.from(), request.version(), request.content());
         cluster.world.advance(10);
     }
 
@@ -77,12 +78,11 @@ class LateRequestsTest {
         withhold(2, PrivateApiKey.ALTER_ISR);
         cluster.node(3).setStoreUnreachable(true);
         cluster.world.advance(5_000);
-        Struct request = withheld.get(withheld.size() - 1).content();
-        Struct change = (Struct) request.getArray(ControllerSchemas.CHANGES.name)[0];
-        change.set(ControllerSchemas.VERSION.name, topics.state("orders").version() + 1);
-        CompletableFuture<Struct> response = cluster.node(1).serve(2, PrivateApiKey.ALTER_ISR, request);
+        AlterIsrRequestData request = (AlterIsrRequestData) withheld.get(withheld.size() - 1).content();
+        request.changes().get(0).setVersion(topics.state("orders").version() + 1);
+        CompletableFuture<ApiMessage> response = cluster.node(1).serve(2, 0, request);
         cluster.world.advance(10);
-        assertThat(ControllerMessages.readErrors(response.getNow(null))).containsExactly(Errors.NOT_CONTROLLER);
+        assertThat(ControllerMessages.readErrors((ControllerResponseData) response.getNow(null))).containsExactly(Errors.NOT_CONTROLLER);
     }
 
     /** After the rejection the leader commits records without the follower, so the follower must not become electable. */

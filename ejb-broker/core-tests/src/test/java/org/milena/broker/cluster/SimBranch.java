@@ -20,7 +20,6 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
@@ -29,9 +28,9 @@ import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.XaBranchSchemas;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.XaBranchesRequestData;
+import org.milena.protocol.message.XaBranchesResponseData;
 
 /**
  * One XA branch in a simulated cluster. Each method sends one request to the given broker, bypassing the simulated network, and does not advance the
@@ -82,18 +81,21 @@ final class SimBranch {
                 .thenApply(response -> Errors.forCode(response.topics().get(0).partitions().get(0).errorCode()));
     }
 
-    CompletableFuture<XaAnswer> request(SimNode coordinator, Action action) {
+    CompletableFuture<XaAnswer> request(SimNode coordinator, BranchAction action) {
         BranchId xid = new BranchId(1, Utils.utf8(transactionalId), new byte[0]);
         BranchRequest branch = new BranchRequest(transactionalId, producerId, epoch, xid, RESOURCE_MANAGER);
-        Struct request = action == Action.PREPARE ? BranchMessages.prepareSingleBatches(branch, acknowledged)
+        XaBranchesRequestData request = action == BranchAction.PREPARE
+                ? BranchMessages.request(action, RESOURCE_MANAGER, List.of(branch), acknowledged).setSingleBatches(true)
                 : BranchMessages.request(action, RESOURCE_MANAGER, branch);
-        return coordinator.serve(-1, PrivateApiKey.XA_BRANCHES, request).thenApply(response -> {
-            Object[] results = response.getArray(XaBranchSchemas.RESULTS.name);
-            return XaAnswer.forCode((results.length == 0 ? response : (Struct) results[0]).getInt(XaBranchSchemas.CODE.name));
-        });
+        return coordinator.serve(-1, 1, request).thenApply(response -> answer((XaBranchesResponseData) response));
     }
 
     private static <T> CompletableFuture<T> send(SimNode to, int version, ApiMessage request, Class<T> type) {
         return to.serve(-1, ApiKeys.forId(request.apiKey()), (short) version, request).thenApply(type::cast);
+    }
+
+    /** Of the only branch, or else of the whole request. */
+    static XaAnswer answer(XaBranchesResponseData response) {
+        return XaAnswer.forCode(response.branches().isEmpty() ? response.xaCode() : response.branches().get(0).xaCode());
     }
 }

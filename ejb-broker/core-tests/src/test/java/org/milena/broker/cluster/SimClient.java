@@ -7,11 +7,9 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.TransactionTopic;
-import org.milena.protocol.PrivateApiKey;
 
 /**
  * The transport that the simulated Kafka clients share. It looks up leaders in the metadata of a random broker, and sends requests over the simulated
@@ -70,8 +68,9 @@ final class SimClient {
     }
 
     /** Sends one of Milena's private requests, as the JCA connector does. A request that fails with an exception gets no response, and times out. */
-    void send(SimNode to, PrivateApiKey api, Struct request, Consumer<Struct> onResponse, Runnable onNoResponse) {
-        exchange(to, () -> to.serve(-1, api, request).whenComplete((response, error) ->
+    <R extends ApiMessage> void send(SimNode to, int version, ApiMessage request, Class<R> responseType, Consumer<R> onResponse,
+            Runnable onNoResponse) {
+        exchange(to, () -> to.serve(-1, version, request).thenApply(responseType::cast).whenComplete((response, error) ->
                 cluster.trace(() -> "broker " + to.id + " answers " + request + " with " + (error == null ? response : error))),
                 onResponse, onNoResponse);
     }

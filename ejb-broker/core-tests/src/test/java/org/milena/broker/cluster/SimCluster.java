@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.group.SimWorld;
 import org.milena.broker.metadata.InMemoryMetadataStore;
@@ -40,7 +39,10 @@ final class SimCluster {
     private static final boolean TRACE_ENABLED = Boolean.getBoolean("trace");
 
     /** A request between brokers that belongs to Milena's private protocol rather than to Kafka's. */
-    record PrivateRequest(int from, int to, PrivateApiKey api, Struct content) {
+    record PrivateRequest(int from, int to, short version, ApiMessage content) {
+        PrivateApiKey api() {
+            return PrivateApiKey.of(content);
+        }
     }
 
     final SimWorld world;

@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.transaction.TransactionTopic;
 import org.milena.broker.transaction.XaAnswer;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
 
 /**
  * The clients whose work a recovery point must not tear. Transfers are XA branches that write to two topics, and some stay in doubt for a while. A
@@ -54,8 +54,9 @@ final class SimLedger {
                 case INIT -> send(TransactionTopic.NAME, branch::init, this::initialized);
                 case DEBIT -> produce(TOPICS.get(0), Step.CREDIT);
                 case CREDIT -> produce(TOPICS.get(1), Step.PREPARE);
-                case PREPARE -> send(TransactionTopic.NAME, node -> branch.request(node, Action.PREPARE), this::voted);
-                case END -> send(TransactionTopic.NAME, node -> branch.request(node, commits ? Action.COMMIT : Action.ROLLBACK), this::ended);
+                case PREPARE -> send(TransactionTopic.NAME, node -> branch.request(node, BranchAction.PREPARE), this::voted);
+                case END -> send(TransactionTopic.NAME, node -> branch.request(node, commits ? BranchAction.COMMIT : BranchAction.ROLLBACK),
+                        this::ended);
                 case DONE -> { }
             }
         }

@@ -20,7 +20,6 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
@@ -43,8 +42,7 @@ import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.broker.testing.PrivateMessages;
 
 /**
  * One machine of a {@link SimCluster}, with the faults of its process, its disk and its connection to the metadata store. Each {@link #start} runs a
@@ -436,13 +434,14 @@ final class SimNode {
     }
 
     /** Queues a private request in the same way, followed by the flushes that are waiting. If handling fails, so does the future. */
-    CompletableFuture<Struct> serve(int from, PrivateApiKey api, Struct request) {
-        SimRequest context = new SimRequest(threads, from, null, api.versionOf(request));
+    CompletableFuture<ApiMessage> serve(int from, int version, ApiMessage request) {
+        SimRequest context = new SimRequest(threads, from, null, (short) version);
+        ApiMessage received = PrivateMessages.reread(request, version);
         threads.execute(() -> {
-            new RequestProcessor(broker.apis()).process(context, new StructMessage(api, request));
+            new RequestProcessor(broker.apis()).process(context, received);
             serveFlushes();
         });
-        return context.responseFuture.thenApply(response -> ((StructMessage) response).struct());
+        return context.responseFuture.thenApply(response -> PrivateMessages.reread(response, version));
     }
 
     /** Performs all flushes that are waiting, in place of the flusher threads, which do not run in the simulation. */

@@ -11,7 +11,6 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.LogRead;
 import org.milena.protocol.PrivateApiKey;
@@ -35,13 +34,14 @@ record SimPeers(int from, SimThreads process, PeerListener listener, SimCluster 
     }
 
     @Override
-    public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
+    public CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request) {
+        PrivateApiKey api = PrivateApiKey.of(request);
         if (api.isOptional() && api != PrivateApiKey.UPDATE_SHARE_STATE && api != PrivateApiKey.RETENTION_OFFSETS
                 && api != PrivateApiKey.FETCH_CACHED_CHUNK && api != PrivateApiKey.RECONCILE_PARTITIONS && api != PrivateApiKey.TAKE_RECOVERY_POINT) {
             return CompletableFuture.failedFuture(new UnsupportedVersionException("The simulated network carries no optional requests"));
         }
-        boolean isCarried = cluster.privateRequestFilter.test(new SimCluster.PrivateRequest(from, broker, api, request));
-        return send(broker, to -> isCarried ? to.serve(from, api, request) : new CompletableFuture<>());
+        boolean isCarried = cluster.privateRequestFilter.test(new SimCluster.PrivateRequest(from, broker, version, request));
+        return send(broker, to -> isCarried ? to.serve(from, version, request) : new CompletableFuture<>());
     }
 
     private <T> CompletableFuture<T> send(int broker, Function<SimNode, CompletableFuture<T>> serve) {

@@ -1,21 +1,5 @@
 package org.milena.broker.cluster;
 
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.AWAIT_RELEASE;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.BACKOFF;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.ERROR;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.FIRST_OFFSET;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.GROUP;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.LAST_OFFSET;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.MEMBER;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PARTITION;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_EPOCH;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_ID;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.RANGES;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.REQUEST;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.REQUEST_V1;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TOPIC_ID;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -27,7 +11,6 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.cluster.ReferenceQueue.Moment;
 import org.milena.broker.handler.transaction.BranchMessages;
@@ -35,9 +18,11 @@ import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.XaBranchSchemas;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData.AcceptedRange;
+import org.milena.protocol.message.TxnShareAcknowledgeResponseData;
+import org.milena.protocol.message.XaBranchesResponseData;
 
 /**
  * The connector and the transaction manager of one share consumer: it accepts records in an XA branch, prepares it, and sometimes leaves it in doubt
@@ -97,10 +82,10 @@ final class SimQueueBranch {
                 case IDLE -> { }
                 case INIT -> init();
                 case ACKNOWLEDGE -> acknowledge();
-                case PREPARE -> send(Action.PREPARE, this::voted);
+                case PREPARE -> send(BranchAction.PREPARE, this::voted);
                 case IN_DOUBT -> decide();
-                case COMMIT -> send(Action.COMMIT, this::ended);
-                case ROLLBACK -> send(Action.ROLLBACK, this::ended);
+                case COMMIT -> send(BranchAction.COMMIT, this::ended);
+                case ROLLBACK -> send(BranchAction.ROLLBACK, this::ended);
             }
         }
         return step != Step.IDLE;
@@ -120,16 +105,16 @@ final class SimQueueBranch {
     }
 
     private void acknowledge() {
-        Struct request = onRollback == null ? new Struct(REQUEST) : new Struct(REQUEST_V1).set(AWAIT_RELEASE.name, true);
-        request.set(TRANSACTIONAL_ID.name, memberId).set(PRODUCER_ID.name, producerId).set(PRODUCER_EPOCH.name, epoch)
-                .set(GROUP.name, SimQueue.GROUP).set(MEMBER.name, memberId).set(TOPIC_ID.name, queue.topicId)
-                .set(PARTITION.name, partition.partition()).set(BACKOFF.name, backoffMs);
-        request.set(RANGES.name, offsets.stream()
-                .map(offset -> request.instance(RANGES.name).set(FIRST_OFFSET.name, offset).set(LAST_OFFSET.name, offset)).toArray());
+        TxnShareAcknowledgeRequestData request = new TxnShareAcknowledgeRequestData().setAwaitRelease(onRollback != null)
+                .setTransactionalId(memberId).setProducerId(producerId).setProducerEpoch(epoch)
+                .setGroupId(SimQueue.GROUP).setMemberId(memberId).setTopicId(queue.topicId)
+                .setPartition(partition.partition()).setBackoffMs(backoffMs);
+        request.setRanges(offsets.stream()
+                .map(offset -> new AcceptedRange().setFirstOffset(offset).setLastOffset(offset)).toList());
         queue.of(partition).add(offsets, ReferenceQueue::releasing);
         waiting = true;
-        queue.client.send(leader, PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, request,
-                response -> acknowledged(Errors.forCode(response.getShort(ERROR.name))), () -> acknowledged(Errors.NETWORK_EXCEPTION));
+        queue.client.send(leader, request.awaitRelease() ? 1 : 0, request, TxnShareAcknowledgeResponseData.class,
+                response -> acknowledged(Errors.forCode(response.errorCode())), () -> acknowledged(Errors.NETWORK_EXCEPTION));
     }
 
     private void acknowledged(Errors error) {
@@ -197,18 +182,17 @@ final class SimQueueBranch {
         step = Step.IDLE;
     }
 
-    private void send(Action action, Consumer<XaAnswer> responded) {
+    private void send(BranchAction action, Consumer<XaAnswer> responded) {
         BranchRequest branch = new BranchRequest(memberId, producerId, epoch, new BranchId(1, Utils.utf8(memberId + number), new byte[0]), "server");
-        Set<BranchContent> content = action != Action.PREPARE ? Set.of()
+        Set<BranchContent> content = action != BranchAction.PREPARE ? Set.of()
                 : offsets.stream().map(offset -> new BranchContent.Offset(SimQueue.GROUP, partition, offset)).collect(Collectors.toSet());
         waiting = true;
-        boolean isEarly = action == Action.PREPARE && number % 2 == 0;
-        queue.client.send(queue.client.leader(SimClient.TRANSACTIONS), PrivateApiKey.XA_BRANCHES,
-                isEarly ? BranchMessages.prepareSingleBatches(branch, content) : BranchMessages.request(action, "server", List.of(branch), content),
+        boolean isEarly = action == BranchAction.PREPARE && number % 2 == 0;
+        queue.client.send(queue.client.leader(SimClient.TRANSACTIONS), 1,
+                BranchMessages.request(action, "server", List.of(branch), content).setSingleBatches(isEarly), XaBranchesResponseData.class,
                 response -> {
                     waiting = false;
-                    Object[] results = response.getArray(XaBranchSchemas.RESULTS.name);
-                    responded.accept(XaAnswer.forCode((results.length == 0 ? response : (Struct) results[0]).getInt(XaBranchSchemas.CODE.name)));
+                    responded.accept(SimBranch.answer(response));
                 }, () -> waiting = false);
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.TransactionTopic;
 import org.milena.broker.transaction.XaAnswer;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
 import org.milena.testing.Seeds;
 
 /** Checks invariant 21: under the faults of {@link SimFaults}, a topic is deleted and re-created while XA branches write to it. */
@@ -79,14 +79,14 @@ class TopicDeletionSimulationTest {
             advance(random.nextInt(25));
             fault.run();
         }
-        XaAnswer vote = atLeader(TransactionTopic.NAME, coordinator -> branch.request(coordinator, Action.PREPARE));
+        XaAnswer vote = atLeader(TransactionTopic.NAME, coordinator -> branch.request(coordinator, BranchAction.PREPARE));
         events.merge("vote " + vote, 1, Integer::sum);
         advance(100);
         if (vote == XaAnswer.OK) {
             Invariant.PREPARED_RECORDS.check(isStored(topic.id()), () -> "the topic of a prepared branch was deleted");
         }
         // A rollback that fails leaves the branch in doubt, and the topic then stays for the rest of the run.
-        atLeader(TransactionTopic.NAME, coordinator -> branch.request(coordinator, Action.ROLLBACK));
+        atLeader(TransactionTopic.NAME, coordinator -> branch.request(coordinator, BranchAction.ROLLBACK));
         return vote == XaAnswer.OK;
     }
 

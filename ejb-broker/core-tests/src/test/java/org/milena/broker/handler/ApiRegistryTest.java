@@ -62,7 +62,6 @@ import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.OffsetReset;
-import org.milena.broker.handler.group.ListenerMessages;
 import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
@@ -75,19 +74,22 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.finish.FinishMessages;
 import org.milena.broker.operation.tiered.DisplacedMessages;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.FinishRecordSchemas;
-import org.milena.protocol.schema.JmsCatalogSchemas;
-import org.milena.protocol.schema.ShareRecordSchemas.Action;
-import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
-import org.milena.protocol.schema.XaAdminSchemas;
-import org.milena.protocol.schema.XaBranchSchemas;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.CatalogAction;
+import org.milena.protocol.message.DescribeBacklogsResponseData;
+import org.milena.protocol.message.FinishAction;
+import org.milena.protocol.message.OperateXaBranchesResponseData;
+import org.milena.protocol.message.OperatorAction;
+import org.milena.protocol.message.ShareRecordAction;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData;
+import org.milena.protocol.message.XaBranchesResponseData;
 
 /** Walks the APIs of a standalone and of a clustered broker. There is a topic, a group and a transactional id of each name, "open" and "secret". */
 @ParameterizedClass(name = "clustered: {0}")
@@ -231,13 +233,13 @@ class ApiRegistryTest {
 
     @Test
     void privateApisRefuseSingleResources() {
-        StructMessage backlogs = (StructMessage) call(NO_SECRET, backlogRequest("secret", "open"));
-        assertThat(BacklogMessages.backlogs(backlogs.struct())).extracting(BacklogMessages.Backlog::error)
+        DescribeBacklogsResponseData backlogs = (DescribeBacklogsResponseData) call(NO_SECRET, backlogRequest("secret", "open"));
+        assertThat(BacklogMessages.backlogs(backlogs)).extracting(BacklogMessages.Backlog::error)
                 .containsExactly(TOPIC_AUTHORIZATION_FAILED, NONE);
 
-        StructMessage branches = (StructMessage) call(NO_SECRET, forgetRequest("secret", "open"));
-        assertThat(branches.struct().getArray(XaBranchSchemas.RESULTS.name))
-                .extracting(result -> XaAnswer.forCode(((Struct) result).getInt(XaBranchSchemas.CODE.name)))
+        XaBranchesResponseData branches = (XaBranchesResponseData) call(NO_SECRET, forgetRequest("secret", "open"));
+        assertThat(branches.branches())
+                .extracting(result -> XaAnswer.forCode(result.xaCode()))
                 .satisfiesExactly(secret -> assertThat(secret).isEqualTo(XaAnswer.UNAVAILABLE),
                         open -> assertThat(open).isIn(XaAnswer.OK, XaAnswer.NOT_KNOWN));
     }
@@ -315,38 +317,32 @@ class ApiRegistryTest {
 
     /** The request as the broker parses it: only with the fields of its version. */
     private static ApiMessage overTheWire(ApiMessage request, int version) {
-        if (request instanceof StructMessage) {
-            return request;
-        }
-        ApiMessage parsed = ApiKeys.forId(request.apiKey()).messageType.newRequest();
-        parsed.read(MessageUtil.toByteBufferAccessor(request, (short) version), (short) version);
-        return parsed;
+        return PrivateMessages.reread(request, version);
     }
 
     private static ApiMessage emptyRequest(ApiSpec api) {
-        return api instanceof ApiSpec.Private spec ? new StructMessage(spec.key(), new Struct(spec.key().requestSchema(spec.maxVersion())))
+        return api instanceof ApiSpec.Private spec ? spec.key().newRequest()
                 : api.kafkaKey().messageType.newRequest();
     }
 
     /** Null if the rule of the API does not read the request. */
-    private static StructMessage privateSample(PrivateApiKey key) {
+    private static ApiMessage privateSample(PrivateApiKey key) {
         return switch (key) {
             case DESCRIBE_BACKLOGS -> backlogRequest("open");
             case XA_BRANCHES -> forgetRequest("open");
-            case OPERATE_XA_BRANCHES -> new StructMessage(key, OperatorMessages.request(XaAdminSchemas.Action.LIST));
+            case OPERATE_XA_BRANCHES -> OperatorMessages.request(OperatorAction.LIST);
             case RESET_GROUP_OFFSETS ->
-                    new StructMessage(key, OffsetResetMessages.request("open", OffsetReset.MemberHandling.REQUIRE_EMPTY, List.of()));
-            case TXN_SHARE_ACKNOWLEDGE -> new StructMessage(key, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
-                    .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, "open").set(TxnShareAcknowledgeSchemas.GROUP.name, "open"));
+                    OffsetResetMessages.request("open", OffsetReset.MemberHandling.REQUIRE_EMPTY, List.of());
+            case TXN_SHARE_ACKNOWLEDGE -> new TxnShareAcknowledgeRequestData()
+                    .setTransactionalId("open").setGroupId("open");
             case LIST_SHARE_RECORDS -> ShareRecordMessages.listRequest("open", new TopicPartition("open", 0), 0, 1);
-            case ALTER_SHARE_RECORD -> ShareRecordMessages.alterRequest("open", new TopicPartition("open", 0), 0, Action.DELIVER_NOW);
+            case ALTER_SHARE_RECORD -> ShareRecordMessages.alterRequest("open", new TopicPartition("open", 0), 0, ShareRecordAction.DELIVER_NOW);
             case FINISH_RECORDS -> FinishMessages.request(
-                    new FinishMessages.Request(FinishRecordSchemas.Action.DELETE, "open", new TopicPartition("open", 0), null, -1), List.of());
+                    new FinishMessages.Request(FinishAction.DELETE, "open", new TopicPartition("open", 0), null, -1), List.of());
             case LIST_DISPLACED_RECORDS -> DisplacedMessages.listRequest("open", List.of(0));
             case EXPORT_DISPLACED_RECORDS -> DisplacedMessages.exportRequest(new TopicPartition("open", 0), 1, 0);
             case DISCARD_DISPLACED_RECORDS -> DisplacedMessages.discardRequest(new TopicPartition("open", 0), 1);
-            case JMS_CATALOG -> new StructMessage(PrivateApiKey.JMS_CATALOG,
-                    JmsCatalogSchemas.request(JmsCatalogSchemas.Action.RECEIVE_FROM_QUEUE, "open", ""));
+            case JMS_CATALOG -> CatalogAction.RECEIVE_FROM_QUEUE.request("open", "");
             case REPORT_LISTENER -> ListenerReports.request("open", ListenerReports.RUNNING);
             case REPORT_PENDING_COMMITS -> PendingCommitRequests.request("open");
             case REPORT_SPLIT_TRANSACTION -> SplitRequests.request("open");
@@ -354,14 +350,14 @@ class ApiRegistryTest {
         };
     }
 
-    private static StructMessage backlogRequest(String... topics) {
-        return new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.request(Stream.of(topics)
-                .map(topic -> new BacklogMessages.Position(new TopicPartition(topic, 0), BacklogMessages.NO_OFFSET)).toList()));
+    private static ApiMessage backlogRequest(String... topics) {
+        return BacklogMessages.request(Stream.of(topics)
+                .map(topic -> new BacklogMessages.Position(new TopicPartition(topic, 0), BacklogMessages.NO_OFFSET)).toList());
     }
 
-    private static StructMessage forgetRequest(String... transactionalIds) {
-        return new StructMessage(PrivateApiKey.XA_BRANCHES, BranchMessages.request(XaBranchSchemas.Action.FORGET, "rm", Stream.of(transactionalIds)
-                .map(id -> new BranchRequest(id, 99, (short) 0, BranchId.parse("1:0a:0b"), "rm")).toArray(BranchRequest[]::new)));
+    private static ApiMessage forgetRequest(String... transactionalIds) {
+        return BranchMessages.request(BranchAction.FORGET, "rm", Stream.of(transactionalIds)
+                .map(id -> new BranchRequest(id, 99, (short) 0, BranchId.parse("1:0a:0b"), "rm")).toArray(BranchRequest[]::new));
     }
 
     private static boolean isRefused(TestRequest context) {
@@ -371,23 +367,15 @@ class ApiRegistryTest {
         } catch (AuthorizationException e) {
             return true;
         }
-        if (response instanceof StructMessage message) {
-            return switch (message.api()) {
-                case DESCRIBE_BACKLOGS -> isDenial(BacklogMessages.backlogs(message.struct()).get(0).error());
-                case XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XaAnswer.UNAVAILABLE.code();
-                case OPERATE_XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XAException.XAER_RMERR;
-                case RESET_GROUP_OFFSETS -> isDenial(OffsetResetMessages.error(message.struct()));
-                case TXN_SHARE_ACKNOWLEDGE -> isDenial(Errors.forCode(message.struct().getShort(TxnShareAcknowledgeSchemas.ERROR.name)));
-                case LIST_SHARE_RECORDS, ALTER_SHARE_RECORD -> isDenial(ShareRecordMessages.error(message).error());
-                case FINISH_RECORDS -> isDenial(FinishMessages.error(message));
-                case LIST_DISPLACED_RECORDS, EXPORT_DISPLACED_RECORDS, DISCARD_DISPLACED_RECORDS ->
-                        isDenial(DisplacedMessages.error(message).error());
-                case JMS_CATALOG -> isDenial(Errors.forCode(message.struct().getShort(JmsCatalogSchemas.ERROR.name)));
-                case REPORT_LISTENER -> isDenial(ListenerMessages.error(message.struct()));
-                case REPORT_PENDING_COMMITS -> isDenial(PendingCommitRequests.error(message));
-                case REPORT_SPLIT_TRANSACTION -> isDenial(SplitRequests.error(message));
-                default -> false;
-            };
+        if (response instanceof DescribeBacklogsResponseData backlogs) {
+            return isDenial(BacklogMessages.backlogs(backlogs).get(0).error());
+        } else if (response instanceof XaBranchesResponseData branches) {
+            return branches.xaCode() == XaAnswer.UNAVAILABLE.code();
+        } else if (response instanceof OperateXaBranchesResponseData operated) {
+            return operated.xaCode() == XAException.XAER_RMERR;
+        } else if (response != null && !ApiKeys.hasId(response.apiKey())) {
+            Struct fields = PrivateMessages.schemas(response)[0].read(PrivateMessages.bytes(response, 0));
+            return fields.hasField("error_code") && isDenial(Errors.forCode(fields.getShort("error_code")));
         }
         return errors(response, context.apiVersion()).stream().anyMatch(ApiRegistryTest::isDenial);
     }

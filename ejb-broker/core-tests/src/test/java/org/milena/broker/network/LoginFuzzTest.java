@@ -42,13 +42,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.broker.handler.member.HandshakeMessages;
 import org.milena.broker.handler.member.MembershipHandshake;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.broker.testing.TokenIssuer;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ProveMembershipRequestData;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
@@ -132,9 +132,8 @@ class LoginFuzzTest {
                     case "requests" -> sendFrames(socket, random, apiVersions(random), handshake(random.nextInt(2), "PLAIN"),
                             authenticate(random, "\0alice\0" + SECRET));
                     case "proof" -> sendFrames(socket, random,
-                            PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, 1,
-                                    HandshakeMessages.challengeRequest(2, MembershipHandshake.newChallenge())),
-                            PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, 2, HandshakeMessages.proofRequest(2, new byte[32])));
+                            PrivateMessages.frame(new ProveMembershipRequestData().setCaller(2).setChallenge(MembershipHandshake.newChallenge()), 1),
+                            PrivateMessages.frame(new ProveMembershipRequestData().setCaller(2).setProof(new byte[32]), 2));
                     case "tls" -> socket.getOutputStream().write(mutate(clientHello(random).getBytes(ISO_8859_1), random));
                     default -> sendTokens(socket, random, target);
                 }

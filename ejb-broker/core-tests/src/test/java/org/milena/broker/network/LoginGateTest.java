@@ -48,15 +48,15 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.admin.SaslApis;
-import org.milena.broker.handler.member.HandshakeMessages;
 import org.milena.broker.handler.produce.ProduceApi;
 import org.milena.broker.logging.BrokerLoggers;
 import org.milena.broker.logging.LogLevel;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.ManualTime;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.broker.testing.TestApis;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.ProveMembershipRequestData;
 import org.milena.testing.Wait;
 
 /**
@@ -112,7 +112,8 @@ class LoginGateTest {
         ApiRegistry registry = new ApiRegistry()
                 .register(TestApis.api(API_VERSIONS, (context, request) -> context.reply(new ApiVersionsResponseData())))
                 .register(TestApis.api(HEARTBEAT, (context, request) -> held.add(context)))
-                .register(TestApis.<StructMessage>api(ApiSpec.of(PrivateApiKey.PROVE_MEMBERSHIP), AccessRule.onCluster(Operation.CONNECT),
+                .register(TestApis.<ProveMembershipRequestData>api(ApiSpec.of(PrivateApiKey.PROVE_MEMBERSHIP),
+                AccessRule.onCluster(Operation.CONNECT),
                         this::prove))
                 .register(ProduceApi.of((context, request) -> {
                     produced.add(context.principal().getName());
@@ -140,7 +141,7 @@ class LoginGateTest {
     }
 
     /** Correlation id 1 stands for a valid proof. */
-    private void prove(RequestContext context, StructMessage request) {
+    private void prove(RequestContext context, ProveMembershipRequestData request) {
         if (context.correlationId() == 1) {
             context.admitMember(2);
         }
@@ -481,7 +482,7 @@ class LoginGateTest {
     }
 
     private static ByteBuffer proof(int correlationId) {
-        return PrivateFrames.of(PrivateApiKey.PROVE_MEMBERSHIP, correlationId, HandshakeMessages.proofRequest(2, new byte[32]));
+        return PrivateMessages.frame(new ProveMembershipRequestData().setCaller(2).setProof(new byte[32]), correlationId);
     }
 
     private static void assertClosedBy(WireClient client, ByteBuffer frame) throws IOException {

@@ -21,7 +21,6 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +44,6 @@ import org.milena.broker.operation.routing.CoordinatorClient;
 import org.milena.broker.operation.routing.LocalBrokerTarget;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.protocol.PrivateApiKey;
 import org.milena.testing.Wait;
 
 /** Who may see a group's listeners and their errors, and what a broker makes of a faulty client or an older coordinator. */
@@ -163,7 +161,7 @@ class GroupListenersTest {
             }
 
             @Override
-            public CompletableFuture<Struct> send(int id, PrivateApiKey api, Struct request) {
+            public CompletableFuture<ApiMessage> sendPrivate(int id, short version, ApiMessage request) {
                 return CompletableFuture.failedFuture(failure);
             }
         };

@@ -43,7 +43,6 @@ import org.milena.broker.operation.routing.RequestTarget;
 import org.milena.broker.operation.topic.TopicRequests;
 import org.milena.broker.operation.transaction.TransactionRequests;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 
 /** Tests that a remote broker could serve the operations: their requests and responses survive serialization. */
 class OverTheWireTest extends OperationsFixture {
@@ -62,8 +61,8 @@ class OverTheWireTest extends OperationsFixture {
 
         @Override
         public <R extends ApiMessage> CompletableFuture<R> send(Caller caller, ApiMessage request, Class<R> response) {
-            if (request instanceof StructMessage privateRequest) {
-                return sendPrivateRequest(privateRequest).thenApply(response::cast).toCompletableFuture();
+            if (PrivateApiKey.of(request) != null) {
+                return sendPrivateRequest(request).thenApply(response::cast).toCompletableFuture();
             }
             ApiKeys key = ApiKeys.forId(request.apiKey());
             short version = apis.get(key).spec().versionOf(request);
@@ -78,14 +77,14 @@ class OverTheWireTest extends OperationsFixture {
             }).toCompletableFuture();
         }
 
-        private CompletionStage<StructMessage> sendPrivateRequest(StructMessage request) {
-            short version = request.api().versionOf(request.struct());
+        private CompletionStage<ApiMessage> sendPrivateRequest(ApiMessage request) {
+            short version = apis.of(request).spec().versionOf(request);
             ByteBuffer frame = RequestUtils.serialize(new RequestHeaderData().setRequestApiKey(request.apiKey())
                     .setRequestApiVersion(version)
                     .setCorrelationId(correlationIds.incrementAndGet()).setClientId("node"), PrivateApiKey.REQUEST_HEADER_VERSION, request, version);
             return connection.apply(frame).thenApply(responseFrame -> {
                 new ResponseHeaderData(new ByteBufferAccessor(responseFrame), PrivateApiKey.RESPONSE_HEADER_VERSION);
-                return new StructMessage(request.api(), request.api().responseSchema(version).read(responseFrame));
+                return PrivateApiKey.of(request).readResponse(responseFrame, version);
             });
         }
     }

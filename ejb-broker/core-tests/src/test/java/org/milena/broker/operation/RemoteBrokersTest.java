@@ -17,7 +17,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,12 +62,9 @@ import org.milena.broker.testing.ManualTime;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.StatisticsSchemas;
 
 /** Tests operations in a cluster whose brokers 2 and 3 are simulated. They hang unless a test supplies a response. The test advances the time. */
 class RemoteBrokersTest extends OperationsFixture {
-
-    private static final Struct GROUPS_REQUEST = new Struct(StatisticsSchemas.REQUEST);
 
     private final ManualTime time = new ManualTime();
     private final List<BrokerImage> simulatedBrokers =
@@ -76,7 +72,7 @@ class RemoteBrokersTest extends OperationsFixture {
     /** The topics that the image shows in addition to, or instead of, those of the real broker. */
     private final Map<String, TopicImage> simulatedTopics = new ConcurrentHashMap<>();
     /** The responses of broker 2 to private requests. */
-    private final Map<PrivateApiKey, CompletableFuture<Struct>> responses = new ConcurrentHashMap<>();
+    private final Map<PrivateApiKey, CompletableFuture<ApiMessage>> responses = new ConcurrentHashMap<>();
     private Operations clustered;
 
     @BeforeEach
@@ -88,8 +84,8 @@ class RemoteBrokersTest extends OperationsFixture {
             }
 
             @Override
-            public CompletableFuture<Struct> send(int id, PrivateApiKey api, Struct request) {
-                return id == 2 ? responses.getOrDefault(api, new CompletableFuture<>()) : new CompletableFuture<>();
+            public CompletableFuture<ApiMessage> sendPrivate(int id, short version, ApiMessage request) {
+                return id == 2 ? responses.getOrDefault(PrivateApiKey.of(request), new CompletableFuture<>()) : new CompletableFuture<>();
             }
         };
         Broker local = broker.broker();
@@ -120,11 +116,11 @@ class RemoteBrokersTest extends OperationsFixture {
     /** Broker 2 waits a second for the topic statistics of the hung broker 3, and then up to a second for its own shards. */
     @Test
     void aHungBrokerDoesNotHideTheGroupsOfAnother() throws Exception {
-        CompletableFuture<Struct> response = new CompletableFuture<>();
+        CompletableFuture<ApiMessage> response = new CompletableFuture<>();
         responses.put(PrivateApiKey.GROUP_STATISTICS, response);
         CompletableFuture<Page<GroupOverview>> overview = groupOverview();
         time.advance(2_001);
-        response.complete(StatisticsMessages.groupsResponse(GROUPS_REQUEST,
+        response.complete(StatisticsMessages.groupsResponse(
                 List.of(new GroupLag("shop", Group.Type.CLASSIC, "Stable", 1, 0, new UnreadRecords(Map.of(), Map.of(), -1, Map.of(), Set.of()))),
                 true));
         time.advance(1_000);
@@ -134,7 +130,7 @@ class RemoteBrokersTest extends OperationsFixture {
 
     @Test
     void theListOfGroupsNamesTheBrokersWhoseGroupsItLacks() throws Exception {
-        Struct loading = StatisticsMessages.groupsResponse(new Struct(StatisticsSchemas.GROUPS_REQUEST_V1), List.of(), false);
+        ApiMessage loading = StatisticsMessages.groupsResponse(List.of(), false);
         responses.put(PrivateApiKey.GROUP_STATISTICS, CompletableFuture.completedFuture(loading));
         CompletableFuture<ClusterGroups> groups = clustered.groups()
                 .clusterOverview(ANNA, new GroupQuery(new ListQuery("", 0, 10), "", GroupQuery.Order.NAME, false), NameLimits.NONE)
@@ -194,7 +190,7 @@ class RemoteBrokersTest extends OperationsFixture {
                 new TopicPartition("bills", 0), new TargetOffset(id, 7), new TopicPartition("bills", 1), new TargetOffset(Uuid.randomUuid(), 1)))));
         simulatedBrokers.removeIf(each -> each.id() == 3);
         responses.put(PrivateApiKey.GROUP_STATISTICS,
-                CompletableFuture.completedFuture(StatisticsMessages.groupsResponse(GROUPS_REQUEST, List.of(), true)));
+                CompletableFuture.completedFuture(StatisticsMessages.groupsResponse(List.of(), true)));
         responses.put(PrivateApiKey.TOPIC_STATISTICS, CompletableFuture.completedFuture(StatisticsMessages.topicsResponse(Map.of("bills",
                 new TopicStatistics(0, TopicRates.Rate.ZERO, new Retention(true, false, -1, -1, false),
                         Map.of(0, new Readable(0, 10), 1, new Readable(0, 10)), List.of())))));

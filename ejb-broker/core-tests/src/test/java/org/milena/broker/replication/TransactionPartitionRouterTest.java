@@ -22,13 +22,11 @@ import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMa
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.protocol.PrivateApiKey;
 
 /** Tests how transaction markers are sent to a partition that another broker leads. */
 class TransactionPartitionRouterTest {
@@ -64,7 +62,7 @@ class TransactionPartitionRouterTest {
         }
 
         @Override
-        public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
+        public CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request) {
             throw new AssertionError("No private request is expected");
         }
     };

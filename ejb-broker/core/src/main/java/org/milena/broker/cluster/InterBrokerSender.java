@@ -5,7 +5,6 @@ import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Principal;
 import org.milena.protocol.PrivateApiKey;
 
@@ -37,7 +36,17 @@ public interface InterBrokerSender {
      * Sends a request of one of Milena's private APIs, which are not part of the Kafka protocol. If the receiver runs an older release that lacks
      * {@linkplain PrivateApiKey#isOptional the API}, the future fails with {@code UnsupportedVersionException}.
      */
-    CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request);
+    CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request);
+
+    /** As {@link #sendPrivate}. */
+    default <R extends ApiMessage> CompletableFuture<R> send(int broker, ApiMessage request, int version, Class<R> responseType) {
+        return sendPrivate(broker, (short) version, request).thenApply(responseType::cast);
+    }
+
+    /** As {@link #sendPrivate}, in version 0. */
+    default <R extends ApiMessage> CompletableFuture<R> send(int broker, ApiMessage request, Class<R> responseType) {
+        return send(broker, request, 0, responseType);
+    }
 
     /**
      * Returns a sender that forwards requests on behalf of a client. The receiving broker authorizes these requests against the client's principal

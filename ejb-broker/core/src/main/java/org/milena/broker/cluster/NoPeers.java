@@ -4,8 +4,6 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.protocol.PrivateApiKey;
 
 /** The peers of a standalone broker: there is no other broker, so every request fails. */
 public final class NoPeers implements InterBrokerSender {
@@ -16,7 +14,7 @@ public final class NoPeers implements InterBrokerSender {
     }
 
     @Override
-    public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
+    public CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request) {
         return unavailable(broker);
     }
 

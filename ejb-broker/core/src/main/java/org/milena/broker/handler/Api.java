@@ -4,7 +4,6 @@ import java.util.Objects;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 
 /**
  * The descriptor of one API, Kafka's or private: everything that the broker has to know to serve it. {@link RequestProcessor} applies the parts in
@@ -35,8 +34,8 @@ public record Api<Q extends ApiMessage, R extends ApiMessage>(ApiSpec spec, Rout
     }
 
     /** A private API that only authenticated brokers of this cluster may call. Brokers see everything, and are neither audited nor throttled. */
-    public static Api<StructMessage, StructMessage> interBroker(PrivateApiKey key, Routing<StructMessage> routing,
-                                                                RequestHandler<StructMessage> handler) {
-        return new Api<>(ApiSpec.of(key), routing, AccessRule.brokersOnly(), ResponseFilter.none(), Audit.none(), Throttling.EXEMPT, handler);
+    public static <Q extends ApiMessage> Api<Q, ApiMessage> interBroker(PrivateApiKey key, RequestHandler<Q> handler) {
+        return new Api<>(ApiSpec.of(key), Routing.addressed(), AccessRule.brokersOnly(), ResponseFilter.none(), Audit.none(), Throttling.EXEMPT,
+                handler);
     }
 }

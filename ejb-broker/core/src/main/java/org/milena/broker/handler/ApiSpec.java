@@ -3,7 +3,6 @@ package org.milena.broker.handler;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 
 /** The key of an API and the versions that this broker serves. */
 public sealed interface ApiSpec {
@@ -114,7 +113,7 @@ public sealed interface ApiSpec {
 
         @Override
         public short versionOf(ApiMessage request) {
-            return key.versionOf(((StructMessage) request).struct());
+            return request.lowestSupportedVersion();
         }
 
         @Override

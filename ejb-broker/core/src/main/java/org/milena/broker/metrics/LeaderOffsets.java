@@ -16,7 +16,7 @@ import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 import org.milena.broker.handler.offsets.BacklogMessages.Position;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.DescribeBacklogsResponseData;
 
 /** Requests the log start offsets and high watermarks of partitions from the other brokers that lead them. */
 @FunctionalInterface
@@ -40,7 +40,7 @@ public interface LeaderOffsets {
                 }
             }
             return byLeader.entrySet().stream().map(each -> peers
-                    .send(each.getKey(), PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.request(each.getValue()))
+                    .send(each.getKey(), BacklogMessages.request(each.getValue()), DescribeBacklogsResponseData.class)
                     .thenApply(response -> offsets(each.getValue(), BacklogMessages.backlogs(response)))).toList();
         };
     }

@@ -21,7 +21,7 @@ import org.milena.broker.metrics.prometheus.GroupSource;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.DescribeBacklogsResponseData;
 
 /**
  * Reports a lag of 0 where only transaction markers and aborted records follow a group's offset. Most consumers never commit past those, so the
@@ -115,8 +115,8 @@ public final class ReadableLag implements GroupSource {
             }
         }
         byLeader.forEach((leader, remote) -> {
-            CompletableFuture<List<Backlog>> response = peers.send(leader, PrivateApiKey.DESCRIBE_BACKLOGS,
-                    BacklogMessages.request(remote.stream().map(Gap::position).toList())).thenApply(BacklogMessages::backlogs);
+            CompletableFuture<List<Backlog>> response = peers.send(leader, BacklogMessages.request(remote.stream().map(Gap::position).toList()),
+                    DescribeBacklogsResponseData.class).thenApply(BacklogMessages::backlogs);
             for (int i = 0; i < remote.size(); i++) {
                 int index = i;
                 started.put(remote.get(index), response.thenApply(backlogs -> backlogs.get(index)));

@@ -12,12 +12,14 @@ import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.RequestChainSchemas;
-import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.RequestChainRequestData;
+import org.milena.protocol.message.RequestChainRequestData.ChainedRequest;
+import org.milena.protocol.message.RequestChainResponseData;
+import org.milena.protocol.message.RequestChainResponseData.ChainedResponse;
+import org.milena.protocol.message.TxnShareAcknowledgeResponseData;
 
 /**
  * Serves the requests of a chain one after another, until one has an error. Each is authorized, throttled, counted and logged as if it had come
@@ -26,19 +28,19 @@ import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
 final class RequestChain {
 
     private final Request outer;
-    private final List<Request> requests = new ArrayList<>(RequestChainSchemas.MAX_REQUESTS);
-    private final List<ByteBuffer> responses = new ArrayList<>(RequestChainSchemas.MAX_REQUESTS);
+    private final List<Request> requests = new ArrayList<>(MessageLimits.CHAINED_REQUESTS);
+    private final List<ByteBuffer> responses = new ArrayList<>(MessageLimits.CHAINED_REQUESTS);
     private Consumer<Request> dispatcher;
 
     /** @throws RuntimeException if the chain is malformed, or has a request that cannot be chained */
-    RequestChain(Request outer, Struct struct, Function<ByteBuffer, Request> parser) {
+    RequestChain(Request outer, RequestChainRequestData chain, Function<ByteBuffer, Request> parser) {
         this.outer = outer;
-        Object[] frames = struct.getArray(RequestChainSchemas.REQUESTS.name);
-        if (frames.length == 0 || frames.length > RequestChainSchemas.MAX_REQUESTS) {
-            throw new InvalidRequestException("A chain has " + frames.length + " requests instead of 1 to " + RequestChainSchemas.MAX_REQUESTS);
+        List<ChainedRequest> frames = chain.requests();
+        if (frames.isEmpty() || frames.size() > MessageLimits.CHAINED_REQUESTS) {
+            throw new InvalidRequestException("A chain has " + frames.size() + " requests instead of 1 to " + MessageLimits.CHAINED_REQUESTS);
         }
-        for (Object each : frames) {
-            requests.add(parse((ByteBuffer) each, parser));
+        for (ChainedRequest each : frames) {
+            requests.add(parse(each.requests(), parser));
         }
     }
 
@@ -93,8 +95,8 @@ final class RequestChain {
             next.startTurn();
             dispatcher.accept(next);
         } else {
-            Struct response = new Struct(RequestChainSchemas.RESPONSE).set(RequestChainSchemas.RESPONSES.name, responses.toArray());
-            outer.reply(new StructMessage(PrivateApiKey.REQUEST_CHAIN, response));
+            outer.reply(new RequestChainResponseData()
+                    .setResponses(responses.stream().map(response -> new ChainedResponse().setResponses(response)).toList()));
         }
     }
 
@@ -105,7 +107,6 @@ final class RequestChain {
         if (response instanceof TxnOffsetCommitResponseData commit) {
             return commit.topics().stream().allMatch(topic -> topic.partitions().stream().allMatch(each -> each.errorCode() == 0));
         }
-        return response instanceof StructMessage message && message.api() == PrivateApiKey.TXN_SHARE_ACKNOWLEDGE
-                && message.struct().getShort(TxnShareAcknowledgeSchemas.ERROR.name) == 0;
+        return response instanceof TxnShareAcknowledgeResponseData acknowledged && acknowledged.errorCode() == 0;
     }
 }

@@ -8,9 +8,9 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -21,7 +21,8 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.BrokerEnvelopeRequestData;
+import org.milena.protocol.message.RequestChainRequestData;
 
 /**
  * Turns frames into requests and calls their handlers.
@@ -95,15 +96,15 @@ final class RequestDispatcher {
     /** An envelope or a chain is opened here, so that its requests are served like any other. */
     private Request parsePrivate(Connection connection, Frame frame, ApiSpec.Private spec, ByteBuffer buffer, Authorization forwarded) {
         RequestHeaderData header = new RequestHeaderData(new ByteBufferAccessor(buffer), PrivateApiKey.REQUEST_HEADER_VERSION);
-        Struct struct = spec.key().requestSchema(header.requestApiVersion()).read(buffer);
-        if (spec.key() == PrivateApiKey.ENVELOPE && forwarded == null) {
-            Envelope envelope = Envelope.open(connection.member(), struct);
+        ApiMessage data = spec.key().readRequest(buffer, header.requestApiVersion());
+        if (data instanceof BrokerEnvelopeRequestData wrapped && forwarded == null) {
+            Envelope envelope = Envelope.open(connection.member(), wrapped);
             return parse(connection, frame, envelope.request(), new Authorization(authorizer(), envelope.principal()));
         }
-        Request request = new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), spec,
-                new StructMessage(spec.key(), struct), null, forwarded, frame);
-        if (spec.key() == PrivateApiKey.REQUEST_CHAIN && forwarded == null) {
-            request.carry(new RequestChain(request, struct, part -> parse(connection, frame, part, null)));
+        Request request = new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), spec, data, null, forwarded,
+                frame);
+        if (data instanceof RequestChainRequestData chain && forwarded == null) {
+            request.carry(new RequestChain(request, chain, part -> parse(connection, frame, part, null)));
         }
         return request;
     }

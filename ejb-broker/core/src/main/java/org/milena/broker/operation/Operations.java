@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.cluster.ClusterMonitoring;
 import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
@@ -27,7 +27,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.group.GroupActivity;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.queue.QueueBrowsers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.operation.acl.AclRequests;
@@ -78,7 +78,11 @@ import org.milena.broker.retention.SkipCounter;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.DescribeBrokerActivityRequestData;
+import org.milena.protocol.message.DescribeLagHistoryRequestData;
+import org.milena.protocol.message.DescribeListenersRequestData;
+import org.milena.protocol.message.RetentionOffsetsRequestData;
+import org.milena.protocol.message.ShareGroupStatisticsRequestData;
 
 /**
  * The entry point of the operations layer. An operation is an administrative action, such as creating a topic, that the web console or other code in
@@ -198,8 +202,8 @@ public final class Operations implements AutoCloseable {
     public void register(ApiRegistry registry) {
         registry.register(api(PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
                 StatisticsMessages.topicsResponse(TopicStatistics.collectLocal(sources.replicas(), sources.rates())), responseExecutor)));
-        registry.register(api(PrivateApiKey.GROUP_STATISTICS, request ->
-                lagCache.localGroups().thenApply(local -> StatisticsMessages.groupsResponse(request, local.values(), local.complete()))));
+        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () ->
+                lagCache.localGroups().thenApply(local -> StatisticsMessages.groupsResponse(local.values(), local.complete()))));
         registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
                 CompletableFuture.completedFuture(CacheMessages.response(nodeId, sources.cache().get()))));
         registry.register(api(PrivateApiKey.LIST_DENIALS, () ->
@@ -210,32 +214,37 @@ public final class Operations implements AutoCloseable {
                 CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(sources.replicas())), responseExecutor)));
         registry.register(api(PrivateApiKey.LIST_BROKER_PROBLEMS, () ->
                 CompletableFuture.supplyAsync(activity::respondWithProblems, responseExecutor)));
-        registry.register(api(PrivateApiKey.RETENTION_OFFSETS, request -> retentionOffsets.respond(request)));
+        registry.register(api(PrivateApiKey.RETENTION_OFFSETS, (RetentionOffsetsRequestData request) -> retentionOffsets.respond(request)));
         registry.register(api(PrivateApiKey.DESCRIBE_RETENTION, () ->
                 CompletableFuture.supplyAsync(() -> RetentionMessages.response(retention.local()), responseExecutor)));
         registry.register(api(PrivateApiKey.DESCRIBE_TIERED_STORAGE, () -> CompletableFuture.supplyAsync(tiered::respond, responseExecutor)));
-        registry.register(api(PrivateApiKey.DESCRIBE_LAG_HISTORY, request ->
+        registry.register(api(PrivateApiKey.DESCRIBE_LAG_HISTORY, (DescribeLagHistoryRequestData request) ->
                 CompletableFuture.supplyAsync(() -> lagHistories.respond(request), responseExecutor)));
-        registry.register(api(PrivateApiKey.SHARE_GROUP_STATISTICS, request -> shareStatistics.respond(request)));
-        registry.register(api(PrivateApiKey.DESCRIBE_LISTENERS, request ->
+        registry.register(Api.<ShareGroupStatisticsRequestData>interBroker(PrivateApiKey.SHARE_GROUP_STATISTICS,
+                (context, request) -> reply(context, shareStatistics.respond(request, context.apiVersion()))));
+        registry.register(api(PrivateApiKey.DESCRIBE_LISTENERS, (DescribeListenersRequestData request) ->
                 CompletableFuture.supplyAsync(() -> listeners.respond(request), responseExecutor)));
-        registry.register(api(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, request ->
+        registry.register(api(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, (DescribeBrokerActivityRequestData request) ->
                 CompletableFuture.completedFuture(request).thenComposeAsync(activity::respond, responseExecutor)));
         registry.register(api(PrivateApiKey.LIST_CONFIG_WARNINGS, () -> CompletableFuture.completedFuture(activity.configWarningsResponse())));
     }
 
-    private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Supplier<CompletableFuture<Struct>> response) {
+    private static Api<ApiMessage, ApiMessage> api(PrivateApiKey key, Supplier<CompletableFuture<? extends ApiMessage>> response) {
         return api(key, request -> response.get());
     }
 
-    private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Function<Struct, CompletableFuture<Struct>> response) {
-        return Api.interBroker(key, Routing.addressed(), (context, request) -> response.apply(request.struct()).whenComplete((struct, error) -> {
+    private static <Q extends ApiMessage> Api<Q, ApiMessage> api(PrivateApiKey key, Function<Q, CompletableFuture<? extends ApiMessage>> response) {
+        return Api.interBroker(key, (context, request) -> reply(context, response.apply(request)));
+    }
+
+    private static void reply(RequestContext context, CompletableFuture<? extends ApiMessage> response) {
+        response.whenComplete((data, error) -> {
             if (error == null) {
-                context.reply(new StructMessage(key, struct));
+                context.reply(data);
             } else {
                 context.fail(Errors.maybeUnwrapException(error));
             }
-        }));
+        });
     }
 
     /** Samples the lag of this broker's groups, and has their waiting records loaded. Must be called about once a second; does not block. */

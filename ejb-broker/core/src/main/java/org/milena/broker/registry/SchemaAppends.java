@@ -1,27 +1,19 @@
 package org.milena.broker.registry;
 
-import static org.milena.protocol.schema.SchemaTopicSchemas.APPENDED;
-import static org.milena.protocol.schema.SchemaTopicSchemas.BATCH;
-import static org.milena.protocol.schema.SchemaTopicSchemas.ERROR;
-import static org.milena.protocol.schema.SchemaTopicSchemas.EXPECTED_END;
-import static org.milena.protocol.schema.SchemaTopicSchemas.MESSAGE;
-import static org.milena.protocol.schema.SchemaTopicSchemas.TOPIC_ID;
-
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.Routing;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -29,8 +21,8 @@ import org.milena.broker.metadata.SchemaTopic;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.SchemaTopicSchemas;
+import org.milena.protocol.message.AppendSchemaRecordsRequestData;
+import org.milena.protocol.message.AppendSchemaRecordsResponseData;
 
 /**
  * Conditional appends to the schema registry's topic. The partition's executor compares the log end offset and appends in one task, so of all
@@ -47,17 +39,16 @@ public final class SchemaAppends {
     }
 
     /** Serves the registries of other brokers. */
-    public Api<StructMessage, StructMessage> api() {
-        return Api.interBroker(PrivateApiKey.APPEND_SCHEMA_RECORDS, Routing.addressed(), this::handle);
+    public Api<AppendSchemaRecordsRequestData, ApiMessage> api() {
+        return Api.interBroker(PrivateApiKey.APPEND_SCHEMA_RECORDS, this::handle);
     }
 
-    private void handle(RequestContext context, StructMessage message) {
-        Struct request = message.struct();
-        ByteBuffer batch = ByteBuffer.wrap(Utils.toArray((ByteBuffer) request.get(BATCH.name))); // outlives the receive buffer
-        appendHere((Uuid) request.get(TOPIC_ID.name), request.getLong(EXPECTED_END.name), batch).whenComplete((appended, failure) -> {
+    private void handle(RequestContext context, AppendSchemaRecordsRequestData request) {
+        ByteBuffer batch = ByteBuffer.wrap(Utils.toArray(request.batch())); // outlives the receive buffer
+        appendHere(request.topicId(), request.expectedEnd(), batch).whenComplete((appended, failure) -> {
             ApiError error = failure == null ? ApiError.NONE : ApiError.fromThrowable(failure);
-            context.reply(new StructMessage(PrivateApiKey.APPEND_SCHEMA_RECORDS, new Struct(SchemaTopicSchemas.RESPONSE)
-                    .set(ERROR.name, error.error().code()).set(MESSAGE.name, error.message()).set(APPENDED.name, failure == null && appended)));
+            context.reply(new AppendSchemaRecordsResponseData()
+                    .setErrorCode(error.error().code()).setErrorMessage(error.message()).setAppended(failure == null && appended));
         });
     }
 
@@ -71,14 +62,14 @@ public final class SchemaAppends {
         if (leader == nodeId) {
             return appendHere(topicId, expectedEnd, batch);
         }
-        Struct request = new Struct(SchemaTopicSchemas.REQUEST).set(TOPIC_ID.name, topicId).set(EXPECTED_END.name, expectedEnd)
-                .set(BATCH.name, batch);
-        return peers.send(leader, PrivateApiKey.APPEND_SCHEMA_RECORDS, request).thenApply(response -> {
-            Errors error = Errors.forCode(response.getShort(ERROR.name));
+        AppendSchemaRecordsRequestData request = new AppendSchemaRecordsRequestData().setTopicId(topicId).setExpectedEnd(expectedEnd)
+                .setBatch(batch);
+        return peers.send(leader, request, AppendSchemaRecordsResponseData.class).thenApply(response -> {
+            Errors error = Errors.forCode(response.errorCode());
             if (error != Errors.NONE) {
-                throw error.exception(response.getString(MESSAGE.name));
+                throw error.exception(response.errorMessage());
             }
-            return (Boolean) response.get(APPENDED.name);
+            return response.appended();
         });
     }
 

@@ -1,15 +1,17 @@
 package org.milena.broker.replication;
 
 import java.lang.System.Logger.Level;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.transaction.TransactionDurability;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.FlushReplicaRequestData;
+import org.milena.protocol.message.FlushResponseData;
+import org.milena.protocol.message.SecureTransactionRequestData;
 
 /**
  * Implements the two inter-broker requests that make another broker flush a log; see {@link FlushMessages}. An instance sends FlushReplica to
@@ -27,15 +29,15 @@ public final class FlushRequests implements ReplicaFlusher {
 
     @Override
     public CompletableFuture<Void> flush(int broker, Uuid topicId, int partition, int leaderEpoch, long endOffset) {
-        Struct request = FlushMessages.write(new FlushMessages.FlushRequest(topicId, partition, leaderEpoch, endOffset));
-        return peers.send(broker, PrivateApiKey.FLUSH_REPLICA, request).thenAccept(FlushMessages::readResponse);
+        FlushReplicaRequestData request =
+                new FlushReplicaRequestData().setTopicId(topicId).setPartition(partition).setLeaderEpoch(leaderEpoch).setEndOffset(endOffset);
+        return peers.send(broker, request, FlushResponseData.class).thenAccept(response -> FlushMessages.readResponse(response, Errors::exception));
     }
 
     /** Handles a leader's {@link PrivateApiKey#FLUSH_REPLICA} request by flushing this broker's follower replica. */
-    public static CompletableFuture<Struct> handleFlush(ReplicaManager replicas, Struct request) {
-        FlushMessages.FlushRequest flush = FlushMessages.readFlushRequest(request);
+    public static CompletableFuture<FlushResponseData> handleFlush(ReplicaManager replicas, FlushReplicaRequestData flush) {
         return withErrorResponse(replicas.flush(flush.topicId(), flush.partition(), flush.leaderEpoch(), flush.endOffset())
-                .thenApply(done -> FlushMessages.response(Set.of())));
+                .thenApply(done -> new FlushResponseData()));
     }
 
     /**
@@ -44,18 +46,17 @@ public final class FlushRequests implements ReplicaFlusher {
      *
      * @param local serves only the partitions that this broker leads. The sender has looked up the leader, so the request is not forwarded
      */
-    public static CompletableFuture<Struct> handleCloseAndFlush(TransactionDurability local, Struct request) {
-        FlushMessages.CloseAndFlushRequest closeAndFlush = FlushMessages.readCloseAndFlushRequest(request);
-        return withErrorResponse(local.secure(closeAndFlush.partition(), closeAndFlush.producerId(), closeAndFlush.producerEpoch())
+    public static CompletableFuture<FlushResponseData> handleCloseAndFlush(TransactionDurability local, SecureTransactionRequestData request) {
+        return withErrorResponse(local.secure(new TopicPartition(request.topic(), request.partition()), request.producerId(), request.producerEpoch())
                 .thenApply(FlushMessages::response));
     }
 
-    private static CompletableFuture<Struct> withErrorResponse(CompletableFuture<Struct> response) {
+    private static CompletableFuture<FlushResponseData> withErrorResponse(CompletableFuture<FlushResponseData> response) {
         return response.exceptionally(e -> {
             Throwable cause = Errors.maybeUnwrapException(e);
             LOG.log(cause instanceof ApiException ? Level.DEBUG : Level.ERROR, "A flush that another broker requested could not be confirmed",
                     cause);
-            return FlushMessages.response(Errors.forException(cause), cause.getMessage());
+            return new FlushResponseData().setErrorCode(Errors.forException(cause).code()).setErrorMessage(cause.getMessage());
         });
     }
 }

@@ -10,15 +10,15 @@ import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMar
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarkerTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.TransactionDurability;
 import org.milena.broker.transaction.TransactionMarkers;
-import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.TaggedFields;
+import org.milena.protocol.message.FlushResponseData;
+import org.milena.protocol.message.SecureTransactionRequestData;
 
 /**
  * Gives a transaction coordinator access to the partitions of its transactions, wherever their leaders are. {@link #write} and {@link #secure} are
@@ -140,8 +140,9 @@ public final class TransactionPartitionRouter implements TransactionMarkers, Tra
         if (leader < 0) {
             return localDurability.secure(tp, producerId, producerEpoch);
         }
-        Struct request = FlushMessages.write(new FlushMessages.CloseAndFlushRequest(tp, producerId, producerEpoch));
-        return peers.send(leader, PrivateApiKey.SECURE_TRANSACTION, request).thenApply(response ->
+        SecureTransactionRequestData request = new SecureTransactionRequestData().setTopic(tp.topic()).setPartition(tp.partition())
+                .setProducerId(producerId).setProducerEpoch(producerEpoch);
+        return peers.send(leader, request, FlushResponseData.class).thenApply(response ->
                 FlushMessages.readResponse(response, (error, message) -> convertRemoteError(error, message, tp)));
     }
 

@@ -15,7 +15,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.GroupPositions;
@@ -26,7 +25,8 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metrics.LeaderOffsets;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.RetentionOffsetsRequestData;
+import org.milena.protocol.message.RetentionOffsetsResponseData;
 
 /**
  * Looks up the offsets of groups at their coordinators, and the deletions of partitions at their leaders: directly on this broker, and otherwise with
@@ -78,8 +78,8 @@ public record RetentionOffsets(int nodeId, Supplier<MetadataImage> metadata, Rep
                 })).toArray(CompletableFuture[]::new)).thenApply(done -> results);
     }
 
-    private CompletableFuture<Struct> send(int broker, Map<String, Set<Uuid>> groups, List<TopicPartition> partitions) {
-        return peers.send(broker, PrivateApiKey.RETENTION_OFFSETS, RetentionMessages.request(groups, partitions));
+    private CompletableFuture<RetentionOffsetsResponseData> send(int broker, Map<String, Set<Uuid>> groups, List<TopicPartition> partitions) {
+        return peers.send(broker, RetentionMessages.request(groups, partitions), RetentionOffsetsResponseData.class);
     }
 
     private Map<TopicPartition, DeletionHistory> localDeletions(Collection<TopicPartition> partitions) {
@@ -94,11 +94,11 @@ public record RetentionOffsets(int nodeId, Supplier<MetadataImage> metadata, Rep
     }
 
     /** This broker's response to RetentionOffsets. */
-    public CompletableFuture<Struct> respond(Struct request) {
+    public CompletableFuture<RetentionOffsetsResponseData> respond(RetentionOffsetsRequestData request) {
         Map<String, Map<PartitionId, Long>> groups = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(RetentionMessages.wantedGroups(request).entrySet().stream()
-                        .map(group -> GroupPositions.read(coordinator, group.getKey(), group.getValue())
-                                .thenAccept(positions -> groups.put(group.getKey(), positions)))
+        return CompletableFuture.allOf(request.groups().stream()
+                        .map(group -> GroupPositions.read(coordinator, group.groupId(), Set.copyOf(group.topicIds()))
+                                .thenAccept(positions -> groups.put(group.groupId(), positions)))
                         .toArray(CompletableFuture[]::new))
                 .handle((done, someUnknown) -> RetentionMessages.response(groups, localDeletions(RetentionMessages.wantedPartitions(request))));
     }

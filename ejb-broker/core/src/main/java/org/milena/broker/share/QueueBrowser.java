@@ -26,7 +26,7 @@ import org.milena.broker.log.RemotePendingException;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.share.QueuedRecord.State;
 import org.milena.broker.share.WaitingRecords.Stage;
-import org.milena.protocol.schema.ShareRecordSchemas.KeyWait;
+import org.milena.protocol.message.KeyWait;
 
 /**
  * Lists the unfinished records of a share-partition, and lets an operator deliver, delete or move them. No method blocks, and the futures

@@ -1,24 +1,14 @@
 package org.milena.broker.transaction;
 
-import static org.milena.protocol.schema.CoordinatorSchemas.ACTION;
-import static org.milena.protocol.schema.CoordinatorSchemas.CODE;
-import static org.milena.protocol.schema.CoordinatorSchemas.ERROR;
-import static org.milena.protocol.schema.CoordinatorSchemas.ID;
-import static org.milena.protocol.schema.CoordinatorSchemas.PARTITIONS;
-import static org.milena.protocol.schema.CoordinatorSchemas.PRODUCER_IDS;
-import static org.milena.protocol.schema.CoordinatorSchemas.REQUEST;
-import static org.milena.protocol.schema.CoordinatorSchemas.RESPONSE;
-import static org.milena.protocol.schema.CoordinatorSchemas.TRANSACTIONS;
-import static org.milena.protocol.schema.CoordinatorSchemas.VALUE;
-
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.protocol.message.CoordinateTransactionsRequestData;
+import org.milena.protocol.message.CoordinateTransactionsRequestData.EndedTransaction;
+import org.milena.protocol.message.CoordinateTransactionsResponseData;
+import org.milena.protocol.message.CoordinateTransactionsResponseData.FoundTransaction;
 
 /**
  * Reads and writes the messages of CoordinateTransactions, one of Milena's own inter-broker APIs. A broker sends it to query the transaction
@@ -52,59 +42,39 @@ public final class CoordinatorMessages {
      * @param producerIds  the producer ids that {@link Action#FIND_OWNERS} looks up
      * @param transactions the one transaction that the action applies to; empty for a query
      */
-    static Struct request(Action action, Collection<Integer> partitions, Set<Long> producerIds, List<TransactionRecord> transactions) {
-        Struct request = new Struct(REQUEST).set(ACTION.name, (byte) action.ordinal()).set(PARTITIONS.name, partitions.toArray())
-                .set(PRODUCER_IDS.name, producerIds.toArray());
-        return request.set(TRANSACTIONS.name, write(request, transactions));
+    static CoordinateTransactionsRequestData request(Action action, Collection<Integer> partitions, Set<Long> producerIds,
+                                                     List<TransactionRecord> transactions) {
+        return new CoordinateTransactionsRequestData().setAction((byte) action.ordinal()).setPartitions(List.copyOf(partitions))
+                .setProducerIds(List.copyOf(producerIds)).setTransactions(transactions.stream().map(each ->
+                        new EndedTransaction().setTransactionalId(each.transactionalId()).setValue(ByteBuffer.wrap(each.encodeValue()))).toList());
     }
 
-    private static Object[] write(Struct message, List<TransactionRecord> transactions) {
-        return transactions.stream().map(each -> message.instance(TRANSACTIONS.name).set(ID.name, each.transactionalId())
-                .set(VALUE.name, ByteBuffer.wrap(each.encodeValue()))).toArray();
+    static TransactionRecord transaction(CoordinateTransactionsRequestData request) {
+        EndedTransaction ended = request.transactions().get(0);
+        return read(ended.transactionalId(), ended.value());
     }
 
-    static Action action(Struct request) {
-        return Action.values()[(Byte) request.get(ACTION.name)];
+    static List<TransactionRecord> transactions(CoordinateTransactionsResponseData response) {
+        return response.transactions().stream().map(each -> read(each.transactionalId(), each.value())).toList();
     }
 
-    static List<Integer> partitions(Struct request) {
-        return Arrays.stream(request.getArray(PARTITIONS.name)).map(each -> (Integer) each).toList();
-    }
-
-    static Set<Long> producerIds(Struct request) {
-        Set<Long> ids = new HashSet<>();
-        Arrays.stream(request.getArray(PRODUCER_IDS.name)).forEach(each -> ids.add((Long) each));
-        return ids;
-    }
-
-    /** Reads the transactions of a request or a response. */
-    static List<TransactionRecord> transactions(Struct message) {
-        return Arrays.stream(message.getArray(TRANSACTIONS.name)).map(each -> (Struct) each)
-                .map(each -> new TransactionRecord(each.getString(ID.name),
-                TransactionLogCodec.decodeValue(each.getString(ID.name), each.getBytes(VALUE.name)))).toList();
+    private static TransactionRecord read(String transactionalId, ByteBuffer value) {
+        return new TransactionRecord(transactionalId, TransactionLogCodec.decodeValue(transactionalId, value.duplicate()));
     }
 
     /** A response that has only an error code. */
-    public static Struct response(Errors error) {
-        return new Struct(RESPONSE).set(ERROR.name, error.code()).set(CODE.name, XaAnswer.OK.code()).set(TRANSACTIONS.name, new Object[0]);
+    public static CoordinateTransactionsResponseData response(Errors error) {
+        return new CoordinateTransactionsResponseData().setErrorCode(error.code());
     }
 
     /** A successful response to a query. */
-    static Struct response(List<TransactionRecord> found) {
-        Struct response = response(Errors.NONE);
-        return response.set(TRANSACTIONS.name, write(response, found));
+    static CoordinateTransactionsResponseData response(List<TransactionRecord> found) {
+        return new CoordinateTransactionsResponseData().setTransactions(found.stream().map(each ->
+                new FoundTransaction().setTransactionalId(each.transactionalId()).setValue(ByteBuffer.wrap(each.encodeValue()))).toList());
     }
 
     /** The response to an action on one transaction. The XA result can be a refusal although the error code is NONE. */
-    static Struct response(XaAnswer answer) {
-        return response(Errors.NONE).set(CODE.name, answer.code());
-    }
-
-    static Errors error(Struct response) {
-        return Errors.forCode(response.getShort(ERROR.name));
-    }
-
-    static XaAnswer xaAnswer(Struct response) {
-        return XaAnswer.forCode(response.getInt(CODE.name));
+    static CoordinateTransactionsResponseData response(XaAnswer answer) {
+        return new CoordinateTransactionsResponseData().setCode(answer.code());
     }
 }

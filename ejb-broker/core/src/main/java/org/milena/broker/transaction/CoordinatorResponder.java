@@ -1,11 +1,13 @@
 package org.milena.broker.transaction;
 
 import java.lang.System.Logger.Level;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
+import org.milena.protocol.message.CoordinateTransactionsRequestData;
+import org.milena.protocol.message.CoordinateTransactionsResponseData;
 
 /**
  * Handles the CoordinateTransactions requests of other brokers, which list transactions and XA branches, abort or fence a transaction, or complete
@@ -25,15 +27,15 @@ final class CoordinatorResponder {
     }
 
     /** Runs the query or action that the request names. If that fails, the future completes with an error response. */
-    CompletableFuture<Struct> handle(Struct request) {
-        Action action = CoordinatorMessages.action(request);
+    CompletableFuture<CoordinateTransactionsResponseData> handle(CoordinateTransactionsRequestData request) {
+        Action action = Action.values()[request.action()];
         return (switch (action) {
             case LIST_WAITING_BRANCHES, LIST_UNFINISHED_BRANCHES, FIND_OWNERS ->
-                    queries.here(action, CoordinatorMessages.producerIds(request), CoordinatorMessages.partitions(request))
+                    queries.here(action, Set.copyOf(request.producerIds()), request.partitions())
                     .thenApply(CoordinatorMessages::response);
             case LIST_BRANCHES_BEFORE_DELETION ->
-                    queries.hereAfterReadingMarks(CoordinatorMessages.partitions(request)).thenApply(CoordinatorMessages::response);
-            default -> execute(action, CoordinatorMessages.transactions(request).get(0)).thenApply(CoordinatorMessages::response);
+                    queries.hereAfterReadingMarks(request.partitions()).thenApply(CoordinatorMessages::response);
+            default -> execute(action, CoordinatorMessages.transaction(request)).thenApply(CoordinatorMessages::response);
         }).exceptionally(e -> {
             Throwable cause = Errors.maybeUnwrapException(e);
             LOG.log(cause instanceof ApiException ? Level.DEBUG : Level.ERROR, "A transaction request of another broker failed", cause);

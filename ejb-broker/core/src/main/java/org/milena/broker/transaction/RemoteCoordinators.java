@@ -17,7 +17,6 @@ import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitio
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.cluster.InterBrokerSender;
@@ -25,7 +24,8 @@ import org.milena.broker.metadata.DeletionMarks;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.CoordinateTransactionsRequestData;
+import org.milena.protocol.message.CoordinateTransactionsResponseData;
 
 /** Reaches the transaction coordinators of a cluster's other brokers through {@link InterBrokerSender}. */
 public final class RemoteCoordinators extends OtherCoordinators {
@@ -142,12 +142,13 @@ public final class RemoteCoordinators extends OtherCoordinators {
 
     @Override
     CompletableFuture<XaAnswer> execute(int broker, Action action, TransactionRecord transaction) {
-        return send(broker, CoordinatorMessages.request(action, List.of(), Set.of(), List.of(transaction))).thenApply(CoordinatorMessages::xaAnswer);
+        return send(broker, CoordinatorMessages.request(action, List.of(), Set.of(), List.of(transaction)))
+                .thenApply(response -> XaAnswer.forCode(response.code()));
     }
 
-    private CompletableFuture<Struct> send(int broker, Struct request) {
-        return peers.send(broker, PrivateApiKey.COORDINATE_TRANSACTIONS, request).thenApply(response -> {
-            Errors error = CoordinatorMessages.error(response);
+    private CompletableFuture<CoordinateTransactionsResponseData> send(int broker, CoordinateTransactionsRequestData request) {
+        return peers.send(broker, request, CoordinateTransactionsResponseData.class).thenApply(response -> {
+            Errors error = Errors.forCode(response.errorCode());
             if (error != Errors.NONE) {
                 throw error.exception();
             }

@@ -25,7 +25,6 @@ import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.coordinator.CoordinatorLog;
@@ -39,6 +38,8 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
 import org.milena.broker.transaction.HangingTransactions.Owners;
+import org.milena.protocol.message.CoordinateTransactionsRequestData;
+import org.milena.protocol.message.CoordinateTransactionsResponseData;
 
 /**
  * The transaction coordinator of one broker (KIP-98, KIP-360, KIP-890). Methods may be called from any thread and never block;
@@ -361,7 +362,7 @@ public final class TransactionCoordinator implements TransactionAdmission {
     }
 
     /** Answers the coordinator of another broker: {@link CoordinatorMessages}. */
-    public CompletableFuture<Struct> answer(Struct request) {
+    public CompletableFuture<CoordinateTransactionsResponseData> answer(CoordinateTransactionsRequestData request) {
         return new CoordinatorResponder(this, queries).handle(request);
     }
 

@@ -17,8 +17,8 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.client.AdminConnection;
 import org.milena.client.ClientException;
 import org.milena.client.security.SecurityConfig;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.XaAdminSchemas.Action;
+import org.milena.protocol.message.OperateXaBranchesResponseData;
+import org.milena.protocol.message.OperatorAction;
 import org.milena.tools.common.Connections;
 import org.milena.tools.common.HostPort;
 import org.milena.tools.common.ToolException;
@@ -48,16 +48,16 @@ final class Brokers implements AutoCloseable {
     List<WaitingBranch> list() throws ToolException {
         try (AdminConnection broker = connections.any()) {
             return retry(broker, "list the branches: a transaction coordinator is loading, or a disk has failed", () -> {
-                Response response = send(broker, Action.LIST);
+                Response response = send(broker, OperatorAction.LIST);
                 return response == null ? null : response.branches();
             });
         }
     }
 
     /** @return the XA result; never XAER_RMFAIL */
-    int change(Action action, WaitingBranch branch) throws ToolException {
+    int change(OperatorAction action, WaitingBranch branch) throws ToolException {
         try (AdminConnection broker = connections.open(coordinator(branch.transactionalId()))) {
-            String what = action == Action.FORGET
+            String what = action == OperatorAction.FORGET
                     ? "forget the branch: its transaction markers are still being written, or its partitions are offline"
                     : "confirm the outcome of the branch: its coordinator is loading, or a disk has failed. Run list later to see the outcome";
             return retry(broker, what, () -> {
@@ -85,15 +85,15 @@ final class Brokers implements AutoCloseable {
     }
 
     /** Returns null if the broker cannot serve the request yet. */
-    private static Response send(AdminConnection broker, Action action, WaitingBranch... branches) throws ClientException, ToolException {
+    private static Response send(AdminConnection broker, OperatorAction action, WaitingBranch... branches) throws ClientException, ToolException {
         Response response = OperatorMessages.response(action,
-                broker.call(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)));
+                broker.call(OperatorMessages.request(action, branches), OperateXaBranchesResponseData.class));
         if (response.code() == XAException.XAER_RMFAIL) {
             return null;
         }
         if (response.code() == XAException.XAER_RMERR) {
             throw new ToolException(address(broker) + " does not authorize the request. The principal needs an ACL for "
-                    + (action == Action.LIST ? "DESCRIBE" : "ALTER") + " on the cluster");
+                    + (action == OperatorAction.LIST ? "DESCRIBE" : "ALTER") + " on the cluster");
         }
         if (response.code() != XAResource.XA_OK) {
             throw new ToolException(address(broker) + " rejected the request with XA code " + response.code());

@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
-import org.milena.protocol.schema.XaAdminSchemas.Action;
+import org.milena.protocol.message.OperatorAction;
 import org.milena.tools.common.Terminal;
 import org.milena.tools.common.ToolException;
 import org.milena.tools.transactions.Arguments.Command;
@@ -45,7 +45,7 @@ public final class TransactionsCommand {
         return new Brokers(wanted.bootstrap(), wanted.timeoutMs(), wanted.security());
     }
 
-    private static int complete(Arguments wanted, Action action, WaitingBranch branch) throws ToolException {
+    private static int complete(Arguments wanted, OperatorAction action, WaitingBranch branch) throws ToolException {
         try (Brokers brokers = brokers(wanted)) {
             return brokers.change(action, branch);
         }
@@ -114,7 +114,7 @@ public final class TransactionsCommand {
                 + "topics and those resources become inconsistent, and you must repair the data manually.\n\n"
                 + "When the transaction manager tries to complete the branch, the broker returns "
                 + (commit ? "XA_HEURCOM" : "XA_HEURRB") + " until the branch is forgotten.");
-        int code = complete(wanted, commit ? Action.COMMIT : Action.ROLLBACK, branch);
+        int code = complete(wanted, commit ? OperatorAction.COMMIT : OperatorAction.ROLLBACK, branch);
         switch (code) {
             case XAResource.XA_OK -> out.println("Branch " + branch.xid() + " is " + (commit ? "committed" : "rolled back")
                     + ". The broker returns " + (commit ? "XA_HEURCOM" : "XA_HEURRB")
@@ -147,7 +147,7 @@ public final class TransactionsCommand {
                 + "This deletes the broker's record of that decision, which cannot be undone. A transaction manager that later tries to\n"
                 + "complete the branch receives XAER_NOTA and assumes that its own decision was applied. Forget the branch only if its\n"
                 + "transaction manager has already received the heuristic outcome, or is permanently lost.");
-        int code = complete(wanted, Action.FORGET, branch);
+        int code = complete(wanted, OperatorAction.FORGET, branch);
         if (code != XAResource.XA_OK && code != XAException.XAER_NOTA) {
             throw new ToolException("Nothing was changed: the broker returned XA code " + code);
         }

@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.benchmarks.method.Meter;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
@@ -42,7 +41,8 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseSettings;
 import org.milena.persistence.testing.PostgreSql;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ControllerResponseData;
+import org.milena.protocol.message.MetadataChangedRequestData;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
@@ -121,7 +121,7 @@ final class SimulatedCluster implements AutoCloseable {
         register(FAILING, Member.State.STOPPED);
         AtomicReference<List<TopicRow>> changed = new AtomicReference<>();
         meter.time(() -> {
-            peers.sendTo(REAL, PrivateApiKey.METADATA_CHANGED, ControllerMessages.senderRequest(FAILING)).get();
+            peers.sendTo(REAL, new MetadataChangedRequestData().setBroker(FAILING)).get();
             while (broker.metadata().image().controllerId() != REAL) {
                 TimeUnit.MILLISECONDS.sleep(1);
             }
@@ -168,10 +168,10 @@ final class SimulatedCluster implements AutoCloseable {
 
     private void report(Map<Integer, List<HeldReplica>> logs) throws ExecutionException, InterruptedException {
         long epoch = members.view().controllerEpoch();
-        List<CompletableFuture<Struct>> responses = new ArrayList<>();
-        logs.forEach((id, held) -> responses.add(peers.sendTo(REAL, PrivateApiKey.REPORT_REPLICAS, ControllerMessages.write(
+        List<CompletableFuture<ControllerResponseData>> responses = new ArrayList<>();
+        logs.forEach((id, held) -> responses.add(peers.sendTo(REAL, ControllerMessages.write(
                 new Stamp(id, incarnations.get(id), epoch, 0), new ReplicaReport(id, incarnations.get(id), Long.MAX_VALUE, true, true, held)))));
-        for (CompletableFuture<Struct> response : responses) {
+        for (CompletableFuture<ControllerResponseData> response : responses) {
             List<Errors> errors = ControllerMessages.readErrors(response.get());
             if (!errors.equals(List.of(Errors.NONE))) {
                 throw new IllegalStateException("The controller has refused a report: " + errors);

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.channel.ControllerMessages;
@@ -16,6 +15,7 @@ import org.milena.broker.platform.Network;
 import org.milena.broker.platform.Resources;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ControllerResponseData;
 
 /** The platform of the real broker. Every other broker accepts its requests at once, and sends its own through the real broker's connection. */
 final class SimulatedPeers extends JvmPlatform implements InterBrokerSender {
@@ -40,8 +40,8 @@ final class SimulatedPeers extends JvmPlatform implements InterBrokerSender {
     }
 
     /** Sends a request to the real broker's port. */
-    CompletableFuture<Struct> sendTo(int broker, PrivateApiKey api, Struct request) {
-        return real.send(broker, api, request);
+    CompletableFuture<ControllerResponseData> sendTo(int broker, ApiMessage request) {
+        return real.send(broker, request, ControllerResponseData.class);
     }
 
     @Override
@@ -50,8 +50,8 @@ final class SimulatedPeers extends JvmPlatform implements InterBrokerSender {
     }
 
     @Override
-    public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
-        return switch (api) {
+    public CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request) {
+        return switch (PrivateApiKey.of(request)) {
             case PING, METADATA_CHANGED, REPORT_REPLICAS, REPORT_LOG_SIZE ->
                 CompletableFuture.completedFuture(ControllerMessages.response(List.of(Errors.NONE)));
             default -> CompletableFuture.failedFuture(Errors.NETWORK_EXCEPTION.exception("Broker " + broker + " is simulated"));

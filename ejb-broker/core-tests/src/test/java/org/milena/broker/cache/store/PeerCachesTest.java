@@ -19,7 +19,6 @@ import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,8 +32,8 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.testing.ManualTime;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.CachedChunkSchemas;
+import org.milena.protocol.message.FetchCachedChunkRequestData;
+import org.milena.protocol.message.FetchCachedChunkResponseData;
 
 /** Tests how brokers load remote chunks from each other's segment caches, on a fake network. Brokers 1, 2 and 3 are the partition's replicas. */
 class PeerCachesTest {
@@ -45,7 +44,7 @@ class PeerCachesTest {
     private final ManualTime time = new ManualTime();
     private final Map<Integer, RemoteChunksFixture> brokers = new HashMap<>();
     /** What the network does with the responses of a broker. By default it delivers them at once. */
-    private final Map<Integer, Function<Struct, CompletableFuture<Struct>>> faults = new HashMap<>();
+    private final Map<Integer, Function<FetchCachedChunkResponseData, CompletableFuture<FetchCachedChunkResponseData>>> faults = new HashMap<>();
     private final List<Integer> receivers = new ArrayList<>();
     private final InterBrokerSender network = new InterBrokerSender() {
         @Override
@@ -54,9 +53,10 @@ class PeerCachesTest {
         }
 
         @Override
-        public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
+        public CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request) {
             receivers.add(broker);
-            return faults.getOrDefault(broker, CompletableFuture::completedFuture).apply(CachedChunkApi.respond(broker(broker).cache, request));
+            FetchCachedChunkResponseData response = CachedChunkApi.respond(broker(broker).cache, (FetchCachedChunkRequestData) request);
+            return faults.getOrDefault(broker, CompletableFuture::completedFuture).apply(response).thenApply(ApiMessage.class::cast);
         }
     };
 
@@ -122,7 +122,7 @@ class PeerCachesTest {
         start(3, TIMEOUT_MS);
         broker(2).load(KEY);
         faults.put(2, response -> {
-            CompletableFuture<Struct> late = new CompletableFuture<>();
+            CompletableFuture<FetchCachedChunkResponseData> late = new CompletableFuture<>();
             time.schedule(TIMEOUT_MS - 1, () -> late.complete(response));
             return late;
         });
@@ -140,7 +140,7 @@ class PeerCachesTest {
         faults.put(2, response -> {
             ByteBuffer part = CachedChunkApi.part(response);
             if (part != null && part.hasRemaining()) {
-                response.set(CachedChunkSchemas.BYTES.name, switch (fault) {
+                response.setBytes(switch (fault) {
                     case "flipped" -> part.put(5, (byte) ~part.get(5));
                     case "short" -> part.limit(5);
                     default -> null;
@@ -191,7 +191,7 @@ class PeerCachesTest {
     @CsvSource({"-1, 1", "0, -1", "699999, 2", "2147483647, 2", "0, 300000"})
     void aPartOutsideTheChunkOrAboveTheLimitIsRefused(int from, int length) {
         start(3, TIMEOUT_MS);
-        Struct response = CachedChunkApi.respond(broker(1).cache, CachedChunkApi.request(broker(1).load(KEY), from, length));
+        FetchCachedChunkResponseData response = CachedChunkApi.respond(broker(1).cache, CachedChunkApi.request(broker(1).load(KEY), from, length));
         assertThatThrownBy(() -> CachedChunkApi.part(response)).isInstanceOf(InvalidRequestException.class);
     }
 }

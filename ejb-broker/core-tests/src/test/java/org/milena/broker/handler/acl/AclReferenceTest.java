@@ -34,8 +34,8 @@ import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.TestRequest;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.broker.testing.TestAuthorizers;
-import org.milena.protocol.StructMessage;
 
 /**
  * Keeps the table of docs/operate/security/acl-reference.md equal to the access rules.
@@ -93,13 +93,10 @@ class AclReferenceTest {
     }
 
     private static ApiMessage request(ApiSpec api, short version) {
-        if (api instanceof ApiSpec.Private spec) {
-            return new StructMessage(spec.key(), (Struct) sample(spec.key().requestSchema(version), ""));
-        }
-        Struct struct = (Struct) sample(api.kafkaKey().messageType.requestSchemas()[version], "");
+        ApiMessage request = api instanceof ApiSpec.Private spec ? spec.key().newRequest() : api.kafkaKey().messageType.newRequest();
+        Struct struct = (Struct) sample(PrivateMessages.schemas(request)[version], "");
         ByteBuffer bytes = ByteBuffer.allocate(struct.sizeOf());
         struct.writeTo(bytes);
-        ApiMessage request = api.kafkaKey().messageType.newRequest();
         request.read(new ByteBufferAccessor(bytes.flip()), version);
         return request;
     }

@@ -1,17 +1,15 @@
 package org.milena.broker.handler.group;
 
 import java.time.Duration;
-import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.GroupListener;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.TestRequest;
 import org.milena.broker.testing.TestAuthorizers;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.ListenerSchemas;
+import org.milena.protocol.message.ReportListenerRequestData;
+import org.milena.protocol.message.ReportListenerRequestData.ReportedListener;
+import org.milena.protocol.message.ReportListenerResponseData;
 
 /** ReportListener requests for tests that do not have the client, which would truncate their texts. */
 public final class ListenerReports {
@@ -22,17 +20,20 @@ public final class ListenerReports {
     private ListenerReports() {
     }
 
-    public static StructMessage request(String group, GroupListener listener) {
-        Object status = ListenerMessages.describeResponse(Errors.NONE, List.of(listener)).getArray(ListenerSchemas.LISTENERS.name)[0];
-        return new StructMessage(PrivateApiKey.REPORT_LISTENER, new Struct(ListenerSchemas.REPORT_REQUEST).set(ListenerSchemas.GROUP_ID.name, group)
-                .set(ListenerSchemas.WITHDRAWN.name, false).set(ListenerSchemas.LISTENER.name, status));
+    public static ReportListenerRequestData request(String group, GroupListener listener) {
+        ReportedListener status = new ReportedListener().setApplication(listener.application()).setServer(listener.server()).setName(listener.name())
+                .setMethod(listener.method()).setState(listener.state()).setLastError(listener.lastError())
+                .setLastErrorTimeMs(listener.lastErrorTime() == null ? -1 : listener.lastErrorTime().toEpochMilli())
+                .setProcessedRecords(listener.processedRecords()).setFailedDeliveries(listener.failedDeliveries())
+                .setDeadLetters(listener.deadLetters()).setProcessingTimeMs(listener.processingTime().toMillis());
+        return new ReportListenerRequestData().setGroupId(group).setListener(status);
     }
 
     /** Returns the error of the response. */
     public static Errors send(ApiRegistry apis, String group, GroupListener listener) {
-        StructMessage request = request(group, listener);
+        ReportListenerRequestData request = request(group, listener);
         TestRequest context = new TestRequest(apis.of(request).spec(), 0, TestAuthorizers.UNRESTRICTED, -1);
         new RequestProcessor(apis).process(context, request);
-        return ListenerMessages.error(((StructMessage) context.await()).struct());
+        return Errors.forCode(((ReportListenerResponseData) context.await()).errorCode());
     }
 }

@@ -20,7 +20,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,14 +34,15 @@ import org.milena.broker.config.Proves;
 import org.milena.broker.handler.queue.ShareRecordMessages;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 import org.milena.protocol.jms.DestinationKind;
 import org.milena.protocol.jms.JmsHeaders;
 import org.milena.protocol.jms.SubscriptionDefinition;
 import org.milena.protocol.jms.SubscriptionId;
-import org.milena.protocol.schema.JmsCatalogSchemas;
-import org.milena.protocol.schema.JmsCatalogSchemas.Action;
+import org.milena.protocol.message.CatalogAction;
+import org.milena.protocol.message.JmsCatalogRequestData;
+import org.milena.protocol.message.JmsCatalogResponseData;
+import org.milena.protocol.message.ListShareRecordsRequestData;
+import org.milena.protocol.message.ListShareRecordsResponseData;
 import org.milena.testing.Wait;
 
 /** The configs of JMS destinations, and what the broker does for a JMS client besides its response. JmsCatalogTest has the client. */
@@ -60,7 +60,7 @@ class JmsKeysActTest {
     void start() {
         broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("offsets.topic.num.partitions", "1"));
         admin = Admin.create(broker.properties());
-        Wait.until("the coordinator", () -> error(call(Action.SEND_TO_QUEUE, "first")) == Errors.NONE);
+        Wait.until("the coordinator", () -> error(call(CatalogAction.SEND_TO_QUEUE, "first")) == Errors.NONE);
     }
 
     @AfterEach
@@ -69,16 +69,16 @@ class JmsKeysActTest {
         broker.close();
     }
 
-    private Struct call(Action action, String topic) throws IOException {
-        return call(JmsCatalogSchemas.request(action, topic, ""));
+    private JmsCatalogResponseData call(CatalogAction action, String topic) throws IOException {
+        return call(action.request(topic, ""));
     }
 
-    private Struct call(Struct request) throws IOException {
-        return QueueBrowsingClusterTest.call(broker, new StructMessage(PrivateApiKey.JMS_CATALOG, request)).struct();
+    private JmsCatalogResponseData call(JmsCatalogRequestData request) throws IOException {
+        return QueueBrowsingClusterTest.call(broker, request, new JmsCatalogResponseData());
     }
 
-    private static Errors error(Struct response) {
-        return Errors.forCode(response.getShort(JmsCatalogSchemas.ERROR.name));
+    private static Errors error(JmsCatalogResponseData response) {
+        return Errors.forCode(response.errorCode());
     }
 
     private void set(ConfigResource.Type type, String name, String key, String value) throws Exception {
@@ -90,19 +90,19 @@ class JmsKeysActTest {
     @Proves({JmsKeys.AUTO_CREATE, JmsKeys.BODY_TYPE, JmsKeys.EXPIRY_TOPIC, DestinationKind.CONFIG})
     void anOperatorDeclaresADestination() throws Exception {
         set(ConfigResource.Type.BROKER, "", JmsKeys.AUTO_CREATE, "false");
-        assertThat(error(call(Action.SEND_TO_QUEUE, "q"))).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(error(call(CatalogAction.SEND_TO_QUEUE, "q"))).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         admin.createTopics(List.of(new NewTopic("q", 1, (short) 1))).all().get();
-        Struct before = call(Action.SEND_TO_TOPIC, "q");
+        JmsCatalogResponseData before = call(CatalogAction.SEND_TO_TOPIC, "q");
         assertThat(error(before)).isEqualTo(Errors.NONE);
-        assertThat(before.get(JmsCatalogSchemas.FOREIGN_TEXT.name)).isEqualTo(false);
-        assertThat(before.get(JmsCatalogSchemas.EXPIRY_TOPIC.name)).isNull();
+        assertThat(before.foreignText()).isEqualTo(false);
+        assertThat(before.expiryTopic()).isNull();
         set(ConfigResource.Type.TOPIC, "q", DestinationKind.CONFIG, "queue");
         set(ConfigResource.Type.TOPIC, "q", JmsKeys.BODY_TYPE, "text");
         set(ConfigResource.Type.TOPIC, "q", JmsKeys.EXPIRY_TOPIC, "expired");
-        assertThat(error(call(Action.SEND_TO_TOPIC, "q"))).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION);
-        Struct after = call(Action.RECEIVE_FROM_QUEUE, "q");
-        assertThat(after.get(JmsCatalogSchemas.FOREIGN_TEXT.name)).isEqualTo(true);
-        assertThat(after.get(JmsCatalogSchemas.EXPIRY_TOPIC.name)).isEqualTo("expired");
+        assertThat(error(call(CatalogAction.SEND_TO_TOPIC, "q"))).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION);
+        JmsCatalogResponseData after = call(CatalogAction.RECEIVE_FROM_QUEUE, "q");
+        assertThat(after.foreignText()).isEqualTo(true);
+        assertThat(after.expiryTopic()).isEqualTo("expired");
     }
 
     @Test
@@ -110,7 +110,7 @@ class JmsKeysActTest {
     void theBrokerMovesExpiredMessagesOnceAClientHasPermittedIt() throws Exception {
         set(ConfigResource.Type.TOPIC, "first", JmsKeys.EXPIRY_TOPIC, "expired");
         assertThat(broker.broker().metadata().image().groupConfigs().get("first")).doesNotContainKey(JmsKeys.PERMITTED_EXPIRY_TOPIC);
-        call(Action.SEND_TO_QUEUE, "first");
+        call(CatalogAction.SEND_TO_QUEUE, "first");
         assertThat(broker.broker().metadata().image().groupConfigs().get("first")).containsEntry(JmsKeys.PERMITTED_EXPIRY_TOPIC, "expired");
         try (var producer = new KafkaProducer<>(broker.properties(), new StringSerializer(), new StringSerializer())) {
             ProducerRecord<String, String> old = new ProducerRecord<>("first", "old");
@@ -126,7 +126,7 @@ class JmsKeysActTest {
     void aSenderSetsUpTheGroupOncePerTopic() throws Exception {
         admin.deleteShareGroups(List.of("first")).all().get();
         set(ConfigResource.Type.GROUP, "first", JmsKeys.QUEUE_TOPIC_ID, "another");
-        call(Action.SEND_TO_QUEUE, "first");
+        call(CatalogAction.SEND_TO_QUEUE, "first");
         assertThat(admin.listGroups().all().get()).extracting(GroupListing::groupId).containsExactly("first");
     }
 
@@ -135,11 +135,11 @@ class JmsKeysActTest {
             SubscriptionDefinition.DURABLE})
     void theGroupConfigsDefineASubscription() throws Exception {
         String group = new SubscriptionId(null, "s", true).groupId();
-        Struct request = JmsCatalogSchemas.request(Action.SUBSCRIBE, "news", group).set(JmsCatalogSchemas.SHARED.name, true);
-        assertThat(error(call(request.set(JmsCatalogSchemas.MEMBER.name, "a")))).isEqualTo(Errors.NONE);
+        JmsCatalogRequestData request = CatalogAction.SUBSCRIBE.request("news", group).setShared(true);
+        assertThat(error(call(request.setMember("a")))).isEqualTo(Errors.NONE);
         Map<String, String> stored = broker.broker().metadata().image().groupConfigs().get(group);
         assertThat(stored).containsEntry(SubscriptionDefinition.DURABLE, "true");
-        request.set(JmsCatalogSchemas.MEMBER.name, "b");
+        request.setMember("b");
         for (Map.Entry<String, String> change : Map.of(SubscriptionDefinition.TOPIC, "other", SubscriptionDefinition.SELECTOR, "x = 1",
                 SubscriptionDefinition.NO_LOCAL, "true", SubscriptionDefinition.SHARED, "false").entrySet()) {
             set(ConfigResource.Type.GROUP, group, change.getKey(), change.getValue());
@@ -155,9 +155,9 @@ class JmsKeysActTest {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties(), new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("first", "message")).get();
         }
-        assertThat(error(call(Action.RECEIVE_FROM_QUEUE, "first"))).isEqualTo(Errors.NONE);
-        StructMessage list = ShareRecordMessages.listRequest("first", new TopicPartition("first", 0), 0, 10);
-        assertThat(ShareRecordMessages.listing(QueueBrowsingClusterTest.call(broker, list)).records()).hasSize(1);
+        assertThat(error(call(CatalogAction.RECEIVE_FROM_QUEUE, "first"))).isEqualTo(Errors.NONE);
+        ListShareRecordsRequestData list = ShareRecordMessages.listRequest("first", new TopicPartition("first", 0), 0, 10);
+        assertThat(ShareRecordMessages.listing(QueueBrowsingClusterTest.call(broker, list, new ListShareRecordsResponseData())).records()).hasSize(1);
         try (ShareWire member = new ShareWire(broker.port(), "first", broker.broker().metadata().image().topic("first").id())) {
             assertThat(Wait.forValue("the record", () -> ShareWire.offsets(member.fetch(1)), offsets -> !offsets.isEmpty())).containsExactly(0L);
         }
@@ -170,7 +170,7 @@ class JmsKeysActTest {
         broker.broker().operations().quotas().alter(APPLICATION, new QuotaOperations.Entity(Map.of("client-id", "wire")),
                 Map.of(QuotaType.CONTROLLER_MUTATION_RATE, 1e-6), Set.of()).toCompletableFuture().join();
         AtomicInteger next = new AtomicInteger();
-        Wait.until("a refusal", () -> error(call(Action.SEND_TO_TOPIC, "t" + next.incrementAndGet())) == Errors.THROTTLING_QUOTA_EXCEEDED);
+        Wait.until("a refusal", () -> error(call(CatalogAction.SEND_TO_TOPIC, "t" + next.incrementAndGet())) == Errors.THROTTLING_QUOTA_EXCEEDED);
         assertThat(broker.broker().metadata().image().topic("t" + next.get())).isNull();
     }
 }

@@ -10,7 +10,6 @@ import static org.milena.broker.handler.share.QueueOperator.get;
 import static org.milena.broker.handler.share.QueueOperator.record;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +21,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.ApiError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.operation.QueueStatus.PartitionQueue;
@@ -47,25 +46,23 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.share.QueuedRecord;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.broker.testing.TestAuthorizers;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.ShareRecordSchemas;
-import org.milena.protocol.schema.ShareRecordSchemas.Action;
+import org.milena.protocol.message.AlterShareRecordRequestData;
+import org.milena.protocol.message.AlterShareRecordResponseData;
+import org.milena.protocol.message.ListShareRecordsResponseData;
+import org.milena.protocol.message.ShareRecordAction;
+import org.milena.protocol.message.ShareRecordState;
 import org.milena.testing.Wait;
 
 /** Unfinished records in a cluster, on the Kafka port under ACLs, and during a rolling upgrade. */
 class QueueBrowsingClusterTest {
 
-    static StructMessage call(EmbeddedBroker broker, StructMessage request) throws IOException {
-        ByteBuffer header = MessageUtil.toByteBufferAccessor(new RequestHeaderData().setRequestApiKey(request.apiKey()).setClientId("wire"),
-                PrivateApiKey.REQUEST_HEADER_VERSION).buffer();
-        int size = header.remaining() + request.struct().sizeOf();
-        ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + size).putInt(size).put(header);
-        request.struct().writeTo(frame);
+    static <R extends ApiMessage> R call(EmbeddedBroker broker, ApiMessage request, R response) throws IOException {
         try (WireClient wire = new WireClient(broker.port()).patience((int) Wait.TIMEOUT.toMillis())) {
-            wire.send(frame.flip());
-            return new StructMessage(request.api(), request.api().responseSchema((short) 0).read(wire.receive().position(Integer.BYTES)));
+            wire.send(PrivateMessages.frame(request, 0));
+            return PrivateMessages.response(wire.receive(), response);
         }
     }
 
@@ -74,8 +71,16 @@ class QueueBrowsingClusterTest {
                 "milena.segment.cache.bytes", "0", "offsets.topic.num.partitions", "1", "offsets.topic.replication.factor", "1"));
     }
 
-    private static Errors error(EmbeddedBroker broker, StructMessage request) throws IOException {
-        return ShareRecordMessages.error(call(broker, request)).error();
+    private static Errors error(EmbeddedBroker broker, ApiMessage request) throws IOException {
+        return error(call(broker, request, PrivateApiKey.of(request).newResponse())).error();
+    }
+
+    private static ApiError error(ApiMessage response) {
+        if (response instanceof ListShareRecordsResponseData list) {
+            return new ApiError(list.errorCode(), list.errorMessage());
+        }
+        AlterShareRecordResponseData alter = (AlterShareRecordResponseData) response;
+        return new ApiError(alter.errorCode(), alter.errorMessage());
     }
 
     private static void allow(EmbeddedBroker broker, Acl.Operation operation, Acl.ResourceType type, String name) {
@@ -118,15 +123,16 @@ class QueueBrowsingClusterTest {
     }
 
     private static void assertAclsApply(EmbeddedBroker leader, ShareQueue queue) throws IOException {
-        StructMessage list = ShareRecordMessages.listRequest(queue.name, queue.partition, 4, 1);
-        StructMessage deliver = ShareRecordMessages.alterRequest(queue.name, queue.partition, 4, Action.DELIVER_NOW);
-        StructMessage move = ShareRecordMessages.alterRequest(queue.name, queue.partition, 5, Action.MOVE_TO_DEAD_LETTERS);
+        ApiMessage list = ShareRecordMessages.listRequest(queue.name, queue.partition, 4, 1);
+        ApiMessage deliver = ShareRecordMessages.alterRequest(queue.name, queue.partition, 4, ShareRecordAction.DELIVER_NOW);
+        AlterShareRecordRequestData move = ShareRecordMessages.alterRequest(queue.name, queue.partition, 5, ShareRecordAction.MOVE_TO_DEAD_LETTERS);
         awaitError(leader, list, Errors.GROUP_AUTHORIZATION_FAILED);
         allow(leader, Acl.Operation.DESCRIBE, Acl.ResourceType.GROUP, queue.name);
         awaitError(leader, list, Errors.TOPIC_AUTHORIZATION_FAILED);
         allow(leader, Acl.Operation.READ, Acl.ResourceType.TOPIC, queue.name);
         awaitError(leader, list, Errors.NONE);
-        assertThat(ShareRecordMessages.listing(call(leader, list)).records()).extracting(UnfinishedRecord::offset, UnfinishedRecord::due)
+        assertThat(ShareRecordMessages.listing(call(leader, list, new ListShareRecordsResponseData())).records())
+                .extracting(UnfinishedRecord::offset, UnfinishedRecord::due)
                 .containsExactly(tuple(4L, FAR));
 
         assertThat(error(leader, deliver)).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
@@ -135,11 +141,11 @@ class QueueBrowsingClusterTest {
         assertThat(error(leader, move)).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
         allow(leader, Acl.Operation.WRITE, Acl.ResourceType.TOPIC, "dead");
         awaitError(leader, move, Errors.NONE);
-        move.struct().set(ShareRecordSchemas.ACTION.name, (byte) 2);
+        move.setAction((byte) 2);
         assertThat(error(leader, move)).isEqualTo(Errors.INVALID_REQUEST);
     }
 
-    private static void awaitError(EmbeddedBroker broker, StructMessage request, Errors expected) {
+    private static void awaitError(EmbeddedBroker broker, ApiMessage request, Errors expected) {
         Wait.untilAsserted("the ACLs apply", () -> assertThat(error(broker, request)).isEqualTo(expected));
     }
 
@@ -159,11 +165,11 @@ class QueueBrowsingClusterTest {
                     return false;
                 }
             }));
-            for (StructMessage request : List.of(ShareRecordMessages.listRequest("g", partition, 0, 1),
-                    ShareRecordMessages.alterRequest("g", partition, 0, Action.DELIVER_NOW))) {
+            for (ApiMessage request : List.of(ShareRecordMessages.listRequest("g", partition, 0, 1),
+                    ShareRecordMessages.alterRequest("g", partition, 0, ShareRecordAction.DELIVER_NOW))) {
                 TestRequest context = new TestRequest(registry.of(request).spec(), 0, TestAuthorizers.UNRESTRICTED, -1);
                 new RequestProcessor(registry).process(context, request);
-                assertThat(ShareRecordMessages.error((StructMessage) context.await()).message())
+                assertThat(error(context.await()).message())
                         .contains(older.isEmpty() ? "feature level to 5" : "brokers [2] run an earlier release");
             }
         }
@@ -171,8 +177,9 @@ class QueueBrowsingClusterTest {
 
     @Test
     void everyStateAndOutcomeHasItsNameOnTheWire() {
-        assertThat(State.values()).extracting(Enum::name).isEqualTo(Stream.of(ShareRecordSchemas.State.values()).map(Enum::name).toList())
+        assertThat(State.values()).extracting(Enum::name).isEqualTo(Stream.of(ShareRecordState.values()).map(Enum::name).toList())
                 .isEqualTo(Stream.of(QueuedRecord.State.values()).map(Enum::name).toList());
-        assertThat(KeyWait.values()).extracting(Enum::name).isEqualTo(Stream.of(ShareRecordSchemas.KeyWait.values()).map(Enum::name).toList());
+        assertThat(KeyWait.values()).extracting(Enum::name)
+                .isEqualTo(Stream.of(org.milena.protocol.message.KeyWait.values()).map(Enum::name).toList());
     }
 }

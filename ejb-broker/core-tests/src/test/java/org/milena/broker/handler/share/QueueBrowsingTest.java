@@ -39,7 +39,7 @@ import org.milena.broker.api.operation.UnfinishedRecord.KeyWait;
 import org.milena.broker.api.operation.UnfinishedRecord.Listing;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.protocol.schema.ShareRecordSchemas;
+import org.milena.protocol.message.MessageLimits;
 import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 
@@ -219,7 +219,7 @@ class QueueBrowsingTest {
             long expected = 0;
             for (long from = 0; from >= 0;) {
                 Listing page = operator.list(from, Integer.MAX_VALUE);
-                assertThat(page.records()).hasSizeLessThanOrEqualTo(ShareRecordSchemas.MAX_PAGE_RECORDS).extracting(UnfinishedRecord::offset)
+                assertThat(page.records()).hasSizeLessThanOrEqualTo(MessageLimits.LISTED_RECORDS).extracting(UnfinishedRecord::offset)
                         .isEqualTo(LongStream.range(expected, expected + page.records().size()).boxed().toList());
                 expected += page.records().size();
                 from = page.nextOffset();

@@ -3,7 +3,6 @@ package org.milena.broker.handler.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.milena.broker.handler.share.ShareWire.ACCEPT;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,11 +12,8 @@ import java.util.Properties;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.requests.AlterClientQuotasRequest;
@@ -32,8 +28,10 @@ import org.milena.broker.api.security.AclMode;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
+import org.milena.broker.testing.PrivateMessages;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData.AcceptedRange;
+import org.milena.protocol.message.TxnShareAcknowledgeResponseData;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Wait;
 
@@ -50,17 +48,12 @@ class ShareSecurityTest {
     }
 
     private static Errors acknowledgeInTransaction(ShareWire member, ShareQueue queue, long first, long last) throws Exception {
-        Struct request = new Struct(TxnShareAcknowledgeSchemas.REQUEST).set("transactional_id", "tx").set("producer_id", 1L)
-                .set("producer_epoch", (short) 0).set("group_id", queue.name).set("member_id", member.member).set("topic_id", queue.topicId)
-                .set("partition", 0).set("backoff_ms", 0);
-        request.set("ranges", new Object[] {request.instance("ranges").set("first_offset", first).set("last_offset", last)});
-        ByteBuffer header = MessageUtil.toByteBufferAccessor(
-                new RequestHeaderData().setRequestApiKey(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE.id()).setClientId("wire"), (short) 1).buffer();
-        int size = header.remaining() + request.sizeOf();
-        ByteBuffer frame = ByteBuffer.allocate(4 + size).putInt(size).put(header);
-        request.writeTo(frame);
-        member.wire.send(frame.flip());
-        return Errors.forCode(TxnShareAcknowledgeSchemas.RESPONSE.read(member.wire.receive().position(4)).getShort("error_code"));
+        TxnShareAcknowledgeRequestData request = new TxnShareAcknowledgeRequestData().setTransactionalId("tx").setProducerId(1L)
+                .setProducerEpoch((short) 0).setGroupId(queue.name).setMemberId(member.member).setTopicId(queue.topicId)
+                .setPartition(0).setBackoffMs(0);
+        request.ranges().add(new AcceptedRange().setFirstOffset(first).setLastOffset(last));
+        member.wire.send(PrivateMessages.frame(request, 0));
+        return Errors.forCode(PrivateMessages.response(member.wire.receive(), new TxnShareAcknowledgeResponseData()).errorCode());
     }
 
     /** @param rate null removes the quota */

@@ -1,22 +1,16 @@
 package org.milena.broker.handler.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.milena.protocol.schema.ShareWatchSchemas.MAX_ADDED;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,8 +20,11 @@ import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.AclMode;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ShareWatchSchemas;
+import org.milena.broker.testing.PrivateMessages;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.WatchShareRecordsRequestData;
+import org.milena.protocol.message.WatchShareRecordsRequestData.AddedWatch;
+import org.milena.protocol.message.WatchShareRecordsResponseData;
 
 /** The watches of idle consumers, on the wire. */
 class WatchShareRecordsTest {
@@ -54,24 +51,20 @@ class WatchShareRecordsTest {
         broker.close();
     }
 
-    private Struct watch(long id, String selector) {
-        return new Struct(ShareWatchSchemas.WATCH).set("id", id).set("group_id", queue.name).set("topic_id", queue.topicId).set("partition", 0)
-                .set("selector", StandardCharsets.UTF_8.encode(selector));
+    private AddedWatch watch(long id, String selector) {
+        return new AddedWatch().setId(id).setGroupId(queue.name).setTopicId(queue.topicId).setPartition(0)
+                .setSelector(StandardCharsets.UTF_8.encode(selector));
     }
 
-    private void send(int maxWaitMs, List<Long> removed, Struct... added) throws IOException {
-        Struct request = new Struct(ShareWatchSchemas.REQUEST).set("max_wait_ms", maxWaitMs).set("removed", removed.toArray()).set("added", added);
-        ByteBuffer header = MessageUtil.toByteBufferAccessor(
-                new RequestHeaderData().setRequestApiKey(PrivateApiKey.WATCH_SHARE_RECORDS.id()).setClientId("wire"), (short) 1).buffer();
-        int size = header.remaining() + request.sizeOf();
-        ByteBuffer frame = ByteBuffer.allocate(4 + size).putInt(size).put(header);
-        request.writeTo(frame);
-        client.wire.send(frame.flip());
+    private void send(int maxWaitMs, List<Long> removed, AddedWatch... added) throws IOException {
+        WatchShareRecordsRequestData request = new WatchShareRecordsRequestData().setMaxWaitMs(maxWaitMs).setRemoved(removed)
+                .setAdded(List.of(added));
+        client.wire.send(PrivateMessages.frame(request, 0));
     }
 
     private List<String> ended() throws IOException {
-        return Stream.of(ShareWatchSchemas.RESPONSE.read(client.wire.receive().position(4)).getArray("ended")).map(Struct.class::cast)
-                .map(each -> each.getLong("id") + " " + Errors.forCode(each.getShort("error_code"))).toList();
+        return PrivateMessages.response(client.wire.receive(), new WatchShareRecordsResponseData()).ended().stream()
+                .map(each -> each.id() + " " + Errors.forCode(each.errorCode())).toList();
     }
 
     @Test
@@ -93,7 +86,7 @@ class WatchShareRecordsTest {
 
     @Test
     void aBadWatchEndsAloneWithTheErrorOfAFetch() throws Exception {
-        send(LONG_MS, List.of(), watch(1, "= ="), watch(2, "").set("topic_id", new Uuid(7, 7)), watch(3, "").set("group_id", ""), watch(4, ""));
+        send(LONG_MS, List.of(), watch(1, "= ="), watch(2, "").setTopicId(new Uuid(7, 7)), watch(3, "").setGroupId(""), watch(4, ""));
         assertThat(ended()).containsExactly("1 INVALID_REQUEST", "2 UNKNOWN_TOPIC_ID", "3 INVALID_REQUEST");
         send(LONG_MS, List.of());
         admin.deleteTopics(List.of(queue.name)).all().get();
@@ -121,7 +114,8 @@ class WatchShareRecordsTest {
     @Test
     void aConnectionCannotUseUpTheBrokersWatches() throws Exception {
         String countsAs200 = "colour = '" + "x".repeat(199 * 128) + "'";
-        send(0, List.of(), LongStream.range(0, MAX_ADDED / 2 + 1).mapToObj(id -> watch(id, countsAs200)).toArray(Struct[]::new));
+        send(0, List.of(), LongStream.range(0, MessageLimits.ADDED_WATCHES / 2 + 1).mapToObj(id -> watch(id, countsAs200))
+                .toArray(AddedWatch[]::new));
         assertThat(ended()).containsExactly("100 SHARE_SESSION_LIMIT_REACHED");
         send(0, List.of(0L), watch(100, countsAs200));
         assertThat(ended()).isEmpty();

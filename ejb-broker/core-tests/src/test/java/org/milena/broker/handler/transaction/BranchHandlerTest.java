@@ -31,7 +31,6 @@ import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,12 +44,15 @@ import org.milena.broker.api.security.AclMode;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.XaBranchSchemas;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.XaBranchesRequestData;
+import org.milena.protocol.message.XaBranchesResponseData;
+import org.milena.protocol.message.XaBranchesResponseData.BranchResult;
 import org.milena.testing.Wait;
 
 /** The private request on the wire, beside Kafka's, against a whole broker. */
@@ -78,11 +80,11 @@ class BranchHandlerTest {
         broker.close();
     }
 
-    private Struct call(Action action, BranchRequest... branches) throws IOException {
+    private XaBranchesResponseData call(BranchAction action, BranchRequest... branches) throws IOException {
         return BranchWire.call(wire, action, branches);
     }
 
-    private int settled(Action action, BranchRequest branch) throws IOException {
+    private int settled(BranchAction action, BranchRequest branch) throws IOException {
         return BranchWire.settled(wire, action, branch);
     }
 
@@ -103,10 +105,10 @@ class BranchHandlerTest {
     /** The schema is a contract with connectors of other versions. */
     @Test
     void theRequestIsTheseBytes() {
-        Struct request = BranchMessages.request(Action.PREPARE, "crm", List.of(new BranchRequest("id", 5, (short) 7, XID, "crm")),
+        XaBranchesRequestData request = BranchMessages.request(BranchAction.PREPARE, "crm",
+                List.of(new BranchRequest("id", 5, (short) 7, XID, "crm")),
                 Set.of(new BranchContent.Records(new Uuid(1, 2), 3, 4), new BranchContent.Offset("g", new TopicPartition("t", 6), 8)));
-        ByteBuffer bytes = ByteBuffer.allocate(request.sizeOf());
-        request.writeTo(bytes);
+        ByteBuffer bytes = PrivateMessages.bytes(request, 0);
         assertThat(HexFormat.of().formatHex(bytes.array())).isEqualTo("00" + "0003" + "63726d" + "0000" + "00000001" + "0002" + "6964"
                 + "0000000000000005" + "0007" + "00020005" + "00000002" + "0102" + "00000001" + "03"
                 + "00000001" + "00000000000000010000000000000002" + "00000003" + "00000004"
@@ -122,17 +124,17 @@ class BranchHandlerTest {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("t", "v")).get();
             BranchRequest branch = new BranchRequest("id", producerId(), (short) 0, XID, "crm");
-            assertThat(code(call(Action.PREPARE, branch))).isZero();
+            assertThat(code(call(BranchAction.PREPARE, branch))).isZero();
             acls.setMode(admin, AclMode.ENFORCE).toCompletableFuture().get();
-            assertThat(call(Action.RECOVER).getInt(XaBranchSchemas.CODE.name)).isEqualTo(XAException.XAER_RMFAIL);
+            assertThat(call(BranchAction.RECOVER).xaCode()).isEqualTo(XAException.XAER_RMFAIL);
 
             acls.create(admin, List.of(writeTransactionalId("crm"))).toCompletableFuture().get();
-            assertThat(call(Action.RECOVER).getArray("branches")).hasSize(1);
-            assertThat(code(call(Action.FORGET, new BranchRequest("crm#1", 7, (short) 0, XID, "crm")))).isEqualTo(XAException.XAER_NOTA);
-            assertThat(code(call(Action.COMMIT, branch))).as("an id of another name").isEqualTo(XAException.XAER_RMFAIL);
+            assertThat(call(BranchAction.RECOVER).branches()).hasSize(1);
+            assertThat(code(call(BranchAction.FORGET, new BranchRequest("crm#1", 7, (short) 0, XID, "crm")))).isEqualTo(XAException.XAER_NOTA);
+            assertThat(code(call(BranchAction.COMMIT, branch))).as("an id of another name").isEqualTo(XAException.XAER_RMFAIL);
 
             acls.create(admin, List.of(writeTransactionalId("id"))).toCompletableFuture().get();
-            assertThat(settled(Action.COMMIT, branch)).as("without any ACL on its topic").isZero();
+            assertThat(settled(BranchAction.COMMIT, branch)).as("without any ACL on its topic").isZero();
         }
     }
 
@@ -148,21 +150,21 @@ class BranchHandlerTest {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("t", "v")).get(30, TimeUnit.SECONDS);
             BranchRequest branch = new BranchRequest("id", producerId(), (short) 0, XID, "crm");
-            assertThat(code(call(Action.COMMIT, branch))).as("not prepared").isEqualTo(XAException.XAER_NOTA);
-            assertThat(code(call(Action.PREPARE, branch))).isZero();
-            Struct found = (Struct) call(Action.RECOVER).getArray("branches")[0];
-            assertThat(found.getString("transactional_id")).isEqualTo("id");
-            assertThat(found.getLong("producer_id")).isEqualTo(branch.producerId());
-            assertThat(found.getShort("producer_epoch")).isZero();
-            assertThat(found.getInt("format_id")).isEqualTo(131_077);
-            assertThat(found.getBytes("global_id")).isEqualTo(ByteBuffer.wrap(new byte[] {1, 2}));
-            assertThat(found.get("outcome")).isEqualTo((byte) 0);
-            assertThat(settled(Action.COMMIT, branch)).isZero();
-            assertThat(settled(Action.COMMIT, branch)).as("again").isZero();
-            assertThat(settled(Action.ROLLBACK, branch)).isEqualTo(XAException.XA_HEURCOM);
-            assertThat(call(Action.RECOVER).getArray("branches")).isEmpty();
-            assertThat(settled(Action.FORGET, branch)).isZero();
-            assertThat(settled(Action.FORGET, branch)).isEqualTo(XAException.XAER_NOTA);
+            assertThat(code(call(BranchAction.COMMIT, branch))).as("not prepared").isEqualTo(XAException.XAER_NOTA);
+            assertThat(code(call(BranchAction.PREPARE, branch))).isZero();
+            BranchResult found = call(BranchAction.RECOVER).branches().get(0);
+            assertThat(found.transactionalId()).isEqualTo("id");
+            assertThat(found.producerId()).isEqualTo(branch.producerId());
+            assertThat(found.producerEpoch()).isZero();
+            assertThat(found.formatId()).isEqualTo(131_077);
+            assertThat(found.globalId()).isEqualTo(new byte[] {1, 2});
+            assertThat(found.outcome()).isEqualTo((byte) 0);
+            assertThat(settled(BranchAction.COMMIT, branch)).isZero();
+            assertThat(settled(BranchAction.COMMIT, branch)).as("again").isZero();
+            assertThat(settled(BranchAction.ROLLBACK, branch)).isEqualTo(XAException.XA_HEURCOM);
+            assertThat(call(BranchAction.RECOVER).branches()).isEmpty();
+            assertThat(settled(BranchAction.FORGET, branch)).isZero();
+            assertThat(settled(BranchAction.FORGET, branch)).isEqualTo(XAException.XAER_NOTA);
         }
     }
 
@@ -175,9 +177,9 @@ class BranchHandlerTest {
             producer.beginTransaction();
             producer.sendOffsetsToTransaction(Map.of(new TopicPartition("t", 0), new OffsetAndMetadata(5)), new ConsumerGroupMetadata("g"));
             BranchRequest branch = new BranchRequest("id", producerId(), (short) 0, XID, "crm");
-            assertThat(code(call(Action.PREPARE, branch))).isZero();
+            assertThat(code(call(BranchAction.PREPARE, branch))).isZero();
             assertThat(offsets(admin)).as("in doubt").isEmpty();
-            assertThat(code(call(commit ? Action.COMMIT : Action.ROLLBACK, branch))).isZero();
+            assertThat(code(call(commit ? BranchAction.COMMIT : BranchAction.ROLLBACK, branch))).isZero();
             Wait.until("the markers are written", () -> state().startsWith("Complete"));
             assertThat(offsets(admin)).isEqualTo(commit ? Map.of(new TopicPartition("t", 0), 5L) : Map.of());
         }
@@ -186,16 +188,15 @@ class BranchHandlerTest {
     /** The connector in the broker's own server speaks the same frames, without a socket and without their size. */
     @Test
     void itIsServedInTheVmToo() throws Exception {
-        Struct request = BranchMessages.request(Action.COMMIT, "crm", new BranchRequest("id", 5, (short) 7, XID, "crm"));
-        ByteBuffer body = ByteBuffer.allocate(request.sizeOf());
-        request.writeTo(body);
-        ByteBuffer frame = BranchWire.frame(PrivateApiKey.XA_BRANCHES, 0, body.flip()).position(4).slice();
+        XaBranchesRequestData request = BranchMessages.request(BranchAction.COMMIT, "crm", new BranchRequest("id", 5, (short) 7, XID, "crm"));
+        ByteBuffer body = PrivateMessages.bytes(request, 0);
+        ByteBuffer frame = BranchWire.frame(PrivateApiKey.XA_BRANCHES, 0, body).position(4).slice();
         int code = Wait.forValue("a transaction coordinator", () -> { // there is none before the first transactional id
             ByteBuffer answer = broker.broker().inVmAccess().apply(null, () -> { }).apply(frame.duplicate()).toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
             assertThat(answer.getInt()).isEqualTo(42);
             wire.call(ApiKeys.FIND_COORDINATOR, 2, new FindCoordinatorRequestData().setKeyType((byte) 1).setKey("id"));
-            return code(XaBranchSchemas.RESPONSE.read(answer));
+            return code((XaBranchesResponseData) PrivateApiKey.XA_BRANCHES.readResponse(answer, (short) 0));
         }, returned -> returned != XAException.XAER_RMFAIL);
         assertThat(code).isEqualTo(XAException.XAER_NOTA);
     }
@@ -208,11 +209,11 @@ class BranchHandlerTest {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("t", "v")).get(30, TimeUnit.SECONDS);
             BranchRequest branch = new BranchRequest("id", producerId(), (short) 0, XID, "crm");
-            assertThat(code(call(Action.PREPARE, branch))).isZero();
+            assertThat(code(call(BranchAction.PREPARE, branch))).isZero();
             assertThatThrownBy(() -> admin.deleteTopics(List.of("t")).all().get(30, TimeUnit.SECONDS)).rootCause()
                     .isInstanceOf(org.apache.kafka.common.errors.PolicyViolationException.class)
                     .hasMessageStartingWith("Topic t holds records of prepared XA branches: 131077:0102:03 of crm");
-            assertThat(code(call(Action.ROLLBACK, branch))).isZero();
+            assertThat(code(call(BranchAction.ROLLBACK, branch))).isZero();
             admin.deleteTopics(List.of("t")).all().get(30, TimeUnit.SECONDS);
         }
     }
@@ -222,18 +223,18 @@ class BranchHandlerTest {
     void oneProcessAtATimeHasTheNameOfAResourceManager() throws Exception {
         BranchWire.recover(wire);
         try (WireClient second = new WireClient(broker.port())) {
-            assertThat(taken(second, Action.TAKE_NAME, "p1")).as("by a process without a name").isEqualTo(XAException.XAER_DUPID);
+            assertThat(taken(second, BranchAction.TAKE_NAME, "p1")).as("by a process without a name").isEqualTo(XAException.XAER_DUPID);
         }
         wire.close();
         try (WireClient first = new WireClient(broker.port()); WireClient another = new WireClient(broker.port());
              WireClient second = new WireClient(broker.port())) {
             awaitTaken(first, "p1");
             awaitTaken(another, "p1");
-            assertThat(taken(second, Action.TAKE_NAME, "p2")).isEqualTo(XAException.XAER_DUPID);
-            assertThat(taken(second, Action.RECOVER, "p2")).isEqualTo(XAException.XAER_DUPID);
+            assertThat(taken(second, BranchAction.TAKE_NAME, "p2")).isEqualTo(XAException.XAER_DUPID);
+            assertThat(taken(second, BranchAction.RECOVER, "p2")).isEqualTo(XAException.XAER_DUPID);
             first.close();
-            assertThat(taken(another, Action.TAKE_NAME, "p1")).as("it has another connection").isZero();
-            assertThat(taken(second, Action.TAKE_NAME, "p2")).isEqualTo(XAException.XAER_DUPID);
+            assertThat(taken(another, BranchAction.TAKE_NAME, "p1")).as("it has another connection").isZero();
+            assertThat(taken(second, BranchAction.TAKE_NAME, "p2")).isEqualTo(XAException.XAER_DUPID);
             another.close(); // as the kernel does when the process is killed
             awaitTaken(second, "p2");
         }
@@ -243,41 +244,41 @@ class BranchHandlerTest {
     void aConnectionThatAsksUnderTooManyNamesIsClosed() throws Exception {
         try (WireClient greedy = new WireClient(broker.port())) {
             for (int i = 0; i < ResourceManagerNames.MAX_OF_A_CONNECTION; i++) {
-                assertThat(taken(greedy, Action.TAKE_NAME, "crm" + i, "p1")).isZero();
+                assertThat(taken(greedy, BranchAction.TAKE_NAME, "crm" + i, "p1")).isZero();
             }
-            assertThat(taken(greedy, Action.TAKE_NAME, "crm0", "p1")).as("it has this one").isZero();
+            assertThat(taken(greedy, BranchAction.TAKE_NAME, "crm0", "p1")).as("it has this one").isZero();
             assertThatThrownBy(() -> {
-                taken(greedy, Action.TAKE_NAME, "one more", "p1");
-                taken(greedy, Action.TAKE_NAME, "crm0", "p1"); // the first may have been answered
+                taken(greedy, BranchAction.TAKE_NAME, "one more", "p1");
+                taken(greedy, BranchAction.TAKE_NAME, "crm0", "p1"); // the first may have been answered
             }).isInstanceOf(IOException.class);
         }
-        assertThat(taken(wire, Action.TAKE_NAME, "one more", "p2")).isZero();
+        assertThat(taken(wire, BranchAction.TAKE_NAME, "one more", "p2")).isZero();
     }
 
-    private static int taken(WireClient client, Action action, String process) throws IOException {
+    private static int taken(WireClient client, BranchAction action, String process) throws IOException {
         return taken(client, action, "crm", process);
     }
 
-    private static int taken(WireClient client, Action action, String name, String process) throws IOException {
-        return BranchWire.call(client, BranchMessages.request(action, name).set("process", process)).getInt("xa_code");
+    private static int taken(WireClient client, BranchAction action, String name, String process) throws IOException {
+        return BranchWire.call(client, BranchMessages.request(action, name).setProcess(process)).xaCode();
     }
 
     private static void awaitTaken(WireClient client, String process) throws IOException {
-        Wait.until(process + " has the name", () -> taken(client, Action.TAKE_NAME, process) == 0);
+        Wait.until(process + " has the name", () -> taken(client, BranchAction.TAKE_NAME, process) == 0);
     }
 
     @Test
     void answersAreCounted() throws Exception {
         BranchRequest branch = new BranchRequest("id", 5, (short) 7, XID, "crm");
         wire.call(ApiKeys.FIND_COORDINATOR, 2, new FindCoordinatorRequestData().setKeyType((byte) 1).setKey("id")); // makes the coordinator
-        assertThat(settled(Action.COMMIT, branch)).isEqualTo(XAException.XAER_NOTA);
+        assertThat(settled(BranchAction.COMMIT, branch)).isEqualTo(XAException.XAER_NOTA);
         BranchWire.recover(wire);
         double asked = count("commit", "XAER_NOTA");
         double recovered = count("recover", "XA_OK");
-        call(Action.COMMIT, branch, branch);
-        call(Action.RECOVER);
-        BranchWire.call(wire, BranchMessages.request(Action.RECOVER, ""));
-        BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "crm").set("action", (byte) 77));
+        call(BranchAction.COMMIT, branch, branch);
+        call(BranchAction.RECOVER);
+        BranchWire.call(wire, BranchMessages.request(BranchAction.RECOVER, ""));
+        BranchWire.call(wire, BranchMessages.request(BranchAction.RECOVER, "crm").setAction((byte) 77));
         assertThat(count("commit", "XAER_NOTA")).as("each branch").isEqualTo(asked + 2);
         assertThat(count("recover", "XA_OK")).isEqualTo(recovered + 1);
         assertThat(count("recover", "XAER_INVAL")).isEqualTo(1);
@@ -294,8 +295,9 @@ class BranchHandlerTest {
 
     @Test
     void nonsenseIsAnswered() throws Exception {
-        assertThat(BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "")).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
-        assertThat(BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "crm").set("action", (byte) 77)).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
+        assertThat(BranchWire.call(wire, BranchMessages.request(BranchAction.RECOVER, "")).xaCode()).isEqualTo(XAException.XAER_INVAL);
+        assertThat(BranchWire.call(wire, BranchMessages.request(BranchAction.RECOVER, "crm").setAction((byte) 77)).xaCode())
+                .isEqualTo(XAException.XAER_INVAL);
         assertThat(versions("milena-connector").errorCode()).as("the connection lives on").isZero();
     }
 

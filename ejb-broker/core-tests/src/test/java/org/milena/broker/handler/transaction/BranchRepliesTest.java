@@ -8,15 +8,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.XaBranchesResponseData;
 
 /** What becomes of a private request that fails: the client is told to come again, the operator why. */
 class BranchRepliesTest {
@@ -24,15 +22,15 @@ class BranchRepliesTest {
     private static final BranchRequest BRANCH = new BranchRequest("id", 5, (short) 7, new BranchId(131_077, new byte[] {1, 2}, new byte[] {3}), "crm");
 
     private final List<String> counted = new ArrayList<>();
-    private final BranchReplies replies = new BranchReplies(PrivateApiKey.XA_BRANCHES, BranchMessages::response,
+    private final BranchReplies replies = new BranchReplies(BranchMessages::response,
             (request, result) -> counted.add(request + " " + result));
-    private final List<Struct> answers = new ArrayList<>();
+    private final List<XaBranchesResponseData> answers = new ArrayList<>();
     private final RequestContext context = (RequestContext) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {RequestContext.class},
             (proxy, method, arguments) -> switch (method.getName()) {
                 case "clientId" -> "tm";
                 case "connectionId" -> "127.0.0.1:9092-127.0.0.1:5000-3";
                 case "reply" -> {
-                    answers.add(((StructMessage) arguments[0]).struct());
+                    answers.add(((XaBranchesResponseData) arguments[0]));
                     yield null;
                 }
                 default -> throw new UnsupportedOperationException(method.getName());
@@ -71,7 +69,7 @@ class BranchRepliesTest {
     }
 
     private void assertComesAgain(String request) {
-        assertThat(answers).singleElement().satisfies(answer -> assertThat(answer.getInt("xa_code")).isEqualTo(XAException.XAER_RMFAIL));
+        assertThat(answers).singleElement().satisfies(answer -> assertThat(answer.xaCode()).isEqualTo(XAException.XAER_RMFAIL));
         assertThat(counted).containsExactly(request + " " + XaAnswer.UNAVAILABLE.xaName());
     }
 }

@@ -4,15 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import javax.transaction.xa.XAException;
 import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.network.WireClient;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.XaAdminSchemas;
-import org.milena.protocol.schema.XaBranchSchemas;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.OperateXaBranchesRequestData;
+import org.milena.protocol.message.OperateXaBranchesResponseData;
+import org.milena.protocol.message.OperatorAction;
+import org.milena.protocol.message.XaBranchesRequestData;
+import org.milena.protocol.message.XaBranchesResponseData;
+import org.milena.protocol.message.XaBranchesResponseData.BranchResult;
 import org.milena.testing.Wait;
 
 /** The private requests on a socket; that of transaction managers for resource manager {@code crm}. */
@@ -21,30 +29,28 @@ final class BranchWire {
     private BranchWire() {
     }
 
-    static Struct call(WireClient wire, XaBranchSchemas.Action action, BranchRequest... branches) throws IOException {
+    static XaBranchesResponseData call(WireClient wire, BranchAction action, BranchRequest... branches) throws IOException {
         return call(wire, BranchMessages.request(action, "crm", branches));
     }
 
-    static Struct call(WireClient wire, Struct request) throws IOException {
-        return call(wire, PrivateApiKey.XA_BRANCHES, request);
+    static XaBranchesResponseData call(WireClient wire, XaBranchesRequestData request) throws IOException {
+        return call(wire, request, new XaBranchesResponseData());
     }
 
     /** That of operators. */
-    static Struct operate(WireClient wire, XaAdminSchemas.Action action, BranchRequest... branches) throws IOException {
+    static OperateXaBranchesResponseData operate(WireClient wire, OperatorAction action, BranchRequest... branches) throws IOException {
         return operate(wire, OperatorMessages.request(action, branches));
     }
 
-    static Struct operate(WireClient wire, Struct request) throws IOException {
-        return call(wire, PrivateApiKey.OPERATE_XA_BRANCHES, request);
+    static OperateXaBranchesResponseData operate(WireClient wire, OperateXaBranchesRequestData request) throws IOException {
+        return call(wire, request, new OperateXaBranchesResponseData());
     }
 
-    private static Struct call(WireClient wire, PrivateApiKey key, Struct request) throws IOException {
-        ByteBuffer body = ByteBuffer.allocate(request.sizeOf());
-        request.writeTo(body);
-        wire.send(frame(key, 0, body.flip()));
+    private static <R extends ApiMessage> R call(WireClient wire, ApiMessage request, R response) throws IOException {
+        wire.send(frame(PrivateApiKey.of(request), 0, PrivateMessages.bytes(request, 0)));
         ByteBuffer answer = wire.receive();
         assertThat(answer.getInt()).as("correlation id").isEqualTo(42);
-        Struct response = key.responseSchema((short) 0).read(answer);
+        response.read(new ByteBufferAccessor(answer), (short) 0);
         assertThat(answer.hasRemaining()).isFalse();
         return response;
     }
@@ -57,21 +63,27 @@ final class BranchWire {
     }
 
     /** Asks again while it is told to: coordinators are loading, or the markers of the branch are on their way. */
-    static int settled(WireClient wire, XaBranchSchemas.Action action, BranchRequest branch) throws IOException {
+    static int settled(WireClient wire, BranchAction action, BranchRequest branch) throws IOException {
         return Wait.forValue("the coordinator is available", () -> code(call(wire, action, branch)), code -> code != XAException.XAER_RMFAIL);
     }
 
     /** What recover finds, once the coordinators can say. */
-    static Object[] recover(WireClient wire) throws IOException {
-        Struct response = Wait.forValue("the coordinators have loaded", () -> call(wire, XaBranchSchemas.Action.RECOVER),
-                recovered -> recovered.getInt("xa_code") != XAException.XAER_RMFAIL);
-        assertThat(response.getInt("xa_code")).isZero();
-        return response.getArray("branches");
+    static List<BranchResult> recover(WireClient wire) throws IOException {
+        XaBranchesResponseData response = Wait.forValue("the coordinators have loaded", () -> call(wire, BranchAction.RECOVER),
+                recovered -> recovered.xaCode() != XAException.XAER_RMFAIL);
+        assertThat(response.xaCode()).isZero();
+        return response.branches();
     }
 
     /** Of the only branch. */
-    static int code(Struct response) {
-        assertThat(response.getInt("xa_code")).isZero();
-        return ((Struct) response.getArray("branches")[0]).getInt("xa_code");
+    static int code(OperateXaBranchesResponseData response) {
+        assertThat(response.xaCode()).isZero();
+        return response.branches().get(0).xaCode();
+    }
+
+    /** Of the only branch. */
+    static int code(XaBranchesResponseData response) {
+        assertThat(response.xaCode()).isZero();
+        return response.branches().get(0).xaCode();
     }
 }

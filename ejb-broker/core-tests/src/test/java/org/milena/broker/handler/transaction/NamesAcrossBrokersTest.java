@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
 import org.milena.testing.Wait;
 
 /**
@@ -30,7 +30,7 @@ class NamesAcrossBrokersTest {
     }
 
     private static int acquireName(WireClient client, String process) throws IOException {
-        return BranchWire.call(client, BranchMessages.request(Action.TAKE_NAME, "crm").set("process", process)).getInt("xa_code");
+        return BranchWire.call(client, BranchMessages.request(BranchAction.TAKE_NAME, "crm").setProcess(process)).xaCode();
     }
 
     private static void awaitName(WireClient client, String process) throws IOException {

@@ -40,7 +40,6 @@ import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommi
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -54,7 +53,8 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.XaBranchesResponseData.BranchResult;
 import org.milena.testing.Wait;
 
 /** What a whole broker lets clients and operators do beside a branch that is in doubt, before and after a restart. */
@@ -118,10 +118,10 @@ class PreparedBranchTest {
     private void prepare() throws Exception {
         TransactionDescription description = description();
         branch = new BranchRequest("id", description.producerId(), (short) description.producerEpoch(), XID, "crm");
-        assertThat(code(BranchWire.call(wire, Action.PREPARE, branch))).isZero();
+        assertThat(code(BranchWire.call(wire, BranchAction.PREPARE, branch))).isZero();
     }
 
-    private int decided(Action action) throws IOException {
+    private int decided(BranchAction action) throws IOException {
         return BranchWire.settled(wire, action, branch);
     }
 
@@ -145,7 +145,7 @@ class PreparedBranchTest {
         restart();
         Errors refusal = Wait.forValue("the coordinators have loaded", this::lateSend, error -> error != Errors.NOT_ENOUGH_REPLICAS);
         assertThat(refusal).as("the seal is not on disk: the coordinator is asked").isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
-        assertThat(decided(Action.COMMIT)).isZero();
+        assertThat(decided(BranchAction.COMMIT)).isZero();
         assertThat(broker.broker().replicas().partition("t", 0).log().logEndOffset()).as("the record and perhaps its marker").isLessThanOrEqualTo(2);
     }
 
@@ -179,7 +179,7 @@ class PreparedBranchTest {
                 restart();
             }
         }
-        assertThat(decided(Action.ROLLBACK)).isZero();
+        assertThat(decided(BranchAction.ROLLBACK)).isZero();
         try (Admin admin = admin()) {
             Wait.until("the offsets can be reset", () -> {
                 try {
@@ -206,8 +206,8 @@ class PreparedBranchTest {
         for (int offset = 1; offset <= 20; offset++) {
             branch = new BranchRequest("id-" + offset, newProducerId("id-" + offset), (short) 0, XID, "crm");
             assertThat(commitOffset(offset)).as("offset %s", offset).isEqualTo(Errors.NONE);
-            assertThat(decided(Action.PREPARE)).as("vote on offset %s", offset).isZero();
-            assertThat(decided(Action.COMMIT)).isZero();
+            assertThat(decided(BranchAction.PREPARE)).as("vote on offset %s", offset).isZero();
+            assertThat(decided(BranchAction.COMMIT)).isZero();
         }
         try (Admin admin = admin()) {
             Wait.until("the offset is committed",
@@ -245,12 +245,12 @@ class PreparedBranchTest {
             Wait.until("one branch is in doubt", () -> scrape().contains("milena_transaction_branches_in_doubt 1.0"));
             admin.abortTransaction(new AbortTransactionSpec(T, branch.producerId(), branch.producerEpoch(), BranchCoordinator.OPERATOR_EPOCH)).all()
                     .get(30, TimeUnit.SECONDS);
-            Struct found = (Struct) BranchWire.call(wire, Action.RECOVER).getArray("branches")[0];
-            assertThat(found.get("outcome")).as("rolled back by an operator").isEqualTo((byte) 2);
-            assertThat(decided(Action.COMMIT)).isEqualTo(XAException.XA_HEURRB);
+            BranchResult found = BranchWire.call(wire, BranchAction.RECOVER).branches().get(0);
+            assertThat(found.outcome()).as("rolled back by an operator").isEqualTo((byte) 2);
+            assertThat(decided(BranchAction.COMMIT)).isEqualTo(XAException.XA_HEURRB);
             Wait.until("no branch is in doubt", () -> scrape().contains("milena_transaction_branches_in_doubt 0.0"));
             assertThat(scrape()).contains("milena_transaction_oldest_branch_in_doubt_seconds 0.0");
-            assertThat(decided(Action.FORGET)).isZero();
+            assertThat(decided(BranchAction.FORGET)).isZero();
         }
     }
 

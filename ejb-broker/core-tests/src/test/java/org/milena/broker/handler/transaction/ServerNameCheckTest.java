@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.metadata.MetadataCache;
@@ -17,7 +16,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.testing.Logged;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.FindResourceManagerRequestData;
 
 class ServerNameCheckTest {
 
@@ -32,9 +31,10 @@ class ServerNameCheckTest {
         }
 
         @Override
-        public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
+        public CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request) {
             return names.containsKey(broker)
-                    ? CompletableFuture.completedFuture(RemoteNameLookup.buildResponse(new ResourceManagerNames(), names.get(broker), request))
+                    ? CompletableFuture.completedFuture(RemoteNameLookup.buildResponse(new ResourceManagerNames(), names.get(broker),
+                            (FindResourceManagerRequestData) request))
                     : CompletableFuture.failedFuture(new DisconnectException());
         }
     }

@@ -21,13 +21,11 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.member.HandshakeMessages;
 import org.milena.broker.handler.member.MembershipHandshake;
 import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage;
@@ -36,7 +34,8 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.network.tls.TlsProvider;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.Wiretap;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ProveMembershipRequestData;
+import org.milena.protocol.message.ProveMembershipResponseData;
 import org.milena.testing.Wait;
 
 /** The choice between TLS and plaintext, the pinned certificate, and the proof on top of it. */
@@ -115,17 +114,18 @@ class InterBrokerTlsTest {
         try (Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", brokers.tlsPort())) {
             byte[] challenge = MembershipHandshake.newChallenge();
             MembershipHandshake meeting = new MembershipHandshake(TwoBrokers.CLUSTER, CALLER, CALLED, challenge,
-                    call(socket, HandshakeMessages.challengeRequest(CALLER, challenge)).challenge(), key);
-            return call(socket, HandshakeMessages.proofRequest(CALLER, meeting.proof(MembershipHandshake.Side.CALLER, TwoBrokers.SECRET))).error();
+                    call(socket, new ProveMembershipRequestData().setCaller(CALLER).setChallenge(challenge)).challenge(), key);
+            return Errors.forCode(call(socket, new ProveMembershipRequestData().setCaller(CALLER)
+                    .setProof(meeting.proof(MembershipHandshake.Side.CALLER, TwoBrokers.SECRET))).errorCode());
         }
     }
 
-    private static HandshakeMessages.Response call(Socket socket, Struct request) throws IOException {
-        Call<Struct> call = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, request, 0);
+    private static ProveMembershipResponseData call(Socket socket, ProveMembershipRequestData request) throws IOException {
+        Call<ApiMessage> call = Call.of((short) 0, request, 0);
         socket.getOutputStream().write(call.frame().array());
         DataInputStream in = new DataInputStream(socket.getInputStream());
         call.handleResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())));
-        return HandshakeMessages.response(call.response().join());
+        return (ProveMembershipResponseData) call.response().join();
     }
 
     @Test

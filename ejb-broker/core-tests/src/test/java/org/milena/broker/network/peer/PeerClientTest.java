@@ -32,7 +32,6 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
@@ -45,10 +44,8 @@ import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.fetch.FetchApi;
 import org.milena.broker.handler.member.BrokerAuthenticator;
-import org.milena.broker.handler.member.HandshakeMessages;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -63,8 +60,10 @@ import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.TestApis;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.ControllerSchemas;
+import org.milena.protocol.message.ControllerResponseData;
+import org.milena.protocol.message.PingBrokerRequestData;
+import org.milena.protocol.message.ProveMembershipRequestData;
+import org.milena.protocol.message.ProveMembershipResponseData;
 import org.milena.testing.Wait;
 
 /** Tests inter-broker requests from broker 1 to broker 2, which listens on a real socket. */
@@ -93,8 +92,8 @@ class PeerClientTest {
         BrokerAuthenticator members = new BrokerAuthenticator(OTHER, () -> cluster, SECRET, null, caller -> true, BrokerClock.SYSTEM);
         ApiRegistry registry = new ApiRegistry();
         registry.register(members.api())
-                .register(Api.interBroker(PrivateApiKey.PING, Routing.addressed(), (context, request) ->
-                        context.reply(new StructMessage(PrivateApiKey.PING, doubled(request.struct())))))
+                .register(Api.<PingBrokerRequestData>interBroker(PrivateApiKey.PING, (context, request) ->
+                        context.reply(doubled(request))))
                 .register(TestApis.api(ApiKeys.API_VERSIONS, (context, request) -> context.reply(versions(registry))))
                 .register(TestApis.api(ApiKeys.HEARTBEAT, (context, request) -> pendingHeartbeats.add(context)))
                 .register(TestApis.api(ApiSpec.of(ApiKeys.DELETE_TOPICS), AccessRule.brokersOnly(), (context, request) ->
@@ -218,23 +217,23 @@ class PeerClientTest {
         return context;
     }
 
-    private static Struct ping(int number) {
-        return new Struct(ControllerSchemas.SENDER_REQUEST).set("broker", number);
+    private static PingBrokerRequestData ping(int number) {
+        return new PingBrokerRequestData().setBroker(number);
     }
 
     /** A response that shows which request it belongs to. */
-    private static Struct doubled(Struct ping) {
-        return new Struct(ControllerSchemas.RESPONSE).set("error_codes", new Object[] {(short) (2 * ping.getInt("broker"))});
+    private static ControllerResponseData doubled(PingBrokerRequestData ping) {
+        return new ControllerResponseData().setErrorCodes(List.of((short) (2 * ping.broker())));
     }
 
-    private static int number(Struct response) {
-        return (Short) response.getArray("error_codes")[0];
+    private static int number(ControllerResponseData response) {
+        return response.errorCodes().get(0);
     }
 
     @Test
     void anAuthenticatedBrokerCanSendKafkaAndPrivateRequests() throws Exception {
         PeerClient client = client();
-        CompletableFuture<Struct> privateResponse = client.send(OTHER, PrivateApiKey.PING, ping(21));
+        CompletableFuture<ControllerResponseData> privateResponse = client.send(OTHER, ping(21), ControllerResponseData.class);
         CompletableFuture<ApiMessage> kafkaResponse = client.send(OTHER, ApiKeys.DELETE_TOPICS, (short) 6, new DeleteTopicsRequestData());
 
         assertThat(number(get(privateResponse))).isEqualTo(42);
@@ -268,15 +267,16 @@ class PeerClientTest {
 
             for (int i = 0; i < 2; i++) {
                 try (WireClient outsider = new WireClient(port)) {
-                    Call<Struct> challenge = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, HandshakeMessages.challengeRequest(7, new byte[32]), 0);
+                    Call<ApiMessage> challenge = Call.of((short) 0, new ProveMembershipRequestData().setCaller(7).setChallenge(new byte[32]), 0);
                     outsider.send(challenge.frame());
                     challenge.handleResponse(outsider.receive());
-                    assertThat(HandshakeMessages.response(get(challenge.response())).error()).isEqualTo(Errors.NONE);
+                    assertThat(((ProveMembershipResponseData) get(challenge.response())).errorCode()).isEqualTo(Errors.NONE.code());
 
-                    Call<Struct> proof = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, HandshakeMessages.proofRequest(7, new byte[32]), 0);
+                    Call<ApiMessage> proof = Call.of((short) 0, new ProveMembershipRequestData().setCaller(7).setProof(new byte[32]), 0);
                     outsider.send(proof.frame());
                     proof.handleResponse(outsider.receive());
-                    assertThat(HandshakeMessages.response(get(proof.response())).error()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
+                    assertThat(((ProveMembershipResponseData) get(proof.response())).errorCode())
+                            .isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
                 }
             }
             assertThat(serverLog.messages()).singleElement().asString()
@@ -301,7 +301,7 @@ class PeerClientTest {
         for (int i = 0; i < 5; i++) {
             waiting.add(heartbeat(client));
         }
-        assertThat(number(get(client.send(OTHER, PrivateApiKey.PING, ping(1))))).isEqualTo(2);
+        assertThat(number(get(client.send(OTHER, ping(1), ControllerResponseData.class)))).isEqualTo(2);
 
         for (int i = 0; i < 5; i++) {
             nextPendingHeartbeat().reply(new HeartbeatResponseData());
@@ -314,9 +314,9 @@ class PeerClientTest {
     @Test
     void concurrentRequestsGetTheirOwnResponses() throws Exception {
         PeerClient client = client();
-        List<CompletableFuture<Struct>> responses = new ArrayList<>();
+        List<CompletableFuture<ControllerResponseData>> responses = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
-            responses.add(client.send(OTHER, PrivateApiKey.PING, ping(i)));
+            responses.add(client.send(OTHER, ping(i), ControllerResponseData.class));
         }
         for (int i = 0; i < responses.size(); i++) {
             assertThat(number(get(responses.get(i)))).isEqualTo(2 * i);

@@ -28,7 +28,6 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -81,12 +80,14 @@ import org.milena.broker.operation.statistics.StatisticsSources;
 import org.milena.broker.operation.tiered.BrokerShare;
 import org.milena.broker.testing.ManualTime;
 import org.milena.broker.testing.PreparedBranches;
+import org.milena.broker.testing.PrivateMessages;
 import org.milena.broker.testing.UnsyncedDisk;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.TransactionTopic;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.DescribeBrokerActivityRequestData;
+import org.milena.protocol.message.DescribeBrokerActivityResponseData;
+import org.milena.protocol.message.ListBrokerProblemsResponseData;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Wait;
 
@@ -200,8 +201,8 @@ class ClusterActivityTest {
     @Test
     void aKindOfProblemOfALaterReleaseIsKept() {
         BrokerProblem problem = new BrokerProblem(BrokerProblem.Kind.WAITING_LIMIT, "결제", "jobs", "jobs-0", 7, 5, "x");
-        Struct response = ProblemMessages.response(List.of(problem, problem));
-        ((Struct) response.getArray("problems")[1]).set("kind", "NEW_KIND");
+        ListBrokerProblemsResponseData response = ProblemMessages.response(List.of(problem, problem));
+        response.problems().get(1).setKind("NEW_KIND");
 
         assertThat(ProblemMessages.problems(response))
                 .containsExactly(problem, new BrokerProblem(BrokerProblem.Kind.OTHER, "결제", "jobs", "NEW_KIND", 7, 5, "x"));
@@ -211,13 +212,15 @@ class ClusterActivityTest {
     void aBrokerWithTooManyProblemsOrThatIsStartingIsMarked() {
         List<BrokerProblem> many = Collections.nCopies(2_000, BrokerProblem.of(BrokerProblem.Kind.CHECK_FAILED).withDetail("x".repeat(40_000)));
 
-        assertThat(ActivityResponse.share(2, ProblemMessages.response(many), "").missing()).containsExactly(new MissingBroker(2, Reason.TRUNCATED));
-        assertThat(ActivityResponse.share(2, ProblemMessages.unavailable(), "").missing()).containsExactly(new MissingBroker(2, Reason.NO_RESPONSE));
+        assertThat(ActivityResponse.share(2, ProblemMessages.response(many).gap(), "").missing())
+                .containsExactly(new MissingBroker(2, Reason.TRUNCATED));
+        assertThat(ActivityResponse.share(2, ProblemMessages.unavailable().gap(), "").missing())
+                .containsExactly(new MissingBroker(2, Reason.NO_RESPONSE));
     }
 
     @Test
     void aClientMayNotSendTheRequest() {
-        StructMessage request = new StructMessage(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, Part.CLIENTS.request());
+        ApiMessage request = Part.CLIENTS.request();
         Authorization client = new Authorization(Authorizer.ALLOW_ALL, Principal.anonymous(InetAddress.getLoopbackAddress()));
         TestRequest context = new TestRequest(broker(1).apis().of(request).spec(), 0, client, -1);
 
@@ -317,7 +320,7 @@ class ClusterActivityTest {
         ClusterActivity activity = new ClusterActivity(2, starting, noPeers, null, null, null, time, List::of);
 
         for (Part part : List.of(Part.SUMMARY, Part.CLIENTS)) {
-            assertThat(ActivityResponse.share(2, get(activity.respond(part.request())), "nothing"))
+            assertThat(ActivityResponse.share(2, get(activity.respond(part.request())).gap(), "nothing"))
                     .isEqualTo(ByBroker.without(List.of(new MissingBroker(2, Reason.NO_RESPONSE))));
         }
     }
@@ -341,10 +344,12 @@ class ClusterActivityTest {
     void aResponseIsBoundedAndSaysWhenItOmitsClients() {
         List<Source> many = IntStream.range(0, 2_000).mapToObj(i -> new Source(i + "x".repeat(40_000), "192.0.2.1", "app", "SSL", 1)).toList();
 
-        Struct response = ActivityMessages.response(new BrokerClients(List.of(), new Clients(many.size(), List.of()), many));
+        DescribeBrokerActivityResponseData response =
+                ActivityMessages.response(new BrokerClients(List.of(), new Clients(many.size(), List.of()), many));
 
-        assertThat(response.sizeOf()).isBetween(ActivityResponse.MAX_ARRAY_BYTES / 2, ActivityResponse.MAX_ARRAY_BYTES + 100);
-        ByBroker<BrokerClients> share = ActivityResponse.share(2, response, ActivityMessages.clients(response));
+        assertThat(PrivateMessages.bytes(response, 0).remaining())
+                .isBetween(ActivityResponse.MAX_ARRAY_BYTES / 2, ActivityResponse.MAX_ARRAY_BYTES + 100);
+        ByBroker<BrokerClients> share = ActivityResponse.share(2, response.gap(), ActivityMessages.clients(response));
         assertThat(share.missing()).containsExactly(new MissingBroker(2, Reason.TRUNCATED));
         assertThat(share.values().get(2).libraries().connections()).isEqualTo(2_000);
     }
@@ -406,11 +411,11 @@ class ClusterActivityTest {
             }
 
             @Override
-            public CompletableFuture<Struct> send(int id, PrivateApiKey api, Struct request) {
-                boolean isNew = api == PrivateApiKey.DESCRIBE_BROKER_ACTIVITY;
+            public CompletableFuture<ApiMessage> sendPrivate(int id, short version, ApiMessage request) {
+                boolean isNew = request instanceof DescribeBrokerActivityRequestData;
                 requestsToBroker2.addAndGet(id == 2 && isNew ? 1 : 0);
                 return id == 3 && fault == Fault.EARLIER_RELEASE && isNew ? CompletableFuture.failedFuture(new UnsupportedVersionException("0.3"))
-                        : send(id, null, (short) 0, new StructMessage(api, request)).thenApply(response -> ((StructMessage) response).struct());
+                        : send(id, null, version, request);
             }
         };
         Broker local = broker(1);

@@ -2,13 +2,12 @@ package org.milena.broker.operation.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.QueueStatus.Waiting;
 import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
@@ -20,15 +19,14 @@ import org.milena.broker.operation.group.QueueStatisticsMessages.Queues;
 import org.milena.broker.operation.group.ShareStatisticsMessages.Led;
 import org.milena.broker.operation.group.ShareStatisticsMessages.Query;
 import org.milena.broker.operation.group.ShareStatisticsMessages.Report;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.broker.testing.PrivateMessages;
+import org.milena.protocol.message.ShareGroupStatisticsRequestData;
 
 /** Every field of ShareGroupStatistics survives serialization. */
 class ShareStatisticsMessagesTest {
 
-    private static Struct reread(Struct struct) {
-        ByteBuffer bytes = ByteBuffer.allocate(struct.sizeOf());
-        struct.writeTo(bytes);
-        return struct.schema().read(bytes.flip());
+    private static <M extends ApiMessage> M reread(M message) {
+        return PrivateMessages.reread(message, QueueStatisticsMessages.VERSION);
     }
 
     @Test
@@ -45,7 +43,7 @@ class ShareStatisticsMessagesTest {
     @Test
     void version1AddsWaitingAndSkippedRecords() {
         TopicPartition jobs = new TopicPartition("jobs", 12);
-        Struct request = reread(QueueStatisticsMessages.request("주문", Map.of(jobs, 7L)));
+        ShareGroupStatisticsRequestData request = reread(QueueStatisticsMessages.request(Set.of("주문"), Map.of(jobs, 7L)));
         Queues queues = new Queues(Map.of(new Key("주문", jobs), new AtLeader(new Waiting(1, 2, 3, 4, Instant.ofEpochMilli(5), 6), 7, true),
                 new Key("idle", jobs), AtLeader.UNKNOWN), Map.of(new Key("주문", jobs), 8L));
 
@@ -53,7 +51,5 @@ class ShareStatisticsMessagesTest {
         assertThat(QueueStatisticsMessages.logStartOffsets(request)).isEqualTo(Map.of(jobs, 7L));
         assertThat(QueueStatisticsMessages.queues(reread(QueueStatisticsMessages.response(new Report(List.of(), List.of()), queues))))
                 .isEqualTo(queues);
-        assertThat(PrivateApiKey.SHARE_GROUP_STATISTICS.versionOf(ShareStatisticsMessages.request(new Query(Set.of(), 7))))
-                .as("the deliveries are requested in the version of release 0.3").isZero();
     }
 }

@@ -3,7 +3,6 @@ package org.milena.broker.operation.lag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.milena.broker.operation.lag.PartitionWatch.STALL_SAMPLES;
 
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.LagHistory;
 import org.milena.broker.api.operation.LagHistory.PendingOffset;
@@ -28,7 +26,8 @@ import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 import org.milena.broker.handler.offsets.BacklogMessages.Position;
 import org.milena.broker.retention.SkipCounter;
 import org.milena.broker.testing.ManualTime;
-import org.milena.protocol.schema.LagHistorySchemas;
+import org.milena.broker.testing.PrivateMessages;
+import org.milena.protocol.message.DescribeLagHistoryResponseData;
 
 /** The sampler on a manual clock, with one group and partitions whose records are all a day old. */
 class LagSamplerTest {
@@ -192,10 +191,8 @@ class LagSamplerTest {
     @Test
     void aSeriesSurvivesTheWire() {
         sample(STALL_SAMPLES + 2, 0, at(5), commit(BILLS, 5, true, 42));
-        Struct response = LagHistoryMessages.response(List.of(series()));
-        ByteBuffer bytes = ByteBuffer.allocate(response.sizeOf());
-        response.writeTo(bytes);
-        assertThat(LagHistoryMessages.series(LagHistorySchemas.RESPONSE.read(bytes.flip())).map(series -> series.history(topic -> true)))
+        DescribeLagHistoryResponseData response = LagHistoryMessages.response(List.of(series()));
+        assertThat(LagHistoryMessages.series(PrivateMessages.reread(response, 0)).map(series -> series.history(topic -> true)))
                 .containsExactly(history());
     }
 

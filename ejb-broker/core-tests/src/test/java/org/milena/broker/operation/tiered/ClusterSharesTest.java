@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.MissingBroker;
@@ -23,7 +22,8 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.operation.tiered.BrokerShare.Leader;
 import org.milena.broker.operation.tiered.BrokerShare.Problem;
 import org.milena.broker.remote.RemoteProblem;
-import org.milena.protocol.schema.TieredStorageSchemas;
+import org.milena.broker.testing.PrivateMessages;
+import org.milena.protocol.message.DescribeTieredStorageResponseData;
 
 /** How the problems of several brokers travel and are grouped. */
 class ClusterSharesTest {
@@ -58,12 +58,11 @@ class ClusterSharesTest {
                 IntStream.range(0, 1_000).boxed().collect(Collectors.toMap(index -> new TopicPartition("orders", index), index -> problem))));
         BrokerShare share = new BrokerShare(true, Map.of(new TopicPartition("orders", 1), new Leader(6, new Usage(1, 2, 3, 4, 5))), problems);
 
-        Struct response = TieredStorageMessages.response(share);
-        ByteBuffer wire = ByteBuffer.allocate(response.sizeOf());
-        response.writeTo(wire);
+        DescribeTieredStorageResponseData response = TieredStorageMessages.response(share);
+        ByteBuffer wire = PrivateMessages.bytes(response, 0);
 
         assertThat(wire.capacity()).isLessThan(50_000);
         assertThat(problems).hasSize(1_001);
-        assertThat(TieredStorageMessages.share(TieredStorageSchemas.RESPONSE.read(wire.flip()))).isEqualTo(share);
+        assertThat(TieredStorageMessages.share(PrivateMessages.reread(response, 0))).isEqualTo(share);
     }
 }

@@ -25,7 +25,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.TopicRestore;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.RequestRouter;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.RestoreTopicResponseData;
 
 /** The operations of the console. Thread-safe; nothing blocks. */
 public final class TopicRestoreRequests implements TopicRestores {
@@ -76,8 +76,8 @@ public final class TopicRestoreRequests implements TopicRestores {
             if (controller < 0) {
                 throw new NotControllerException("The cluster has no controller. Try again");
             }
-            return router.broker(controller).send(caller, TopicRestoreApis.request(point, topic, name), StructMessage.class)
-                    .thenAccept(response -> TopicRestoreApis.check(response.struct()));
+            return router.broker(controller).send(caller, TopicRestoreApis.request(point, topic, name), RestoreTopicResponseData.class)
+                    .thenAccept(TopicRestoreApis::check);
         });
     }
 

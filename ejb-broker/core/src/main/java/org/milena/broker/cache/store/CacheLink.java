@@ -1,9 +1,5 @@
 package org.milena.broker.cache.store;
 
-import static org.milena.protocol.schema.CacheSchemas.PACKET;
-import static org.milena.protocol.schema.CacheSchemas.PACKET_REQUEST;
-import static org.milena.protocol.schema.CacheSchemas.PACKET_RESPONSE;
-
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -15,15 +11,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
-import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.handler.Api;
-import org.milena.broker.handler.Routing;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.EmptyResponseData;
+import org.milena.protocol.message.SegmentCachePacketRequestData;
 
 /**
  * Carries the JGroups packets of the shared segment cache between brokers, as SegmentCachePacket requests on connections that are authenticated with
@@ -56,10 +52,10 @@ public final class CacheLink {
     }
 
     /** Returns the request handler that receives packets. Only brokers of this cluster may call it. */
-    public Api<StructMessage, StructMessage> api() {
-        return Api.interBroker(PrivateApiKey.CACHE_PACKET, Routing.addressed(), (context, request) -> {
+    public Api<SegmentCachePacketRequestData, ApiMessage> api() {
+        return Api.interBroker(PrivateApiKey.CACHE_PACKET, (context, request) -> {
             ObjIntConsumer<byte[]> currentReceiver = receiver;
-            byte[] packet = Utils.toArray(request.struct().getBytes(PACKET.name));
+            byte[] packet = Utils.toArray(request.packet());
             int sender = context.member();
             CompletableFuture<Void> delivered = currentReceiver == null ? CompletableFuture.completedFuture(null)
                     : CompletableFuture.runAsync(() -> currentReceiver.accept(packet, sender), deliveries);
@@ -67,7 +63,7 @@ public final class CacheLink {
                 if (error != null) {
                     LOG.log(Level.DEBUG, () -> "A cache packet from broker " + sender + " was not delivered; JGroups will retransmit it", error);
                 }
-                context.reply(new StructMessage(PrivateApiKey.CACHE_PACKET, new Struct(PACKET_RESPONSE)));
+                context.reply(new EmptyResponseData());
             });
         });
     }
@@ -91,7 +87,7 @@ public final class CacheLink {
         AtomicLong bytes = inFlightBytes.computeIfAbsent(broker, id -> new AtomicLong());
         if (bytes.get() < MAX_IN_FLIGHT_BYTES && liveBrokerIds().contains(broker)) {
             bytes.addAndGet(length);
-            peers.send(broker, PrivateApiKey.CACHE_PACKET, new Struct(PACKET_REQUEST).set(PACKET.name, ByteBuffer.wrap(data, offset, length).slice()))
+            peers.send(broker, new SegmentCachePacketRequestData().setPacket(ByteBuffer.wrap(data, offset, length).slice()), EmptyResponseData.class)
                     .whenComplete((response, error) -> bytes.addAndGet(-length));
         }
     }

@@ -26,7 +26,7 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.FetchCachedChunkResponseData;
 
 /**
  * Loads remote chunks from the segment caches of the other brokers. It probes several brokers at once, and copies the chunk from the first that has
@@ -155,7 +155,7 @@ public final class PeerCaches implements PeerChunks {
     /** Completes with null if the broker does not have the chunk. */
     private CompletableFuture<ByteBuffer> request(int broker, Key key, int from, int length) {
         return CompletableFuture.completedFuture(CachedChunkApi.request(key, from, length)).thenCompose(request -> {
-            CompletableFuture<ByteBuffer> part = peers.send(broker, PrivateApiKey.FETCH_CACHED_CHUNK, request).thenApply(CachedChunkApi::part);
+            CompletableFuture<ByteBuffer> part = peers.send(broker, request, FetchCachedChunkResponseData.class).thenApply(CachedChunkApi::part);
             Timer.Task timeout = timer.schedule(timeoutMs, () -> part.completeExceptionally(new TimeoutException("No response in time")));
             return part.whenComplete((bytes, error) -> timeout.cancel());
         });

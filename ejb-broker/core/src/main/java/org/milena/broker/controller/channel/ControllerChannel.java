@@ -7,13 +7,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.controller.channel.RequestOrder.Stamp;
 import org.milena.broker.replication.IsrProposal;
 import org.milena.broker.time.Timer;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ControllerResponseData;
 
 /**
  * Sends this broker's ISR changes and log reports to the current controller, and retries until they are delivered. ISR changes are sent in batches,
@@ -74,16 +74,16 @@ public final class ControllerChannel {
      * controller, or if the controller has changed when an attempt fails: a new controller receives a full report of this broker's replicas anyway.
      * A retry that is already scheduled goes to the new controller.
      */
-    public void sendWithRetries(PrivateApiKey api, Struct request) {
+    public void sendWithRetries(ApiMessage request) {
         Integer destination = controller;
         if (destination == null || destination == self) {
             return;
         }
-        peers.send(destination, api, request).whenComplete((response, error) -> {
+        peers.send(destination, request, ControllerResponseData.class).whenComplete((response, error) -> {
             // A newly elected broker returns NOT_CONTROLLER until it has become active.
             boolean isDelivered = error == null && !ControllerMessages.readErrors(response).contains(Errors.NOT_CONTROLLER);
             if (!isDelivered && destination.equals(controller)) {
-                timer.schedule(RETRY_MS, () -> sendWithRetries(api, request));
+                timer.schedule(RETRY_MS, () -> sendWithRetries(request));
             }
         });
     }
@@ -110,7 +110,7 @@ public final class ControllerChannel {
         }
         CompletableFuture<List<Errors>> results = destination == null ? CompletableFuture.failedFuture(Errors.NOT_CONTROLLER.exception())
                 : destination == self ? localAlterIsr.apply(changes)
-                : peers.send(destination, PrivateApiKey.ALTER_ISR, ControllerMessages.write(nextStamp(), changes))
+                : peers.send(destination, ControllerMessages.write(nextStamp(), changes), ControllerResponseData.class)
                         .thenApply(ControllerMessages::readErrors);
         results.whenComplete((errors, error) -> onAlterIsrResponse(changes, errors, error));
     }

@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.controller.channel.ControllerMessages;
-import org.milena.broker.controller.channel.ControllerMessages.LogSizeReport;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.time.BrokerClock;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ControllerResponseData;
+import org.milena.protocol.message.ReportLogSizeRequestData;
 
 /**
  * Tracks the total size of each broker's logs, for {@link Placement}. Every broker reports its size to the controller every ten seconds; a lost
@@ -42,16 +41,16 @@ public final class BrokerSizes {
             return;
         }
         lastReportNanos = clock.nanoTime();
-        LogSizeReport own = new LogSizeReport(context.config().get().nodeId(), context.logs().logs().stream().mapToLong(PartitionLog::size).sum());
+        ReportLogSizeRequestData own = new ReportLogSizeRequestData().setBroker(context.config().get().nodeId())
+                .setBytes(context.logs().logs().stream().mapToLong(PartitionLog::size).sum());
         bytesByBroker.put(own.broker(), own.bytes());
         if (controller != own.broker()) {
-            peers.send(controller, PrivateApiKey.REPORT_LOG_SIZE, ControllerMessages.write(own));
+            peers.send(controller, own, ControllerResponseData.class);
         }
     }
 
     /** Serves the ReportLogSize request of another broker. */
-    public Struct onReport(Struct request) {
-        LogSizeReport size = ControllerMessages.readLogSize(request);
+    public ControllerResponseData onReport(ReportLogSizeRequestData size) {
         bytesByBroker.put(size.broker(), size.bytes());
         return ControllerMessages.response(List.of(Errors.NONE));
     }

@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.Member;
@@ -42,6 +42,14 @@ import org.milena.broker.replication.PartitionReports.Opened;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.AlterIsrRequestData;
+import org.milena.protocol.message.ControllerResponseData;
+import org.milena.protocol.message.MetadataChangedRequestData;
+import org.milena.protocol.message.PingBrokerRequestData;
+import org.milena.protocol.message.ReconcilePartitionsRequestData;
+import org.milena.protocol.message.ReportLogSizeRequestData;
+import org.milena.protocol.message.ReportLogsRequestData;
+import org.milena.protocol.message.ReportReplicasRequestData;
 
 /**
  * Manages whether this broker of a cluster is the controller. Brokers send their heartbeats to the shared metadata store, and each heartbeat returns
@@ -289,7 +297,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     @Override
     public CompletableFuture<?> ping(int broker) {
-        return peers.send(broker, PrivateApiKey.PING, ControllerMessages.senderRequest(brokerStart.brokerId()));
+        return peers.send(broker, new PingBrokerRequestData().setBroker(brokerStart.brokerId()), ControllerResponseData.class);
     }
 
     @Override
@@ -313,7 +321,8 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     private void notifyBrokers(MetadataImage image) {
         image.brokers().stream().filter(broker -> broker.id() != brokerStart.brokerId())
-                .forEach(broker -> peers.send(broker.id(), PrivateApiKey.METADATA_CHANGED, ControllerMessages.senderRequest(brokerStart.brokerId())));
+                .forEach(broker -> peers.send(broker.id(), new MetadataChangedRequestData().setBroker(brokerStart.brokerId()),
+                ControllerResponseData.class));
     }
 
     // ---- admin requests
@@ -341,7 +350,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         if (stateMachine.isActive()) {
             return CompletableFuture.completedFuture(asActiveController(controller -> controller.reconcile(requests)));
         }
-        return peers.send(context.image().controllerId(), PrivateApiKey.RECONCILE_PARTITIONS, ControllerMessages.writeReconciliations(requests))
+        return peers.send(context.image().controllerId(), ControllerMessages.writeReconciliations(requests), ControllerResponseData.class)
                 .thenApply(ControllerMessages::readErrors);
     }
 
@@ -352,35 +361,38 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
      *
      * @return fails with {@link NotControllerException} if the request needs the active controller and this broker is not it
      */
-    public CompletableFuture<Struct> handle(PrivateApiKey api, Struct request) {
-        return switch (api) {
-            case REPORT_REPLICAS ->
-                submitUnlessOvertaken(api, request, controller -> List.of(controller.onReplicaReport(ControllerMessages.readReplicaReport(request))));
-            case ALTER_ISR -> submitUnlessOvertaken(api, request, controller -> controller.alterIsr(ControllerMessages.readIsrChanges(request)));
-            case REPORT_LOGS -> onLogReport(ControllerMessages.readOpened(request), ControllerMessages.readRemoved(request));
-            case RECONCILE_PARTITIONS ->
-                submit(controller -> ControllerMessages.response(controller.reconcile(ControllerMessages.readReconciliations(request))));
-            case REPORT_LOG_SIZE -> submit(controller -> sizes.onReport(request));
-            case PING -> CompletableFuture.completedFuture(success());
-            case METADATA_CHANGED -> {
-                requestHeartbeat.run();
-                yield CompletableFuture.completedFuture(success());
-            }
-            default -> throw new IllegalArgumentException("Unsupported controller request " + api);
-        };
+    public CompletableFuture<ControllerResponseData> handle(ApiMessage request) {
+        if (request instanceof ReportReplicasRequestData report) {
+            return submitUnlessOvertaken(PrivateApiKey.REPORT_REPLICAS, ControllerMessages.readStamp(report),
+                    controller -> List.of(controller.onReplicaReport(ControllerMessages.readReplicaReport(report))));
+        } else if (request instanceof AlterIsrRequestData proposals) {
+            return submitUnlessOvertaken(PrivateApiKey.ALTER_ISR, ControllerMessages.readStamp(proposals),
+                    controller -> controller.alterIsr(ControllerMessages.readIsrChanges(proposals)));
+        } else if (request instanceof ReportLogsRequestData logs) {
+            return onLogReport(ControllerMessages.readOpened(logs), ControllerMessages.readRemoved(logs));
+        } else if (request instanceof ReconcilePartitionsRequestData changes) {
+            return submit(controller -> ControllerMessages.response(controller.reconcile(ControllerMessages.readReconciliations(changes))));
+        } else if (request instanceof ReportLogSizeRequestData size) {
+            return submit(controller -> sizes.onReport(size));
+        } else if (request instanceof MetadataChangedRequestData) {
+            requestHeartbeat.run();
+        } else if (!(request instanceof PingBrokerRequestData)) {
+            throw new IllegalArgumentException("Unsupported controller request " + PrivateApiKey.of(request));
+        }
+        return CompletableFuture.completedFuture(success());
     }
 
     /**
      * Runs the operation, unless a later request of the same sender has overtaken this one, or the request was meant for another controller epoch.
      * Both cases return NOT_CONTROLLER: the sender no longer waits for an overtaken request, and resends one that was meant for another epoch.
      */
-    private CompletableFuture<Struct> submitUnlessOvertaken(PrivateApiKey api, Struct request, Function<ActiveController, List<Errors>> operation) {
-        Stamp stamp = ControllerMessages.readStamp(request);
+    private CompletableFuture<ControllerResponseData> submitUnlessOvertaken(PrivateApiKey api, Stamp stamp, Function<ActiveController,
+            List<Errors>> operation) {
         return submit(controller -> controller.admit(api, stamp) ? operation.apply(controller) : List.of(Errors.NOT_CONTROLLER))
                 .thenApply(ControllerMessages::response);
     }
 
-    private CompletableFuture<Struct> onLogReport(List<Opened> opened, List<RemovedLogs> removed) {
+    private CompletableFuture<ControllerResponseData> onLogReport(List<Opened> opened, List<RemovedLogs> removed) {
         return submit(controller -> {
             controller.onLogsOpened(opened);
             controller.onLogsRemoved(removed);
@@ -388,7 +400,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
         });
     }
 
-    private static Struct success() {
+    private static ControllerResponseData success() {
         return ControllerMessages.response(List.of(Errors.NONE));
     }
 

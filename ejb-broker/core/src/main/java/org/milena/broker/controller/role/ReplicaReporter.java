@@ -17,7 +17,7 @@ import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.replication.HeldReplica;
 import org.milena.broker.replication.PartitionReports;
 import org.milena.broker.replication.PartitionReports.Opened;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ControllerResponseData;
 
 /**
  * Reports this broker's replicas to the controller, which may be this broker: all of them to each new controller and after each change of a log
@@ -99,7 +99,7 @@ final class ReplicaReporter implements PartitionReports {
     private void send(ReplicaReport report) {
         long sentInEpoch = machine.state().epoch();
         int sentAfterChanges = logDirChanges;
-        peers.send(context.image().controllerId(), PrivateApiKey.REPORT_REPLICAS, ControllerMessages.write(channel.nextStamp(), report))
+        peers.send(context.image().controllerId(), ControllerMessages.write(channel.nextStamp(), report), ControllerResponseData.class)
                 .whenComplete((response, error) -> context.executeUnlessStopping(() -> {
                     if (error == null && machine.state().epoch() == sentInEpoch && logDirChanges == sentAfterChanges
                             && ControllerMessages.readErrors(response).equals(List.of(Errors.NONE))) {
@@ -147,7 +147,7 @@ final class ReplicaReporter implements PartitionReports {
     @Override
     public void onLogsOpened(List<Opened> logs) {
         context.executeUnlessStopping(() -> machine.active().ifPresentOrElse(controller -> controller.onLogsOpened(logs),
-                () -> channel.sendWithRetries(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(logs, List.of()))));
+                () -> channel.sendWithRetries(ControllerMessages.write(logs, List.of()))));
     }
 
     @Override
@@ -158,6 +158,6 @@ final class ReplicaReporter implements PartitionReports {
 
     private void reportRemoved(List<RemovedLogs> topics) {
         machine.active().ifPresentOrElse(controller -> controller.onLogsRemoved(topics),
-                () -> channel.sendWithRetries(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(List.of(), topics)));
+                () -> channel.sendWithRetries(ControllerMessages.write(List.of(), topics)));
     }
 }

@@ -1,14 +1,12 @@
 package org.milena.broker.handler.audit;
 
-import static org.milena.protocol.schema.SplitTransactionSchemas.MAX_NAME_LENGTH;
-import static org.milena.protocol.schema.SplitTransactionSchemas.MAX_TEXT_LENGTH;
-
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.SplitTransactions.Split;
+import org.milena.protocol.message.MessageLimits;
 
 /**
  * Converts a split transaction to an entry of the audit trail and back. The subject is the Xid, and the new value is one readable line:
@@ -32,9 +30,11 @@ public final class SplitEntries {
 
     /** Truncates and escapes the client's texts. The entry's id is 0 until the store assigns one. */
     public static Entry toEntry(Requester requester, Split split) {
-        String line = FORMAT.formatted(split.committed() ? COMMITTED : "rolled back", split.time(), field(split.server(), MAX_NAME_LENGTH),
-                field(split.source(), MAX_NAME_LENGTH), field(split.records(), MAX_TEXT_LENGTH), oneLine(split.cause(), MAX_TEXT_LENGTH));
-        String xid = split.xid().isBlank() ? "unknown" : oneLine(split.xid(), MAX_NAME_LENGTH);
+        String line = FORMAT.formatted(split.committed() ? COMMITTED
+                : "rolled back", split.time(), field(split.server(), MessageLimits.XA_NAME_CHARS),
+                field(split.source(), MessageLimits.XA_NAME_CHARS), field(split.records(), MessageLimits.TEXT_CHARS),
+                oneLine(split.cause(), MessageLimits.TEXT_CHARS));
+        String xid = split.xid().isBlank() ? "unknown" : oneLine(split.xid(), MessageLimits.XA_NAME_CHARS);
         return new Entry(0, split.reportedAt(), LogSanitizer.sanitize(requester.principal().getName()), requester.address().getHostAddress(),
                 LogSanitizer.sanitize(requester.listener()), OPERATION, xid, null, line, "done");
     }

@@ -4,19 +4,18 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.Routing;
 import org.milena.broker.time.BrokerClock;
 import org.milena.common.LogThrottle;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.ControllerResponseData;
 
 /**
  * Handles the requests between brokers and the controller, which are private: Milena's own, and not part of Kafka's protocol. See
@@ -27,17 +26,17 @@ public final class ControllerApis {
     private static final System.Logger LOG = System.getLogger(ControllerApis.class.getName());
 
     /** Makes the sender retry. It is returned both if another broker is the controller and if this one cannot reach the metadata store. */
-    private static final Struct RETRY_RESPONSE = ControllerMessages.response(List.of(Errors.NOT_CONTROLLER));
+    private static final ControllerResponseData RETRY_RESPONSE = ControllerMessages.response(List.of(Errors.NOT_CONTROLLER));
 
     private final LogThrottle warnings = new LogThrottle(Duration.ofMinutes(1));
-    private final BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller;
+    private final Function<ApiMessage, CompletableFuture<ControllerResponseData>> controller;
 
-    private ControllerApis(BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
+    private ControllerApis(Function<ApiMessage, CompletableFuture<ControllerResponseData>> controller) {
         this.controller = controller;
     }
 
     /** @param controller returns the response to a request, as {@link org.milena.broker.controller.role.Controllership#handle} does */
-    public static void register(ApiRegistry registry, BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
+    public static void register(ApiRegistry registry, Function<ApiMessage, CompletableFuture<ControllerResponseData>> controller) {
         ControllerApis apis = new ControllerApis(controller);
         registry.register(apis.api(PrivateApiKey.REPORT_REPLICAS))
                 .register(apis.api(PrivateApiKey.REPORT_LOGS))
@@ -48,16 +47,16 @@ public final class ControllerApis {
                 .register(apis.api(PrivateApiKey.METADATA_CHANGED));
     }
 
-    private Api<StructMessage, StructMessage> api(PrivateApiKey key) {
-        return Api.interBroker(key, Routing.addressed(), this::handle);
+    private Api<ApiMessage, ApiMessage> api(PrivateApiKey key) {
+        return Api.interBroker(key, this::handle);
     }
 
-    private void handle(RequestContext context, StructMessage message) {
-        controller.apply(message.api(), message.struct()).whenComplete((response, error) -> {
+    private void handle(RequestContext context, ApiMessage request) {
+        controller.apply(request).whenComplete((response, error) -> {
             if (error != null && !(Errors.maybeUnwrapException(error) instanceof NotControllerException)) {
                 logFailure(context.member(), error);
             }
-            context.reply(new StructMessage(message.api(), error == null ? response : RETRY_RESPONSE));
+            context.reply(error == null ? response : RETRY_RESPONSE);
         });
     }
 

@@ -1,10 +1,10 @@
 package org.milena.broker.handler.cluster;
 
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.handler.Api;
-import org.milena.broker.handler.Routing;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.BrokerEnvelopeRequestData;
 
 /**
  * The descriptor of the envelope in which brokers forward a request with its principal. The network layer opens an envelope when it parses it, and
@@ -15,8 +15,8 @@ public final class EnvelopeApi {
     private EnvelopeApi() {
     }
 
-    public static Api<StructMessage, StructMessage> api() {
-        return Api.interBroker(PrivateApiKey.ENVELOPE, Routing.addressed(), (context, request) -> {
+    public static Api<BrokerEnvelopeRequestData, ApiMessage> api() {
+        return Api.interBroker(PrivateApiKey.ENVELOPE, (context, request) -> {
             throw new InvalidRequestException("An envelope must not contain another envelope");
         });
     }

@@ -2,10 +2,9 @@ package org.milena.broker.handler.cluster;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.transaction.RemoteNameLookup;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
 import org.milena.broker.replication.FlushRequests;
@@ -13,7 +12,9 @@ import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.transaction.TransactionCoordinator;
 import org.milena.broker.transaction.TransactionDurability;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.FindResourceManagerRequestData;
+import org.milena.protocol.message.FlushReplicaRequestData;
+import org.milena.protocol.message.SecureTransactionRequestData;
 
 /**
  * Handles the inter-broker requests that Milena adds to Kafka's protocol for transactions that span several brokers. Only brokers of this cluster may
@@ -40,16 +41,16 @@ public final class InterBrokerTransactionApis {
      */
     public static void register(ApiRegistry registry, ReplicaManager replicas, TransactionDurability durability,
                                 TransactionCoordinator coordinator, ResourceManagerNames names, String serverName) {
-        registry.register(api(PrivateApiKey.FLUSH_REPLICA, request -> FlushRequests.handleFlush(replicas, request)))
-                .register(api(PrivateApiKey.SECURE_TRANSACTION, request -> FlushRequests.handleCloseAndFlush(durability, request)))
+        registry.register(api(PrivateApiKey.FLUSH_REPLICA, (FlushReplicaRequestData request) -> FlushRequests.handleFlush(replicas, request)))
+                .register(api(PrivateApiKey.SECURE_TRANSACTION,
+                        (SecureTransactionRequestData request) -> FlushRequests.handleCloseAndFlush(durability, request)))
                 .register(api(PrivateApiKey.COORDINATE_TRANSACTIONS, coordinator::answer))
-                .register(api(PrivateApiKey.FIND_RESOURCE_MANAGER, request ->
+                .register(api(PrivateApiKey.FIND_RESOURCE_MANAGER, (FindResourceManagerRequestData request) ->
                         CompletableFuture.completedFuture(RemoteNameLookup.buildResponse(names, serverName, request))));
     }
 
     /** @param handler returns a future that never completes exceptionally */
-    private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Function<Struct, CompletableFuture<Struct>> handler) {
-        return Api.interBroker(key, Routing.addressed(), (context, message) ->
-                handler.apply(message.struct()).thenAccept(struct -> context.reply(new StructMessage(key, struct))));
+    private static <Q extends ApiMessage> Api<Q, ApiMessage> api(PrivateApiKey key, Function<Q, CompletableFuture<? extends ApiMessage>> handler) {
+        return Api.interBroker(key, (context, request) -> handler.apply(request).thenAccept(context::reply));
     }
 }

@@ -1,11 +1,11 @@
 package org.milena.broker.handler.cluster;
 
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.group.share.state.LocalShareStateStore;
 import org.milena.broker.group.share.state.ShareStateMessages;
 import org.milena.broker.handler.Api;
-import org.milena.broker.handler.Routing;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.UpdateShareStateRequestData;
 
 /** UpdateShareState, which partition leaders send to the coordinator of a share group. Only brokers may send it. */
 public final class ShareStateApi {
@@ -13,8 +13,8 @@ public final class ShareStateApi {
     private ShareStateApi() {
     }
 
-    public static Api<StructMessage, StructMessage> of(LocalShareStateStore store) {
-        return Api.interBroker(PrivateApiKey.UPDATE_SHARE_STATE, Routing.addressed(), (context, request) ->
-                ShareStateMessages.serve(store, request.struct()).thenAccept(response -> context.reply(new StructMessage(request.api(), response))));
+    public static Api<UpdateShareStateRequestData, ApiMessage> of(LocalShareStateStore store) {
+        return Api.interBroker(PrivateApiKey.UPDATE_SHARE_STATE, (context, request) ->
+                ShareStateMessages.serve(store, request, context.apiVersion()).thenAccept(context::reply));
     }
 }

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.GroupCoordinator;
@@ -30,13 +29,14 @@ import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.ResetGroupOffsetsRequestData;
+import org.milena.protocol.message.ResetGroupOffsetsResponseData;
 
 /**
  * ResetGroupOffsets: a Milena extension of Kafka's protocol with which an operator sets the committed offsets of a group atomically. It can also
  * remove the group's active members, so that they rejoin at the new offsets.
  */
-public final class OffsetResetHandler implements RequestHandler<StructMessage> {
+public final class OffsetResetHandler implements RequestHandler<ResetGroupOffsetsRequestData> {
 
     private static final System.Logger LOG = System.getLogger(OffsetResetHandler.class.getName());
 
@@ -48,9 +48,9 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
         this.metadata = metadata;
     }
 
-    Api<StructMessage, StructMessage> api() {
+    Api<ResetGroupOffsetsRequestData, ResetGroupOffsetsResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.RESET_GROUP_OFFSETS),
-                Routing.groupCoordinator(request -> OffsetResetMessages.group(request.struct())),
+                Routing.groupCoordinator(ResetGroupOffsetsRequestData::group),
                 AccessRule.of(OffsetResetHandler::authorize, OffsetResetHandler::affectedGroups),
                 ResponseFilter.none(),
                 Audit.always(OffsetResetHandler::auditedRequest),
@@ -59,31 +59,31 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
     }
 
     /** One denied resource fails the whole request, because the offsets are set atomically. */
-    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
-        check.refuseWith(e -> new StructMessage(request.api(), OffsetResetMessages.response(Errors.forException(e), e.getMessage())));
-        check.require(Operation.READ, Resource.group(OffsetResetMessages.group(request.struct())));
-        OffsetResetMessages.offsets(request.struct()).forEach(entry ->
+    private static void authorize(ResetGroupOffsetsRequestData request, AccessCheck<ResetGroupOffsetsResponseData> check) {
+        check.refuseWith(e -> OffsetResetMessages.response(Errors.forException(e), e.getMessage()));
+        check.require(Operation.READ, Resource.group(request.group()));
+        OffsetResetMessages.offsets(request).forEach(entry ->
                 check.require(Operation.ALTER_OFFSETS, Resource.topic(entry.partition().topic())));
     }
 
     /** Returns the group if the request removes its members, because that affects all topics of the group and not only those in the request. */
-    private static List<Resource> affectedGroups(StructMessage request) {
-        return OffsetResetMessages.memberHandling(request.struct()) == OffsetReset.MemberHandling.REJOIN
-                ? List.of(Resource.group(OffsetResetMessages.group(request.struct()))) : List.of();
+    private static List<Resource> affectedGroups(ResetGroupOffsetsRequestData request) {
+        return OffsetResetMessages.memberHandling(request) == OffsetReset.MemberHandling.REJOIN
+                ? List.of(Resource.group(request.group())) : List.of();
     }
 
-    private static AuditedRequest<StructMessage> auditedRequest(StructMessage request) {
-        return new AuditedRequest<>(request.api().apiName(), response -> outcomes(request.struct(), response.struct()),
-                error -> outcomes(request.struct(), OffsetResetMessages.response(error, null)));
+    private static AuditedRequest<ResetGroupOffsetsResponseData> auditedRequest(ResetGroupOffsetsRequestData request) {
+        return new AuditedRequest<>(PrivateApiKey.RESET_GROUP_OFFSETS.apiName(), response -> outcomes(request, response),
+                error -> outcomes(request, OffsetResetMessages.response(error, null)));
     }
 
-    private static List<Outcome> outcomes(Struct request, Struct response) {
-        String group = OffsetResetMessages.group(request);
-        Errors error = OffsetResetMessages.error(response);
+    private static List<Outcome> outcomes(ResetGroupOffsetsRequestData request, ResetGroupOffsetsResponseData response) {
+        String group = request.group();
+        Errors error = Errors.forCode(response.errorCode());
         String result = error == Errors.NONE ? Outcome.DONE : error.name();
         List<Outcome> outcomes = new ArrayList<>();
-        if (OffsetResetMessages.removedMembers(response) > 0) {
-            outcomes.add(new Outcome(OffsetResetMessages.removedMembers(response) + " members",
+        if (response.removedMembers() > 0) {
+            outcomes.add(new Outcome(response.removedMembers() + " members",
                     RequestedChange.withinGroup(group, null, " of group " + group + " removed, to join again", "removed, to join again"), result));
         }
         Map<TopicPartition, Long> previous = OffsetResetMessages.previousOffsets(response);
@@ -98,21 +98,20 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
-        Struct request = message.struct();
+    public void handle(RequestContext context, ResetGroupOffsetsRequestData request) {
         List<OffsetResetMessages.Entry> requested = OffsetResetMessages.offsets(request);
         OffsetReset reset;
         try {
             reset = new OffsetReset(group(request), OffsetResetMessages.memberHandling(request), targetOffsets(requested));
         } catch (ApiException e) {
-            reply(context, OffsetResetMessages.response(Errors.forException(e), e.getMessage()));
+            context.reply(OffsetResetMessages.response(Errors.forException(e), e.getMessage()));
             return;
         }
         coordinator.resetOffsets(reset).handle((result, error) -> error == null ? OffsetResetMessages.response(result, requested)
-                : errorResponse(reset, Errors.maybeUnwrapException(error))).thenAccept(response -> reply(context, response));
+                : errorResponse(reset, Errors.maybeUnwrapException(error))).thenAccept(context::reply);
     }
 
-    private static Struct errorResponse(OffsetReset reset, Throwable error) {
+    private static ResetGroupOffsetsResponseData errorResponse(OffsetReset reset, Throwable error) {
         Errors code = Errors.forException(error);
         if (!(error instanceof ApiException)) {
             LOG.log(Level.ERROR, "The offsets of group " + reset.groupId() + " could not be reset", error);
@@ -120,12 +119,8 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
         return OffsetResetMessages.response(code, error instanceof ApiException ? error.getMessage() : code.message());
     }
 
-    private static void reply(RequestContext context, Struct response) {
-        context.reply(new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, response));
-    }
-
-    private static String group(Struct request) {
-        String group = OffsetResetMessages.group(request);
+    private static String group(ResetGroupOffsetsRequestData request) {
+        String group = request.group();
         if (group.isEmpty()) {
             throw Errors.INVALID_GROUP_ID.exception("The group id must not be empty");
         }

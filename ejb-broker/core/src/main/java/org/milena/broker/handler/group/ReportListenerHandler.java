@@ -2,7 +2,6 @@ package org.milena.broker.handler.group;
 
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.listener.ListenerRegistry;
@@ -17,13 +16,15 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.ReportListenerRequestData;
+import org.milena.protocol.message.ReportListenerResponseData;
 
 /**
  * ReportListener. The connection also carries the group's heartbeats and commits. So the handler responds at once on the event loop, and reports a
  * refusal as an error code instead of closing the connection.
  */
-public final class ReportListenerHandler implements RequestHandler<StructMessage> {
+public final class ReportListenerHandler implements RequestHandler<ReportListenerRequestData> {
 
     private final ListenerRegistry listeners;
 
@@ -31,9 +32,9 @@ public final class ReportListenerHandler implements RequestHandler<StructMessage
         this.listeners = listeners;
     }
 
-    public Api<StructMessage, StructMessage> api() {
+    public Api<ReportListenerRequestData, ReportListenerResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.REPORT_LISTENER),
-                Routing.groupCoordinator(request -> ListenerMessages.groupId(request.struct())),
+                Routing.groupCoordinator(ReportListenerRequestData::groupId),
                 AccessRule.of(ReportListenerHandler::authorize),
                 ResponseFilter.none(),
                 Audit.none(),
@@ -41,23 +42,23 @@ public final class ReportListenerHandler implements RequestHandler<StructMessage
                 this);
     }
 
-    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+    private static void authorize(ReportListenerRequestData request, AccessCheck<ReportListenerResponseData> check) {
         check.refuseWith(e -> response(Errors.forException(e), e.getMessage()));
         check.require(Operation.ACT_AS_CLIENT, Resource.CLUSTER);
-        check.require(Operation.READ, Resource.group(ListenerMessages.groupId(request.struct())));
+        check.require(Operation.READ, Resource.group(request.groupId()));
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
-        context.reply(store(message.struct()));
+    public void handle(RequestContext context, ReportListenerRequestData request) {
+        context.reply(store(request));
     }
 
-    private StructMessage store(Struct request) {
+    private ReportListenerResponseData store(ReportListenerRequestData request) {
         try {
-            if (ListenerMessages.isWithdrawn(request)) {
-                listeners.withdraw(ListenerMessages.groupId(request), ListenerMessages.reported(request));
+            if (request.withdrawn()) {
+                listeners.withdraw(request.groupId(), ListenerMessages.reported(request.listener()));
             } else {
-                listeners.report(ListenerMessages.groupId(request), ListenerMessages.reported(request));
+                listeners.report(request.groupId(), ListenerMessages.reported(request.listener()));
             }
             return response(Errors.NONE, null);
         } catch (ApiException e) {
@@ -65,7 +66,7 @@ public final class ReportListenerHandler implements RequestHandler<StructMessage
         }
     }
 
-    private static StructMessage response(Errors error, String message) {
-        return new StructMessage(PrivateApiKey.REPORT_LISTENER, ListenerMessages.reportResponse(error, message));
+    private static ReportListenerResponseData response(Errors error, String message) {
+        return new ReportListenerResponseData().setErrorCode(error.code()).setErrorMessage(MessageLimits.truncate(message, MessageLimits.TEXT_CHARS));
     }
 }

@@ -1,9 +1,6 @@
 package org.milena.broker.handler.jms;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static org.milena.protocol.schema.JmsCatalogSchemas.GROUP;
-import static org.milena.protocol.schema.JmsCatalogSchemas.MEMBER;
-import static org.milena.protocol.schema.JmsCatalogSchemas.TOPIC;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -16,7 +13,6 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.cluster.Feature;
@@ -47,21 +43,21 @@ import org.milena.broker.jms.Queues;
 import org.milena.broker.jms.Subscriptions;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 import org.milena.protocol.jms.DestinationDefaults;
 import org.milena.protocol.jms.JmsNames;
 import org.milena.protocol.jms.ReplyTopics;
 import org.milena.protocol.jms.SubscriptionDefinition;
 import org.milena.protocol.jms.SubscriptionId;
-import org.milena.protocol.schema.JmsCatalogSchemas;
-import org.milena.protocol.schema.JmsCatalogSchemas.Action;
-import org.milena.protocol.schema.ListenerSchemas;
+import org.milena.protocol.message.CatalogAction;
+import org.milena.protocol.message.JmsCatalogRequestData;
+import org.milena.protocol.message.JmsCatalogResponseData;
+import org.milena.protocol.message.MessageLimits;
 
 /**
  * JmsCatalog. A request that concerns a group goes to its coordinator. A sender may not look that up, so any broker serves it if the queue is ready,
  * and otherwise names the coordinator.
  */
-public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
+public final class JmsCatalogHandler implements RequestHandler<JmsCatalogRequestData> {
 
     private static final Logger LOG = System.getLogger(JmsCatalogHandler.class.getName());
     private static final int MAX_MEMBER_LENGTH = 255;
@@ -90,7 +86,7 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
     /** Returns the task that the caller must run periodically. */
     public static JmsReview register(ApiRegistry registry, JmsEnvironment environment, BrokerClock clock) {
         JmsCatalogHandler handler = new JmsCatalogHandler(environment, new RequestProcessor(registry), clock);
-        registry.register(new Api<StructMessage, StructMessage>(ApiSpec.of(PrivateApiKey.JMS_CATALOG),
+        registry.register(new Api<JmsCatalogRequestData, JmsCatalogResponseData>(ApiSpec.of(PrivateApiKey.JMS_CATALOG),
                 Routing.addressed(),
                 AccessRule.of(JmsCatalogHandler::authorize),
                 ResponseFilter.none(),
@@ -100,36 +96,36 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         return new JmsReview(environment, handler.queues, handler.subscriptions);
     }
 
-    private static void authorize(StructMessage message, AccessCheck<StructMessage> check) {
-        check.refuseWith(refusal -> new StructMessage(PrivateApiKey.JMS_CATALOG, errorResponse(refusal)));
+    private static void authorize(JmsCatalogRequestData request, AccessCheck<JmsCatalogResponseData> check) {
+        check.refuseWith(refusal -> errorResponse(refusal));
         check.require(Operation.ACT_AS_CLIENT, Resource.CLUSTER);
-        Action action = Action.of(message.struct());
-        String topic = message.struct().getString(TOPIC.name);
-        if (action == Action.SEND_TO_QUEUE || action == Action.SEND_TO_TOPIC) {
+        CatalogAction action = CatalogAction.of(request);
+        String topic = request.topic();
+        if (action == CatalogAction.SEND_TO_QUEUE || action == CatalogAction.SEND_TO_TOPIC) {
             check.require(Operation.WRITE, Resource.topic(topic));
-        } else if (action == Action.RECEIVE_FROM_TOPIC) {
+        } else if (action == CatalogAction.RECEIVE_FROM_TOPIC) {
             check.require(Operation.READ, Resource.topic(topic));
-        } else if (action != Action.REPLY_TOPIC && action != Action.CHECK_DEFAULTS) {
-            check.require(Operation.READ, Resource.group(action == Action.RECEIVE_FROM_QUEUE ? topic : message.struct().getString(GROUP.name)));
-            if (action == Action.RECEIVE_FROM_QUEUE || action == Action.SUBSCRIBE) {
+        } else if (action != CatalogAction.REPLY_TOPIC && action != CatalogAction.CHECK_DEFAULTS) {
+            check.require(Operation.READ, Resource.group(action == CatalogAction.RECEIVE_FROM_QUEUE ? topic : request.groupId()));
+            if (action == CatalogAction.RECEIVE_FROM_QUEUE || action == CatalogAction.SUBSCRIBE) {
                 check.require(Operation.READ, Resource.topic(topic));
             }
         }
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
-        completedFuture(message.struct()).thenCompose(request -> serve(context, request)).exceptionally(JmsCatalogHandler::errorResponse)
-                .thenAccept(response -> context.reply(new StructMessage(PrivateApiKey.JMS_CATALOG, response)));
+    public void handle(RequestContext context, JmsCatalogRequestData request) {
+        completedFuture(context).thenCompose(start -> serve(context, request)).exceptionally(JmsCatalogHandler::errorResponse)
+                .thenAccept(context::reply);
     }
 
-    private CompletableFuture<Struct> serve(RequestContext context, Struct request) {
+    private CompletableFuture<JmsCatalogResponseData> serve(RequestContext context, JmsCatalogRequestData request) {
         features.require(Feature.JMS, "Using Jakarta Messaging");
         if (!features.isFinal(Feature.JMS)) {
             throw new CoordinatorLoadInProgressException("The cluster has not raised its feature level to " + Feature.JMS.level()
                     + " yet. It does so 30 seconds after the last broker has started or was upgraded");
         }
-        Action action = Action.of(request);
+        CatalogAction action = CatalogAction.of(request);
         if (action == null) {
             throw new InvalidRequestException("The action is unknown");
         }
@@ -139,43 +135,43 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
             case RECEIVE_FROM_QUEUE -> queues.resolve(caller, topic(request, true), true).thenCompose(queue -> respond(caller, queue));
             case SEND_TO_TOPIC, RECEIVE_FROM_TOPIC -> topics.resolveTopic(caller, topic(request, false)).thenApply(JmsCatalogHandler::response);
             case SUBSCRIBE -> subscribe(context, caller, request).thenCompose(subscription -> respond(caller, subscription));
-            case UNSUBSCRIBE -> subscriptions.unsubscribe(subscription(request)).thenApply(done -> JmsCatalogSchemas.response(Errors.NONE, null));
+            case UNSUBSCRIBE -> subscriptions.unsubscribe(subscription(request)).thenApply(done -> new JmsCatalogResponseData());
             case REPLY_TOPIC -> {
                 context.authorization().require(Operation.READ, Resource.topic(ReplyTopics.of(context.authorization().principal().identity())));
                 yield topics.resolveReplyTopic(caller).thenApply(JmsCatalogHandler::response);
             }
-            case CLAIM_CLIENT_ID, RELEASE_CLIENT_ID -> completedFuture(clientId(context, request, action == Action.CLAIM_CLIENT_ID));
+            case CLAIM_CLIENT_ID, RELEASE_CLIENT_ID -> completedFuture(clientId(context, request, action == CatalogAction.CLAIM_CLIENT_ID));
             case CHECK_DEFAULTS -> {
                 ClientDefaults.check(environment.config().get(), caller.defaults());
-                yield completedFuture(JmsCatalogSchemas.response(Errors.NONE, null));
+                yield completedFuture(new JmsCatalogResponseData());
             }
         };
     }
 
-    private CompletableFuture<Struct> respond(JmsCaller caller, Destination withGroup) {
+    private CompletableFuture<JmsCatalogResponseData> respond(JmsCaller caller, Destination withGroup) {
         return expiry.grant(caller, withGroup).thenApply(JmsCatalogHandler::response);
     }
 
-    private CompletableFuture<Struct> sendToQueue(JmsCaller caller, String name) {
+    private CompletableFuture<JmsCatalogResponseData> sendToQueue(JmsCaller caller, String name) {
         Destination ready = queues.readyForSending(name);
         if (ready != null) {
             return respond(caller, ready);
         }
         return environment.topics().internalTopic(OffsetsTopic.NAME).thenCompose(offsets -> environment.groups().coordinates(name)
                 ? queues.resolve(caller, name, false).thenCompose(queue -> respond(caller, queue))
-                : completedFuture(JmsCatalogSchemas.response(Errors.NOT_COORDINATOR, null).set(JmsCatalogSchemas.COORDINATOR.name,
+                : completedFuture(new JmsCatalogResponseData().setErrorCode(Errors.NOT_COORDINATOR.code()).setCoordinatorId(
                         offsets == null ? -1 : offsets.partitions().get(environment.groups().partitionFor(name)).leader())));
     }
 
-    private CompletableFuture<Destination> subscribe(RequestContext context, JmsCaller caller, Struct request) {
-        SubscriptionDefinition definition = new SubscriptionDefinition(topic(request, false), request.getString(JmsCatalogSchemas.SELECTOR.name),
-                (Boolean) request.get(JmsCatalogSchemas.NO_LOCAL.name), (Boolean) request.get(JmsCatalogSchemas.SHARED.name));
+    private CompletableFuture<Destination> subscribe(RequestContext context, JmsCaller caller, JmsCatalogRequestData request) {
+        SubscriptionDefinition definition = new SubscriptionDefinition(topic(request, false), request.selector(),
+                request.noLocal(), request.shared());
         RequestInfo info = new RequestInfo(ApiKeys.SHARE_GROUP_HEARTBEAT.latestVersion(), context.clientId(), context.clientAddress().toString());
         return subscriptions.subscribe(caller, info, subscription(request), definition, member(request));
     }
 
-    private Struct clientId(RequestContext context, Struct request, boolean claims) {
-        String key = request.getString(GROUP.name);
+    private JmsCatalogResponseData clientId(RequestContext context, JmsCatalogRequestData request, boolean claims) {
+        String key = request.groupId();
         if (!SubscriptionId.isClientIdKey(key)) {
             throw new InvalidRequestException("The request does not name the key of a client id");
         }
@@ -188,11 +184,11 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         } else {
             clientIds.release(key, owner);
         }
-        return JmsCatalogSchemas.response(Errors.NONE, null);
+        return new JmsCatalogResponseData();
     }
 
-    private static DestinationDefaults defaults(Struct request) {
-        DestinationDefaults defaults = JmsCatalogSchemas.defaults(request);
+    private static DestinationDefaults defaults(JmsCatalogRequestData request) {
+        DestinationDefaults defaults = DestinationDefaults.of(request);
         for (String target : List.of(defaults.deadLetterTopic(), defaults.expiryTopic())) {
             if (!target.isEmpty()) {
                 topic(target, true);
@@ -201,8 +197,8 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         return defaults;
     }
 
-    private static String topic(Struct request, boolean queue) {
-        return topic(request.getString(TOPIC.name), queue);
+    private static String topic(JmsCatalogRequestData request, boolean queue) {
+        return topic(request.topic(), queue);
     }
 
     /** The client has mapped the name, but the broker does not rely on its checks. */
@@ -214,36 +210,36 @@ public final class JmsCatalogHandler implements RequestHandler<StructMessage> {
         return JmsNames.topic(queue, name);
     }
 
-    private static SubscriptionId subscription(Struct request) {
-        return Optional.ofNullable(SubscriptionId.ofGroup(request.getString(GROUP.name)))
+    private static SubscriptionId subscription(JmsCatalogRequestData request) {
+        return Optional.ofNullable(SubscriptionId.ofGroup(request.groupId()))
                 .orElseThrow(() -> new InvalidRequestException("The group id is not that of a JMS subscription"));
     }
 
-    private static String member(Struct request) {
-        String member = request.getString(MEMBER.name);
+    private static String member(JmsCatalogRequestData request) {
+        String member = request.member();
         if (member.isBlank() || member.length() > MAX_MEMBER_LENGTH) {
             throw new InvalidRequestException("The id of a member or owner must have 1 to " + MAX_MEMBER_LENGTH + " characters");
         }
         return member;
     }
 
-    private static Struct response(Destination destination) {
-        Struct response = JmsCatalogSchemas.response(Errors.NONE, null).set(TOPIC.name, destination.topic())
-                .set(JmsCatalogSchemas.FOREIGN_TEXT.name, destination.foreignText())
-                .set(JmsCatalogSchemas.MAX_MESSAGE_BYTES.name, destination.maxMessageBytes())
-                .set(JmsCatalogSchemas.EXPIRY_TOPIC.name, destination.expiryTopic());
-        return destination.group() == null ? response : response.set(GROUP.name, destination.group())
-                .set(JmsCatalogSchemas.DEAD_LETTER_TOPIC.name, destination.delivery().deadLetterTopic())
-                .set(JmsCatalogSchemas.MAX_LOCKS.name, destination.delivery().maxRecordLocks())
-                .set(JmsCatalogSchemas.DELIVERY_LIMIT.name, destination.delivery().deliveryCountLimit());
+    private static JmsCatalogResponseData response(Destination destination) {
+        JmsCatalogResponseData response = new JmsCatalogResponseData().setTopic(destination.topic())
+                .setForeignText(destination.foreignText())
+                .setMaxMessageBytes(destination.maxMessageBytes())
+                .setExpiryTopic(destination.expiryTopic());
+        return destination.group() == null ? response : response.setGroupId(destination.group())
+                .setDeadLetterTopic(destination.delivery().deadLetterTopic())
+                .setMaxLocks(destination.delivery().maxRecordLocks())
+                .setDeliveryLimit(destination.delivery().deliveryCountLimit());
     }
 
-    private static Struct errorResponse(Throwable failure) {
+    private static JmsCatalogResponseData errorResponse(Throwable failure) {
         Throwable cause = Errors.maybeUnwrapException(failure);
         if (!(cause instanceof ApiException)) {
             LOG.log(Level.ERROR, "A JmsCatalog request failed", cause);
         }
-        return JmsCatalogSchemas.response(Errors.forException(cause),
-                cause instanceof ApiException ? ListenerSchemas.truncate(cause.getMessage(), MAX_MESSAGE_LENGTH) : null);
+        return new JmsCatalogResponseData().setErrorCode(Errors.forException(cause).code())
+                .setErrorMessage(cause instanceof ApiException ? MessageLimits.truncate(cause.getMessage(), MAX_MESSAGE_LENGTH) : null);
     }
 }

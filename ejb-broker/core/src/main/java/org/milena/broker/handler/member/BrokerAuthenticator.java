@@ -17,12 +17,11 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
-import org.milena.broker.handler.member.HandshakeMessages.Request;
-import org.milena.broker.handler.member.HandshakeMessages.Response;
 import org.milena.broker.handler.member.MembershipHandshake.Side;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.ProveMembershipRequestData;
+import org.milena.protocol.message.ProveMembershipResponseData;
 
 /**
  * The accepting side of the ProveMembership handshake (see {@link MembershipHandshake}), in which a peer proves that it knows the cluster secret. The
@@ -58,7 +57,7 @@ public final class BrokerAuthenticator {
     }
 
     /** Returns the descriptor of the ProveMembership API. */
-    public Api<StructMessage, StructMessage> api() {
+    public Api<ProveMembershipRequestData, ProveMembershipResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.PROVE_MEMBERSHIP),
                 Routing.addressed(),
                 AccessRule.onCluster(Operation.ACT_AS_CLIENT),
@@ -68,19 +67,16 @@ public final class BrokerAuthenticator {
                 this::handle);
     }
 
-    private void handle(RequestContext context, StructMessage message) {
-        Request request = HandshakeMessages.readRequest(message.struct());
-        Response response;
+    private void handle(RequestContext context, ProveMembershipRequestData request) {
         if (request.proof() == null && request.challenge() != null && request.challenge().length == MembershipHandshake.CHALLENGE_BYTES) {
-            response = beginHandshake(context, request);
+            context.reply(beginHandshake(context, request));
         } else {
-            boolean authenticated = verifyAndAdmit(context, request);
-            response = new Response(authenticated ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED, clusterId.get(), brokerId, null, null);
+            Errors error = verifyAndAdmit(context, request) ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED;
+            context.reply(new ProveMembershipResponseData().setErrorCode(error.code()).setClusterId(clusterId.get()).setCalled(brokerId));
         }
-        context.reply(new StructMessage(PrivateApiKey.PROVE_MEMBERSHIP, HandshakeMessages.response(response)));
     }
 
-    private boolean verifyAndAdmit(RequestContext context, Request request) {
+    private boolean verifyAndAdmit(RequestContext context, ProveMembershipRequestData request) {
         MembershipHandshake handshake = handshakes.get(context.connectionId());
         Side side = handshake == null || request.proof() == null ? null
                 : Stream.of(Side.CALLER, Side.RELAY).filter(each -> handshake.verify(each, secret, request.proof())).findAny().orElse(null);
@@ -100,7 +96,7 @@ public final class BrokerAuthenticator {
         return true;
     }
 
-    private Response beginHandshake(RequestContext context, Request request) {
+    private ProveMembershipResponseData beginHandshake(RequestContext context, ProveMembershipRequestData request) {
         MembershipHandshake handshake = new MembershipHandshake(clusterId.get(), request.caller(), brokerId, request.challenge(),
                 MembershipHandshake.newChallenge(),
                 context.isEncrypted() ? fingerprint : null);
@@ -108,6 +104,7 @@ public final class BrokerAuthenticator {
         if (handshakes.put(connection, handshake) == null) {
             context.onDisconnect(() -> handshakes.remove(connection));
         }
-        return new Response(Errors.NONE, handshake.clusterId(), brokerId, handshake.acceptorChallenge(), handshake.proof(Side.CALLED, secret));
+        return new ProveMembershipResponseData().setClusterId(handshake.clusterId()).setCalled(brokerId)
+                .setChallenge(handshake.acceptorChallenge()).setProof(handshake.proof(Side.CALLED, secret));
     }
 }

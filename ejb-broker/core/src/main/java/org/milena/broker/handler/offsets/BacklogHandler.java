@@ -29,7 +29,8 @@ import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.DescribeBacklogsRequestData;
+import org.milena.protocol.message.DescribeBacklogsResponseData;
 
 /**
  * DescribeBacklogs: a Milena extension of Kafka's protocol that returns the offset range of each partition, and the age of the first record at or
@@ -37,7 +38,7 @@ import org.milena.protocol.StructMessage;
  * timestamps, with which a search for the newest records skips most partitions. An age that needs remote storage is unknown unless its download
  * is quick; the offsets never depend on it.
  */
-public final class BacklogHandler implements RequestHandler<StructMessage> {
+public final class BacklogHandler implements RequestHandler<DescribeBacklogsRequestData> {
 
     private static final System.Logger LOG = System.getLogger(BacklogHandler.class.getName());
     /** Well below the second for which the overview waits for another broker. */
@@ -51,11 +52,11 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         this.clock = clock;
     }
 
-    public static Api<StructMessage, StructMessage> api(ReplicaManager replicas, BrokerClock clock) {
+    public static Api<DescribeBacklogsRequestData, DescribeBacklogsResponseData> api(ReplicaManager replicas, BrokerClock clock) {
         return new Api<>(ApiSpec.of(PrivateApiKey.DESCRIBE_BACKLOGS),
-                Routing.leader(request -> BacklogMessages.positions(request.struct()).get(0).partition()),
+                Routing.leader(request -> BacklogMessages.positions(request).get(0).partition()),
                 AccessRule.perTopicInHandler(Operation.DESCRIBE,
-                        request -> BacklogMessages.positions(request.struct()).stream().map(position -> position.partition().topic())),
+                        request -> BacklogMessages.positions(request).stream().map(position -> position.partition().topic())),
                 ResponseFilter.none(),
                 Audit.none(),
                 Throttling.REQUEST,
@@ -63,8 +64,8 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
-        List<Position> positions = BacklogMessages.positions(message.struct());
+    public void handle(RequestContext context, DescribeBacklogsRequestData request) {
+        List<Position> positions = BacklogMessages.positions(request);
         boolean withMaxTimestamps = context.apiVersion() >= 1;
         Backlog[] backlogs = new Backlog[positions.size()];
         AtomicInteger pending = new AtomicInteger(1); // the disk reads in progress, plus one until the loop below has ended
@@ -72,7 +73,7 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         Runnable completeOne = () -> {
             if (pending.decrementAndGet() == 0) {
                 downloads.close();
-                context.reply(new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.response(withMaxTimestamps, backlogs)));
+                context.reply(BacklogMessages.response(backlogs));
             }
         };
         Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.DESCRIBE);

@@ -1,27 +1,14 @@
 package org.milena.broker.handler.offsets;
 
-import static org.milena.protocol.schema.BacklogSchemas.AGE;
-import static org.milena.protocol.schema.BacklogSchemas.BACKLOGS;
-import static org.milena.protocol.schema.BacklogSchemas.END;
-import static org.milena.protocol.schema.BacklogSchemas.ERROR;
-import static org.milena.protocol.schema.BacklogSchemas.MAX_TIMESTAMP;
-import static org.milena.protocol.schema.BacklogSchemas.OFFSET;
-import static org.milena.protocol.schema.BacklogSchemas.PARTITION;
-import static org.milena.protocol.schema.BacklogSchemas.POSITIONS;
-import static org.milena.protocol.schema.BacklogSchemas.REQUEST;
-import static org.milena.protocol.schema.BacklogSchemas.REQUEST_V1;
-import static org.milena.protocol.schema.BacklogSchemas.RESPONSE;
-import static org.milena.protocol.schema.BacklogSchemas.RESPONSE_V1;
-import static org.milena.protocol.schema.BacklogSchemas.STABLE;
-import static org.milena.protocol.schema.BacklogSchemas.START;
-import static org.milena.protocol.schema.BacklogSchemas.TOPIC;
-
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.protocol.message.DescribeBacklogsRequestData;
+import org.milena.protocol.message.DescribeBacklogsRequestData.BacklogPosition;
+import org.milena.protocol.message.DescribeBacklogsResponseData;
+import org.milena.protocol.message.DescribeBacklogsResponseData.PartitionBacklog;
 
 /** Reads and writes the messages of DescribeBacklogs, a Milena extension of Kafka's protocol that reports consumer lag in records and in time. */
 public final class BacklogMessages {
@@ -74,34 +61,36 @@ public final class BacklogMessages {
         }
     }
 
-    public static Struct request(Collection<Position> positions) {
+    /** Version 1 has the same request as version 0. A broker before release 0.4 does not support it. */
+    private static final class WithMaxTimestamps extends DescribeBacklogsRequestData {
+        @Override
+        public short lowestSupportedVersion() {
+            return 1;
+        }
+    }
+
+    public static DescribeBacklogsRequestData request(Collection<Position> positions) {
         return request(positions, false);
     }
 
-    /** @param withMaxTimestamps whether to use version 1, which a broker before release 0.4 does not support */
-    public static Struct request(Collection<Position> positions, boolean withMaxTimestamps) {
-        Struct request = new Struct(withMaxTimestamps ? REQUEST_V1 : REQUEST);
-        return request.set(POSITIONS.name, positions.stream().map(each -> request.instance(POSITIONS.name).set(TOPIC.name, each.partition().topic())
-                .set(PARTITION.name, each.partition().partition()).set(OFFSET.name, each.offset())).toArray());
+    public static DescribeBacklogsRequestData request(Collection<Position> positions, boolean withMaxTimestamps) {
+        DescribeBacklogsRequestData request = withMaxTimestamps ? new WithMaxTimestamps() : new DescribeBacklogsRequestData();
+        return request.setPositions(positions.stream().map(each -> new BacklogPosition().setTopic(each.partition().topic())
+                .setPartition(each.partition().partition()).setOffset(each.offset())).toList());
     }
 
-    public static List<Position> positions(Struct request) {
-        return Arrays.stream(request.getArray(POSITIONS.name)).map(each -> (Struct) each).map(each ->
-                new Position(new TopicPartition(each.getString(TOPIC.name), each.getInt(PARTITION.name)), each.getLong(OFFSET.name))).toList();
+    public static List<Position> positions(DescribeBacklogsRequestData request) {
+        return request.positions().stream().map(each -> new Position(new TopicPartition(each.topic(), each.partition()), each.offset())).toList();
     }
 
-    static Struct response(boolean withMaxTimestamps, Backlog... backlogs) {
-        Struct response = new Struct(withMaxTimestamps ? RESPONSE_V1 : RESPONSE);
-        return response.set(BACKLOGS.name, Arrays.stream(backlogs).map(each -> {
-            Struct backlog = response.instance(BACKLOGS.name).set(ERROR.name, each.error().code()).set(START.name, each.logStartOffset())
-                    .set(END.name, each.highWatermark()).set(STABLE.name, each.stableOffset()).set(AGE.name, each.ageMs());
-            return withMaxTimestamps ? backlog.set(MAX_TIMESTAMP.name, each.maxTimestamp()) : backlog;
-        }).toArray());
+    static DescribeBacklogsResponseData response(Backlog... backlogs) {
+        return new DescribeBacklogsResponseData().setBacklogs(Arrays.stream(backlogs).map(each -> new PartitionBacklog()
+                .setErrorCode(each.error().code()).setStart(each.logStartOffset()).setEnd(each.highWatermark()).setStable(each.stableOffset())
+                .setAgeMs(each.ageMs()).setMaxTimestamp(each.maxTimestamp())).toList());
     }
 
-    public static List<Backlog> backlogs(Struct response) {
-        return Arrays.stream(response.getArray(BACKLOGS.name)).map(each -> (Struct) each).map(each -> new Backlog(
-                Errors.forCode(each.getShort(ERROR.name)), each.getLong(START.name), each.getLong(END.name), each.getLong(STABLE.name),
-                each.getLong(AGE.name), each.hasField(MAX_TIMESTAMP.name) ? each.getLong(MAX_TIMESTAMP.name) : UNKNOWN_MAX_TIMESTAMP)).toList();
+    public static List<Backlog> backlogs(DescribeBacklogsResponseData response) {
+        return response.backlogs().stream().map(each -> new Backlog(Errors.forCode(each.errorCode()), each.start(), each.end(), each.stable(),
+                each.ageMs(), each.maxTimestamp())).toList();
     }
 }

@@ -1,11 +1,5 @@
 package org.milena.broker.handler.share;
 
-import static org.milena.protocol.schema.ShareWatchSchemas.ENDED;
-import static org.milena.protocol.schema.ShareWatchSchemas.ERROR;
-import static org.milena.protocol.schema.ShareWatchSchemas.ID;
-import static org.milena.protocol.schema.ShareWatchSchemas.OUTCOME;
-import static org.milena.protocol.schema.ShareWatchSchemas.RESPONSE;
-
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -16,14 +10,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ShareSessionLimitReachedException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.share.SharePartition;
 import org.milena.broker.share.ShareWatch;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.WatchShareRecordsResponseData;
+import org.milena.protocol.message.WatchShareRecordsResponseData.EndedWatch;
 import org.milena.protocol.selector.Selector;
 
 /** The watches of one connection, and its waiting request. Requests come one at a time, and {@link #ended} from any thread. */
@@ -42,7 +35,7 @@ final class ConnectionWatches {
     private final AtomicInteger brokerWeight;
     private final BrokerClock clock;
     private final Map<Long, Counted> watches = new HashMap<>();
-    private final List<Struct> outcomes = new ArrayList<>();
+    private final List<EndedWatch> outcomes = new ArrayList<>();
     private int weight;
     private boolean hasWarned;
     private RequestContext waiting;
@@ -109,8 +102,8 @@ final class ConnectionWatches {
         respond();
     }
 
-    static Struct outcome(long id, Errors error) {
-        return new Struct(OUTCOME).set(ID.name, id).set(ERROR.name, error.code());
+    static EndedWatch outcome(long id, Errors error) {
+        return new EndedWatch().setId(id).setErrorCode(error.code());
     }
 
     /** No other request may be waiting. */
@@ -129,7 +122,7 @@ final class ConnectionWatches {
     /** Ends the wait of a request, if there is one. */
     void respond() {
         RequestContext context;
-        Struct response;
+        WatchShareRecordsResponseData response;
         synchronized (this) {
             if (waiting == null) {
                 return;
@@ -140,10 +133,10 @@ final class ConnectionWatches {
             if (timeout != null) {
                 timeout.cancel();
             }
-            response = new Struct(RESPONSE).set(ENDED.name, outcomes.toArray());
+            response = new WatchShareRecordsResponseData().setEnded(new ArrayList<>(outcomes));
             outcomes.clear();
         }
-        context.reply(new StructMessage(PrivateApiKey.WATCH_SHARE_RECORDS, response));
+        context.reply(response);
     }
 
     void close() {

@@ -1,27 +1,9 @@
 package org.milena.broker.handler.share;
 
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.AWAIT_RELEASE;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.BACKOFF;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.ERROR;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.FIRST_OFFSET;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.GROUP;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.LAST_OFFSET;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.MEMBER;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.MESSAGE;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PARTITION;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_EPOCH;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_ID;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.RANGES;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.RESPONSE;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TOPIC_ID;
-import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID;
-
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
@@ -41,10 +23,12 @@ import org.milena.broker.share.AbortPolicy;
 import org.milena.broker.share.Acknowledgement;
 import org.milena.broker.share.SharePartitions;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData;
+import org.milena.protocol.message.TxnShareAcknowledgeRequestData.AcceptedRange;
+import org.milena.protocol.message.TxnShareAcknowledgeResponseData;
 
 /** TxnShareAcknowledge: accepts records within a transaction. It needs WRITE on the transactional id, and READ on the group and the topic. */
-public final class TxnShareAcknowledgeHandler implements RequestHandler<StructMessage> {
+public final class TxnShareAcknowledgeHandler implements RequestHandler<TxnShareAcknowledgeRequestData> {
 
     private final ReplicaManager replicas;
     private final SharePartitions partitions;
@@ -54,7 +38,7 @@ public final class TxnShareAcknowledgeHandler implements RequestHandler<StructMe
         this.partitions = partitions;
     }
 
-    public Api<StructMessage, StructMessage> api() {
+    public Api<TxnShareAcknowledgeRequestData, TxnShareAcknowledgeResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE),
                 Routing.addressed(),
                 AccessRule.forClients(TxnShareAcknowledgeHandler::authorize),
@@ -64,28 +48,27 @@ public final class TxnShareAcknowledgeHandler implements RequestHandler<StructMe
                 this);
     }
 
-    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+    private static void authorize(TxnShareAcknowledgeRequestData request, AccessCheck<TxnShareAcknowledgeResponseData> check) {
         check.refuseWith(TxnShareAcknowledgeHandler::response);
-        check.require(Operation.WRITE, Resource.transactionalId((String) request.struct().get(TRANSACTIONAL_ID.name)));
-        check.require(Operation.READ, Resource.group((String) request.struct().get(GROUP.name)));
+        check.require(Operation.WRITE, Resource.transactionalId(request.transactionalId()));
+        check.require(Operation.READ, Resource.group(request.groupId()));
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
-        Struct request = message.struct();
+    public void handle(RequestContext context, TxnShareAcknowledgeRequestData request) {
         try {
-            ShareSession.Key key = ShareSessions.key((String) request.get(GROUP.name), (String) request.get(MEMBER.name));
+            ShareSession.Key key = ShareSessions.key(request.groupId(), request.memberId());
             Partition partition = new LeaderLookup(replicas, context)
-                    .find(new PartitionId((Uuid) request.get(TOPIC_ID.name), (Integer) request.get(PARTITION.name)));
+                    .find(new PartitionId(request.topicId(), request.partition()));
             List<Acknowledgement> ranges = ranges(request);
-            String transactionalId = (String) request.get(TRANSACTIONAL_ID.name);
-            long producerId = (Long) request.get(PRODUCER_ID.name);
-            short producerEpoch = (Short) request.get(PRODUCER_EPOCH.name);
-            int backoffMs = (Integer) request.get(BACKOFF.name);
+            String transactionalId = request.transactionalId();
+            long producerId = request.producerId();
+            short producerEpoch = request.producerEpoch();
+            int backoffMs = request.backoffMs();
             if (ranges.isEmpty() || transactionalId.isEmpty() || producerId < 0 || producerEpoch < 0 || backoffMs < 0) {
                 throw new InvalidRequestException("A transactional acknowledgement needs records, a producer and a backoff that is not negative");
             }
-            AbortPolicy onAbort = new AbortPolicy(backoffMs, request.hasField(AWAIT_RELEASE.name) && (Boolean) request.get(AWAIT_RELEASE.name));
+            AbortPolicy onAbort = new AbortPolicy(backoffMs,  request.awaitRelease());
             partitions.withLocks(key.groupId(), partition)
                     .acknowledgeInTransaction(key.memberId(), ranges, transactionalId, producerId, producerEpoch, onAbort)
                     .whenComplete((done, error) -> context.reply(response(error)));
@@ -94,12 +77,12 @@ public final class TxnShareAcknowledgeHandler implements RequestHandler<StructMe
         }
     }
 
-    private static List<Acknowledgement> ranges(Struct request) {
+    private static List<Acknowledgement> ranges(TxnShareAcknowledgeRequestData request) {
         List<Acknowledgement> ranges = new ArrayList<>();
         long previous = -1;
-        for (Object element : (Object[]) request.get(RANGES.name)) {
-            long first = (Long) ((Struct) element).get(FIRST_OFFSET.name);
-            long last = (Long) ((Struct) element).get(LAST_OFFSET.name);
+        for (AcceptedRange range : request.ranges()) {
+            long first = range.firstOffset();
+            long last = range.lastOffset();
             Acknowledgements.requireAscending(previous, first, last);
             ranges.add(new Acknowledgement(first, last, Acknowledgement.Type.ACCEPT));
             previous = last;
@@ -108,9 +91,8 @@ public final class TxnShareAcknowledgeHandler implements RequestHandler<StructMe
     }
 
     /** @param failure null for success */
-    private static StructMessage response(Throwable failure) {
+    private static TxnShareAcknowledgeResponseData response(Throwable failure) {
         ApiError error = failure == null ? ApiError.NONE : ApiError.fromThrowable(failure);
-        return new StructMessage(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE,
-                new Struct(RESPONSE).set(ERROR.name, error.error().code()).set(MESSAGE.name, error.message()));
+        return new TxnShareAcknowledgeResponseData().setErrorCode(error.error().code()).setErrorMessage(error.message());
     }
 }

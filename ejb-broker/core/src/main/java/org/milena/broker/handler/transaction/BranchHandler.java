@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
@@ -27,14 +26,15 @@ import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.protocol.message.BranchAction;
+import org.milena.protocol.message.XaBranchesRequestData;
+import org.milena.protocol.message.XaBranchesResponseData;
 
 /**
  * The private request of transaction managers about XA branches: prepare, decide, forget, recover. Only one process at a time recovers under a
  * resource manager's name; what names its branch may be asked by any.
  */
-public final class BranchHandler implements RequestHandler<StructMessage> {
+public final class BranchHandler implements RequestHandler<XaBranchesRequestData> {
 
     private final BranchCoordinator branches;
     private final BranchReplies replies;
@@ -45,10 +45,10 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
         this.metadata = metadata;
         this.branches = branches;
         this.names = names;
-        this.replies = new BranchReplies(PrivateApiKey.XA_BRANCHES, BranchMessages::response, metrics);
+        this.replies = new BranchReplies( BranchMessages::response, metrics);
     }
 
-    Api<StructMessage, StructMessage> api() {
+    Api<XaBranchesRequestData, XaBranchesResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.XA_BRANCHES),
                 Routing.transactionCoordinator(BranchHandler::firstTransactionalId),
                 AccessRule.forClients(this::authorize),
@@ -58,8 +58,8 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
                 this);
     }
 
-    private static String firstTransactionalId(StructMessage request) {
-        return BranchMessages.branches(request.struct()).stream().map(BranchRequest::transactionalId).findFirst().orElse(null);
+    private static String firstTransactionalId(XaBranchesRequestData request) {
+        return BranchMessages.branches(request).stream().map(BranchRequest::transactionalId).findFirst().orElse(null);
     }
 
     /**
@@ -67,16 +67,16 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
      * decision does not, and no branch remembers a principal, so a prepared branch stays recoverable whatever changes afterwards. A refusal is
      * reported as XAER_RMFAIL, because after any other error the transaction manager would give up a branch that is still in doubt.
      */
-    private void authorize(StructMessage request, AccessCheck<StructMessage> check) {
-        check.refuseWith(refusal -> new StructMessage(request.api(), BranchMessages.response(XaAnswer.UNAVAILABLE)));
-        check.require(Operation.WRITE, Resource.transactionalId(BranchMessages.resourceManager(request.struct())));
-        Action action = BranchMessages.action(request.struct());
-        if (action == Action.PREPARE || action == Action.COMMIT_ONE_PHASE) {
-            BranchMessages.acknowledged(request.struct()).forEach(content -> authorize(content, check));
+    private void authorize(XaBranchesRequestData request, AccessCheck<XaBranchesResponseData> check) {
+        check.refuseWith(refusal -> BranchMessages.response(XaAnswer.UNAVAILABLE));
+        check.require(Operation.WRITE, Resource.transactionalId(request.resourceManager()));
+        BranchAction action = BranchMessages.action(request);
+        if (action == BranchAction.PREPARE || action == BranchAction.COMMIT_ONE_PHASE) {
+            request.branches().stream().flatMap(branch -> BranchMessages.acknowledged(branch).stream()).forEach(content -> authorize(content, check));
         }
     }
 
-    private void authorize(BranchContent content, AccessCheck<StructMessage> check) {
+    private void authorize(BranchContent content, AccessCheck<XaBranchesResponseData> check) {
         if (content instanceof BranchContent.Offset offset) {
             check.require(Operation.READ, Resource.group(offset.groupId()));
             check.require(Operation.ALTER_OFFSETS, Resource.topic(offset.partition().topic()));
@@ -96,27 +96,26 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
-        Struct struct = message.struct();
-        Action action = BranchMessages.action(struct);
-        String request = BranchReplies.name("", action);
-        String resourceManager = BranchMessages.resourceManager(struct);
+    public void handle(RequestContext context, XaBranchesRequestData request) {
+        BranchAction action = BranchMessages.action(request);
+        String name = BranchReplies.name("", action);
+        String resourceManager = request.resourceManager();
         List<BranchRequest> named;
         try {
-            named = BranchMessages.branches(struct);
+            named = BranchMessages.branches(request);
         } catch (IllegalArgumentException e) {
-            replies.reply(context, request, XaAnswer.INVALID);
+            replies.reply(context, name, XaAnswer.INVALID);
             return;
         }
         if (action == null || resourceManager.isEmpty()) {
-            replies.reply(context, request, XaAnswer.INVALID);
+            replies.reply(context, name, XaAnswer.INVALID);
             return;
         }
-        String process = BranchMessages.process(struct);
-        if (action != Action.TAKE_NAME && action != Action.RECOVER) {
+        String process = request.process();
+        if (action != BranchAction.TAKE_NAME && action != BranchAction.RECOVER) {
             names.used(resourceManager, process, context);
-            replies.reply(context, request, named, i -> mayComplete(context, named.get(i))
-                    ? answer(action, named.get(i), BranchMessages.acknowledged(struct, i), BranchMessages.hasSingleBatches(struct))
+            replies.reply(context, name, named, i -> mayComplete(context, named.get(i))
+                    ? answer(action, named.get(i), BranchMessages.acknowledged(request.branches().get(i)), request.singleBatches())
                     : CompletableFuture.completedFuture(XaAnswer.UNAVAILABLE),
                     answers -> BranchMessages.response(named, answers));
         } else {
@@ -125,9 +124,9 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
     }
 
     /** @param taken whether the process that asks has the name now */
-    private void answer(RequestContext context, Action action, String resourceManager, List<BranchRequest> named, boolean taken) {
+    private void answer(RequestContext context, BranchAction action, String resourceManager, List<BranchRequest> named, boolean taken) {
         String request = BranchReplies.name("", action);
-        if (action == Action.RECOVER && taken) {
+        if (action == BranchAction.RECOVER && taken) {
             Set<BranchId> decided = named.stream().map(BranchRequest::xid).collect(Collectors.toSet());
             replies.reply(context, request, branches.recover(resourceManager, decided), BranchMessages::response);
         } else {
@@ -135,7 +134,7 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
         }
     }
 
-    private CompletableFuture<XaAnswer> answer(Action action, BranchRequest branch, Set<BranchContent> acknowledged, boolean singleBatches) {
+    private CompletableFuture<XaAnswer> answer(BranchAction action, BranchRequest branch, Set<BranchContent> acknowledged, boolean singleBatches) {
         return switch (action) {
             case PREPARE -> singleBatches ? branches.prepareSingleBatches(branch, acknowledged) : branches.prepare(branch, acknowledged);
             case COMMIT -> branches.decide(branch, true);

@@ -8,26 +8,22 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 
 /** How private requests about XA branches are answered: each answer is counted, and whatever fails is XAER_RMFAIL, which means: ask again. */
 final class BranchReplies {
 
     private static final System.Logger LOG = System.getLogger(BranchReplies.class.getName());
 
-    private final PrivateApiKey key;
-    private final Function<XaAnswer, Struct> whole;
+    private final Function<XaAnswer, ApiMessage> whole;
     private final BranchListener listener;
 
     /** @param whole an answer to the request as a whole: nothing can be said of any branch */
-    BranchReplies(PrivateApiKey key, Function<XaAnswer, Struct> whole, BranchListener listener) {
-        this.key = key;
+    BranchReplies(Function<XaAnswer, ApiMessage> whole, BranchListener listener) {
         this.whole = whole;
         this.listener = listener;
     }
@@ -40,13 +36,13 @@ final class BranchReplies {
     /** Replies to a request that names no branch, or none that can be. */
     void reply(RequestContext context, String request, XaAnswer answer) {
         listener.answered(request, answer.xaName());
-        context.reply(new StructMessage(key, whole.apply(answer)));
+        context.reply(whole.apply(answer));
     }
 
     /** Replies with what was found. */
-    <T> void reply(RequestContext context, String request, CompletableFuture<T> found, Function<T, Struct> response) {
+    <T> void reply(RequestContext context, String request, CompletableFuture<T> found, Function<T, ApiMessage> response) {
         reply(context, request, List.of(), found.thenApply(all -> {
-            Struct answer = response.apply(all);
+            ApiMessage answer = response.apply(all);
             listener.answered(request, XaAnswer.OK.xaName());
             return answer;
         }));
@@ -58,22 +54,22 @@ final class BranchReplies {
      * @param question by the number of the branch
      */
     void reply(RequestContext context, String request, List<BranchRequest> named, IntFunction<CompletableFuture<XaAnswer>> question,
-               Function<List<XaAnswer>, Struct> response) {
+               Function<List<XaAnswer>, ApiMessage> response) {
         List<CompletableFuture<XaAnswer>> asked = IntStream.range(0, named.size()).mapToObj(question).toList();
         reply(context, request, named, CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(done -> {
             List<XaAnswer> answers = asked.stream().map(CompletableFuture::join).toList();
-            Struct answer = response.apply(answers);
+            ApiMessage answer = response.apply(answers);
             answers.forEach(each -> listener.answered(request, each.xaName()));
             return answer;
         }));
     }
 
-    private void reply(RequestContext context, String request, List<BranchRequest> named, CompletableFuture<Struct> answer) {
+    private void reply(RequestContext context, String request, List<BranchRequest> named, CompletableFuture<ApiMessage> answer) {
         answer.exceptionally(e -> {
             failed(context, request, named, Errors.maybeUnwrapException(e));
             listener.answered(request, XaAnswer.UNAVAILABLE.xaName());
             return whole.apply(XaAnswer.UNAVAILABLE);
-        }).thenAccept(response -> context.reply(new StructMessage(key, response)));
+        }).thenAccept(context::reply);
     }
 
     /** An ApiException is ordinary life, such as a coordinator that is loading. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
@@ -26,11 +25,12 @@ import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.XaAdminSchemas.Action;
+import org.milena.protocol.message.OperateXaBranchesRequestData;
+import org.milena.protocol.message.OperateXaBranchesResponseData;
+import org.milena.protocol.message.OperatorAction;
 
 /** The private request of operators about XA branches: the list over all resource managers, a heuristic decision, forget. */
-public final class OperatorHandler implements RequestHandler<StructMessage> {
+public final class OperatorHandler implements RequestHandler<OperateXaBranchesRequestData> {
 
     private final BranchCoordinator branches;
     private final BrokerClock clock;
@@ -39,10 +39,10 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
     OperatorHandler(BranchCoordinator branches, BrokerClock clock, BranchListener metrics) {
         this.branches = branches;
         this.clock = clock;
-        this.replies = new BranchReplies(PrivateApiKey.OPERATE_XA_BRANCHES, answer -> OperatorMessages.response(answer, clock.millis()), metrics);
+        this.replies = new BranchReplies(answer -> OperatorMessages.response(answer, clock.millis()), metrics);
     }
 
-    Api<StructMessage, StructMessage> api() {
+    Api<OperateXaBranchesRequestData, OperateXaBranchesResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.OPERATE_XA_BRANCHES),
                 Routing.transactionCoordinator(OperatorHandler::firstTransactionalId),
                 AccessRule.of(this::authorize),
@@ -53,32 +53,32 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
     }
 
     /** Null for the list, which any broker collects from all coordinators. */
-    private static String firstTransactionalId(StructMessage request) {
-        return OperatorMessages.branches(request.struct()).stream().map(BranchRequest::transactionalId).findFirst().orElse(null);
+    private static String firstTransactionalId(OperateXaBranchesRequestData request) {
+        return OperatorMessages.branches(request).stream().map(BranchRequest::transactionalId).findFirst().orElse(null);
     }
 
     /** A decision does not name the partitions of its branch, so it needs the operation on all topics. */
-    private void authorize(StructMessage request, AccessCheck<StructMessage> check) {
-        check.refuseWith(refusal -> new StructMessage(request.api(), OperatorMessages.refusal(clock.millis())));
-        if (OperatorMessages.action(request.struct()) == Action.LIST) {
+    private void authorize(OperateXaBranchesRequestData request, AccessCheck<OperateXaBranchesResponseData> check) {
+        check.refuseWith(refusal -> OperatorMessages.refusal(clock.millis()));
+        if (OperatorMessages.action(request) == OperatorAction.LIST) {
             check.require(Operation.MONITOR, Resource.CLUSTER);
         } else {
             check.require(Operation.DECIDE_XA_BRANCH, Resource.all(ResourceType.TOPIC));
         }
     }
 
-    private static StructMessage filter(StructMessage response, Redactor redactor) {
+    private static OperateXaBranchesResponseData filter(OperateXaBranchesResponseData response, Redactor redactor) {
         return redactor.mayDescribe(Resource.CLUSTER) ? response
-                : new StructMessage(response.api(), OperatorMessages.only(response.struct(), held -> redactor.mayDescribeTopic(held.topic())));
+                : OperatorMessages.only(response, held -> redactor.mayDescribeTopic(held.topic()));
     }
 
-    private static AuditedRequest<StructMessage> audited(StructMessage request) {
-        Action action = OperatorMessages.action(request.struct());
+    private static AuditedRequest<OperateXaBranchesResponseData> audited(OperateXaBranchesRequestData request) {
+        OperatorAction action = OperatorMessages.action(request);
         return new AuditedRequest<>("XA " + (action == null ? "" : action.name().toLowerCase(Locale.ROOT)),
-                response -> outcomes(request.struct(), response.struct()), error -> failed(request.struct(), error.name()));
+                response -> outcomes(request, response), error -> failed(request, error.name()));
     }
 
-    private static List<Outcome> outcomes(Struct request, Struct response) {
+    private static List<Outcome> outcomes(OperateXaBranchesRequestData request, OperateXaBranchesResponseData response) {
         if (OperatorMessages.isRefusal(response)) {
             return failed(request, Errors.CLUSTER_AUTHORIZATION_FAILED.name());
         }
@@ -90,7 +90,7 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
                 .map(result -> outcome(result.branch(), result.answer() == XaAnswer.OK ? Outcome.DONE : result.answer().xaName())).toList();
     }
 
-    private static List<Outcome> failed(Struct request, String error) {
+    private static List<Outcome> failed(OperateXaBranchesRequestData request, String error) {
         return OperatorMessages.branches(request).stream().map(branch -> outcome(branch, error)).toList();
     }
 
@@ -99,28 +99,27 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
-        Struct struct = message.struct();
-        Action action = OperatorMessages.action(struct);
-        String request = BranchReplies.name("operator_", action);
+    public void handle(RequestContext context, OperateXaBranchesRequestData request) {
+        OperatorAction action = OperatorMessages.action(request);
+        String name = BranchReplies.name("operator_", action);
         List<BranchRequest> named;
         try {
-            named = OperatorMessages.branches(struct);
+            named = OperatorMessages.branches(request);
         } catch (IllegalArgumentException e) {
-            replies.reply(context, request, XaAnswer.INVALID);
+            replies.reply(context, name, XaAnswer.INVALID);
             return;
         }
         if (action == null) {
-            replies.reply(context, request, XaAnswer.INVALID);
-        } else if (action == Action.LIST) {
-            replies.reply(context, request, branches.recover(null), found -> OperatorMessages.response(found, clock.millis()));
+            replies.reply(context, name, XaAnswer.INVALID);
+        } else if (action == OperatorAction.LIST) {
+            replies.reply(context, name, branches.recover(null), found -> OperatorMessages.response(found, clock.millis()));
         } else {
-            replies.reply(context, request, named, i -> answer(action, named.get(i)),
+            replies.reply(context, name, named, i -> answer(action, named.get(i)),
                     answers -> OperatorMessages.response(named, answers, clock.millis()));
         }
     }
 
-    private CompletableFuture<XaAnswer> answer(Action action, BranchRequest branch) {
+    private CompletableFuture<XaAnswer> answer(OperatorAction action, BranchRequest branch) {
         return switch (action) {
             case COMMIT -> branches.completeHeuristically(branch, true);
             case ROLLBACK -> branches.completeHeuristically(branch, false);

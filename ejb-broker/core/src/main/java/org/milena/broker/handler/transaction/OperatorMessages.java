@@ -1,30 +1,23 @@
 package org.milena.broker.handler.transaction;
 
-import static org.milena.protocol.schema.XaAdminSchemas.ACTION;
-import static org.milena.protocol.schema.XaAdminSchemas.BRANCHES;
-import static org.milena.protocol.schema.XaAdminSchemas.PARTITION;
-import static org.milena.protocol.schema.XaAdminSchemas.PARTITIONS;
-import static org.milena.protocol.schema.XaAdminSchemas.PREPARED_TIME;
-import static org.milena.protocol.schema.XaAdminSchemas.REQUEST;
-import static org.milena.protocol.schema.XaAdminSchemas.RESPONSE;
-import static org.milena.protocol.schema.XaAdminSchemas.RESULTS;
-import static org.milena.protocol.schema.XaAdminSchemas.STATE;
-import static org.milena.protocol.schema.XaAdminSchemas.TIME;
-import static org.milena.protocol.schema.XaAdminSchemas.TOPIC;
-import static org.milena.protocol.schema.XaBranchSchemas.CODE;
-import static org.milena.protocol.schema.XaBranchSchemas.RESOURCE_MANAGER;
-
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import javax.transaction.xa.XAException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.RecoveredBranch;
 import org.milena.broker.transaction.XaAnswer;
-import org.milena.protocol.schema.XaAdminSchemas.Action;
+import org.milena.protocol.message.OperateXaBranchesRequestData;
+import org.milena.protocol.message.OperateXaBranchesRequestData.OperatedBranch;
+import org.milena.protocol.message.OperateXaBranchesResponseData;
+import org.milena.protocol.message.OperateXaBranchesResponseData.HeldPartition;
+import org.milena.protocol.message.OperateXaBranchesResponseData.OperatedResult;
+import org.milena.protocol.message.OperatorAction;
+import org.milena.protocol.message.Ordinals;
 
 /** Converts between the messages of OperateXaBranches and the transaction coordinator's types. */
 public final class OperatorMessages {
@@ -34,56 +27,60 @@ public final class OperatorMessages {
 
     // ---- requests
 
-    public static Struct request(Action action, BranchRequest... branches) {
-        Struct request = new Struct(REQUEST).set(ACTION.name, (byte) action.ordinal());
-        return request.set(BRANCHES.name, Arrays.stream(branches).map(branch -> identify(request.instance(BRANCHES.name), branch)).toArray());
+    public static OperateXaBranchesRequestData request(OperatorAction action, BranchRequest... branches) {
+        return new OperateXaBranchesRequestData().setAction((byte) action.ordinal()).setBranches(Arrays.stream(branches).map(branch ->
+                new OperatedBranch().setResourceManager(branch.resourceManager()).setTransactionalId(branch.transactionalId())
+                        .setProducerId(branch.producerId()).setProducerEpoch(branch.producerEpoch()).setFormatId(branch.xid().formatId())
+                        .setGlobalId(branch.xid().globalId()).setQualifier(branch.xid().qualifier())).toList());
     }
 
     /** Null when the number is none of an action. */
-    public static Action action(Struct request) {
-        int number = (Byte) request.get(ACTION.name);
-        return number < 0 || number >= Action.values().length ? null : Action.values()[number];
+    public static OperatorAction action(OperateXaBranchesRequestData request) {
+        return Ordinals.find(OperatorAction.values(), request.action());
     }
 
     /** @throws IllegalArgumentException an Xid that none can be */
-    public static List<BranchRequest> branches(Struct request) {
-        return Arrays.stream(request.getArray(BRANCHES.name)).map(each -> (Struct) each)
-                .map(branch -> BranchMessages.branch(branch, branch.getString(RESOURCE_MANAGER.name))).toList();
-    }
-
-    private static Struct identify(Struct struct, BranchRequest branch) {
-        return BranchMessages.identify(struct, branch).set(RESOURCE_MANAGER.name, branch.resourceManager());
+    public static List<BranchRequest> branches(OperateXaBranchesRequestData request) {
+        return request.branches().stream().map(each -> new BranchRequest(each.transactionalId(), each.producerId(), each.producerEpoch(),
+                new BranchId(each.formatId(), each.globalId(), each.qualifier()), each.resourceManager())).toList();
     }
 
     // ---- responses
 
     /** An answer to the request as a whole: nothing can be said of any branch. */
-    static Struct response(XaAnswer answer, long nowMs) {
-        return new Struct(RESPONSE).set(CODE.name, answer.code()).set(TIME.name, nowMs).set(RESULTS.name, new Object[0]);
+    static OperateXaBranchesResponseData response(XaAnswer answer, long nowMs) {
+        return new OperateXaBranchesResponseData().setXaCode(answer.code()).setTimeMs(nowMs);
     }
 
     /** The response to a client that is not authorized. No other response has this code. */
-    static Struct refusal(long nowMs) {
-        return response(XaAnswer.OK, nowMs).set(CODE.name, XAException.XAER_RMERR);
+    static OperateXaBranchesResponseData refusal(long nowMs) {
+        return response(XaAnswer.OK, nowMs).setXaCode(XAException.XAER_RMERR);
     }
 
-    static boolean isRefusal(Struct response) {
-        return response.getInt(CODE.name) == XAException.XAER_RMERR;
+    static boolean isRefusal(OperateXaBranchesResponseData response) {
+        return response.xaCode() == XAException.XAER_RMERR;
     }
 
-    static Struct response(List<BranchRequest> branches, List<XaAnswer> answers, long nowMs) {
-        Struct response = response(XaAnswer.OK, nowMs);
-        Object[] structs = new Object[answers.size()];
-        for (int i = 0; i < structs.length; i++) {
-            structs[i] = identify(response.instance(RESULTS.name), branches.get(i)).set(CODE.name, answers.get(i).code()).set(PREPARED_TIME.name, -1L)
-                    .set(STATE.name, (byte) -1).set(PARTITIONS.name, new Object[0]);
-        }
-        return response.set(RESULTS.name, structs);
+    static OperateXaBranchesResponseData response(List<BranchRequest> branches, List<XaAnswer> answers, long nowMs) {
+        return response(XaAnswer.OK, nowMs)
+                .setBranches(IntStream.range(0, answers.size()).mapToObj(i -> result(branches.get(i), answers.get(i))).toList());
     }
 
-    static Struct response(List<RecoveredBranch> found, long nowMs) {
-        Struct response = response(XaAnswer.OK, nowMs);
-        return response.set(RESULTS.name, found.stream().map(branch -> listed(response.instance(RESULTS.name), branch)).toArray());
+    static OperateXaBranchesResponseData response(List<RecoveredBranch> found, long nowMs) {
+        return response(XaAnswer.OK, nowMs).setBranches(found.stream().map(OperatorMessages::listed).toList());
+    }
+
+    private static OperatedResult listed(RecoveredBranch found) {
+        return result(found.request(), XaAnswer.OK).setPreparedTimeMs(found.branch().preparedTimeMs()).setState(BranchMessages.state(found.branch()))
+                .setPartitions(found.partitions().stream()
+                        .sorted(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
+                        .map(held -> new HeldPartition().setTopic(held.topic()).setPartition(held.partition())).toList());
+    }
+
+    private static OperatedResult result(BranchRequest branch, XaAnswer answer) {
+        return new OperatedResult().setXaCode(answer.code()).setResourceManager(branch.resourceManager())
+                .setTransactionalId(branch.transactionalId()).setProducerId(branch.producerId()).setProducerEpoch(branch.producerEpoch())
+                .setFormatId(branch.xid().formatId()).setGlobalId(branch.xid().globalId()).setQualifier(branch.xid().qualifier());
     }
 
     /**
@@ -95,33 +92,25 @@ public final class OperatorMessages {
     }
 
     /** Of the request as a whole. */
-    public static XaAnswer answer(Struct response) {
-        return XaAnswer.forCode(response.getInt(CODE.name));
+    public static XaAnswer answer(OperateXaBranchesResponseData response) {
+        return XaAnswer.forCode(response.xaCode());
     }
 
-    public static List<Answer> answers(Struct response) {
-        return Arrays.stream(response.getArray(RESULTS.name)).map(each -> (Struct) each).map(branch -> new Answer(
-                BranchMessages.branch(branch, branch.getString(RESOURCE_MANAGER.name)), answer(branch), branch.getLong(PREPARED_TIME.name),
-                (Byte) branch.get(STATE.name), held(branch))).toList();
+    public static List<Answer> answers(OperateXaBranchesResponseData response) {
+        return response.branches().stream().map(each -> {
+            BranchId xid = new BranchId(each.formatId(), each.globalId(), each.qualifier());
+            BranchRequest branch = new BranchRequest(each.transactionalId(), each.producerId(), each.producerEpoch(), xid, each.resourceManager());
+            return new Answer(branch, XaAnswer.forCode(each.xaCode()), each.preparedTimeMs(), each.state(), held(each));
+        }).toList();
     }
 
-    private static List<TopicPartition> held(Struct branch) {
-        return Arrays.stream(branch.getArray(PARTITIONS.name)).map(held -> (Struct) held)
-                .map(held -> new TopicPartition(held.getString(TOPIC.name), held.getInt(PARTITION.name))).toList();
+    private static List<TopicPartition> held(OperatedResult branch) {
+        return branch.partitions().stream().map(held -> new TopicPartition(held.topic(), held.partition())).toList();
     }
 
     /** The same response without the branches that hold back any other partition. */
-    public static Struct only(Struct response, Predicate<TopicPartition> partitions) {
-        Object[] kept = Arrays.stream(response.getArray(RESULTS.name))
-                .filter(branch -> held((Struct) branch).stream().allMatch(partitions)).toArray();
-        return new Struct(RESPONSE).set(CODE.name, response.getInt(CODE.name)).set(TIME.name, response.getLong(TIME.name)).set(RESULTS.name, kept);
-    }
-
-    private static Struct listed(Struct struct, RecoveredBranch found) {
-        identify(struct, found.request()).set(CODE.name, XaAnswer.OK.code()).set(PREPARED_TIME.name, found.branch().preparedTimeMs())
-                .set(STATE.name, BranchMessages.state(found.branch()));
-        return struct.set(PARTITIONS.name, found.partitions().stream()
-                .sorted(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
-                .map(held -> struct.instance(PARTITIONS.name).set(TOPIC.name, held.topic()).set(PARTITION.name, held.partition())).toArray());
+    public static OperateXaBranchesResponseData only(OperateXaBranchesResponseData response, Predicate<TopicPartition> partitions) {
+        return new OperateXaBranchesResponseData().setXaCode(response.xaCode()).setTimeMs(response.timeMs())
+                .setBranches(response.branches().stream().filter(branch -> held(branch).stream().allMatch(partitions)).toList());
     }
 }

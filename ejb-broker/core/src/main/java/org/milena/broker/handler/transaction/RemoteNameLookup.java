@@ -1,19 +1,13 @@
 package org.milena.broker.handler.transaction;
 
-import static org.milena.protocol.schema.ResourceManagerSchemas.NAME;
-import static org.milena.protocol.schema.ResourceManagerSchemas.PROCESS;
-import static org.milena.protocol.schema.ResourceManagerSchemas.REQUEST;
-import static org.milena.protocol.schema.ResourceManagerSchemas.RESPONSE;
-import static org.milena.protocol.schema.ResourceManagerSchemas.SERVER;
-
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.FindResourceManagerRequestData;
+import org.milena.protocol.message.FindResourceManagerResponseData;
 
 /**
  * Asks the other brokers of the cluster whether a name is in use for XA transactions. One FindResourceManager request answers two questions: which
@@ -35,8 +29,8 @@ public final class RemoteNameLookup {
     /** Returns whether a process other than {@code process} holds the name on any other broker. An unreachable broker counts as no. */
     CompletableFuture<Boolean> isHeldByOtherProcess(String name, String process) {
         List<CompletableFuture<Boolean>> responses = metadata.get().brokers().stream().filter(broker -> broker.id() != brokerId)
-                .map(broker -> peers.send(broker.id(), PrivateApiKey.FIND_RESOURCE_MANAGER, new Struct(REQUEST).set(NAME.name, name))
-                        .thenApply(response -> response.getString(PROCESS.name) != null && !response.getString(PROCESS.name).equals(process))
+                .map(broker -> peers.send(broker.id(), request(name), FindResourceManagerResponseData.class)
+                        .thenApply(response -> response.process() != null && !response.process().equals(process))
                         .exceptionally(unreachable -> false)).toList();
         return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                 .thenApply(done -> responses.stream().anyMatch(CompletableFuture::join));
@@ -46,8 +40,8 @@ public final class RemoteNameLookup {
     CompletableFuture<List<Integer>> brokersWithServerName(String name) {
         // This broker's own id stands for "no match", and is filtered out at the end.
         List<CompletableFuture<Integer>> responses = metadata.get().brokers().stream().map(BrokerImage::id).filter(broker -> broker != brokerId)
-                .map(broker -> peers.send(broker, PrivateApiKey.FIND_RESOURCE_MANAGER, new Struct(REQUEST).set(NAME.name, name))
-                        .thenApply(response -> (boolean) response.get(SERVER.name) ? broker : brokerId)
+                .map(broker -> peers.send(broker, request(name), FindResourceManagerResponseData.class)
+                        .thenApply(response -> response.server() ? broker : brokerId)
                         .exceptionally(unreachable -> brokerId)).toList();
         return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                 .thenApply(done -> responses.stream().map(CompletableFuture::join).filter(broker -> broker != brokerId).toList());
@@ -58,8 +52,13 @@ public final class RemoteNameLookup {
      *
      * @param serverName the XA node name of the application server that hosts this broker, or null
      */
-    public static Struct buildResponse(ResourceManagerNames names, String serverName, Struct request) {
-        String name = request.getString(NAME.name);
-        return new Struct(RESPONSE).set(PROCESS.name, names.holder(name)).set(SERVER.name, name.equals(serverName));
+    public static FindResourceManagerResponseData buildResponse(ResourceManagerNames names, String serverName,
+            FindResourceManagerRequestData request) {
+        String name = request.resourceManager();
+        return new FindResourceManagerResponseData().setProcess(names.holder(name)).setServer(name.equals(serverName));
+    }
+
+    private static FindResourceManagerRequestData request(String name) {
+        return new FindResourceManagerRequestData().setResourceManager(name);
     }
 }

@@ -1,12 +1,10 @@
 package org.milena.broker.handler.transaction;
 
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiPredicate;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.cluster.PendingCommits;
 import org.milena.broker.api.cluster.PendingCommits.Commit;
 import org.milena.broker.authorizer.Operation;
@@ -23,15 +21,16 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.ListenerSchemas;
-import org.milena.protocol.schema.PendingCommitSchemas;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.ReportPendingCommitsRequestData;
+import org.milena.protocol.message.ReportPendingCommitsRequestData.ReportedCommit;
+import org.milena.protocol.message.ReportPendingCommitsResponseData;
 
 /**
  * ReportPendingCommits, which every broker accepts. The connection also carries XA requests. So the handler responds at once on the event loop, and
  * reports a refusal as an error code instead of closing the connection.
  */
-public final class ReportPendingCommitsHandler implements RequestHandler<StructMessage> {
+public final class ReportPendingCommitsHandler implements RequestHandler<ReportPendingCommitsRequestData> {
 
     private final BiPredicate<String, PendingCommits> store;
     private final BrokerClock clock;
@@ -42,7 +41,7 @@ public final class ReportPendingCommitsHandler implements RequestHandler<StructM
         this.clock = clock;
     }
 
-    public Api<StructMessage, StructMessage> api() {
+    public Api<ReportPendingCommitsRequestData, ReportPendingCommitsResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.REPORT_PENDING_COMMITS),
                 Routing.anyBroker(),
                 AccessRule.of(ReportPendingCommitsHandler::authorize),
@@ -53,39 +52,37 @@ public final class ReportPendingCommitsHandler implements RequestHandler<StructM
     }
 
     /** Requires the same rights as every other XA request. */
-    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+    private static void authorize(ReportPendingCommitsRequestData request, AccessCheck<ReportPendingCommitsResponseData> check) {
         check.refuseWith(refusal -> response(Errors.forException(refusal)));
         check.require(Operation.ACT_AS_CLIENT, Resource.CLUSTER);
-        check.require(Operation.WRITE, Resource.transactionalId(request.struct().getString(PendingCommitSchemas.RESOURCE_MANAGER.name)));
+        check.require(Operation.WRITE, Resource.transactionalId(request.resourceManager()));
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
-        Struct request = message.struct();
-        String server = name(request.getString(PendingCommitSchemas.RESOURCE_MANAGER.name));
+    public void handle(RequestContext context, ReportPendingCommitsRequestData request) {
+        String server = name(request.resourceManager());
         long nowMs = clock.millis();
-        List<Commit> commits = Arrays.stream(request.getArray(PendingCommitSchemas.COMMITS.name)).limit(PendingCommitSchemas.MAX_COMMITS)
-                .map(commit -> commit(server, (Struct) commit, nowMs)).sorted(Comparator.comparing(Commit::since)).toList();
-        int total = Math.max(commits.size(), request.getInt(PendingCommitSchemas.TOTAL.name));
+        List<Commit> commits = request.commits().stream().limit(MessageLimits.PENDING_COMMITS)
+                .map(commit -> commit(server, commit, nowMs)).sorted(Comparator.comparing(Commit::since)).toList();
+        int total = Math.max(commits.size(), request.total());
         boolean isStored = store.test(server, new PendingCommits(commits, total - commits.size()));
         context.reply(response(isStored ? Errors.NONE : Errors.POLICY_VIOLATION));
     }
 
-    private static Commit commit(String server, Struct commit, long nowMs) {
-        long ageMs = Math.max(0, Math.min(commit.getLong(PendingCommitSchemas.AGE.name), nowMs));
+    private static Commit commit(String server, ReportedCommit commit, long nowMs) {
+        long ageMs = Math.max(0, Math.min(commit.ageMs(), nowMs));
         return new Commit(server,
-                name(commit.getString(PendingCommitSchemas.XID.name)),
-                name(commit.getString(PendingCommitSchemas.DATABASE.name)),
+                name(commit.xid()),
+                name(commit.database()),
                 Instant.ofEpochMilli(nowMs - ageMs),
-                ListenerSchemas.truncate(commit.getString(PendingCommitSchemas.CAUSE.name), PendingCommitSchemas.MAX_CAUSE_LENGTH));
+                MessageLimits.truncate(commit.cause(), MessageLimits.TEXT_CHARS));
     }
 
     private static String name(String text) {
-        return ListenerSchemas.truncate(text, PendingCommitSchemas.MAX_NAME_LENGTH);
+        return MessageLimits.truncate(text, MessageLimits.XA_NAME_CHARS);
     }
 
-    private static StructMessage response(Errors error) {
-        return new StructMessage(PrivateApiKey.REPORT_PENDING_COMMITS,
-                new Struct(PendingCommitSchemas.RESPONSE).set(PendingCommitSchemas.ERROR.name, error.code()));
+    private static ReportPendingCommitsResponseData response(Errors error) {
+        return new ReportPendingCommitsResponseData().setErrorCode(error.code());
     }
 }

@@ -2,7 +2,6 @@ package org.milena.broker.handler.transaction;
 
 import java.time.Instant;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.SplitTransactions.Split;
 import org.milena.broker.authorizer.Operation;
@@ -21,14 +20,14 @@ import org.milena.broker.handler.audit.Requester;
 import org.milena.broker.handler.audit.SplitEntries;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.SplitTransactionSchemas;
+import org.milena.protocol.message.ReportSplitTransactionRequestData;
+import org.milena.protocol.message.ReportSplitTransactionResponseData;
 
 /**
  * ReportSplitTransaction, which any broker accepts. The connection also carries XA requests. So the handler responds at once on the event loop, and
  * reports a refusal as an error code instead of closing the connection.
  */
-public final class ReportSplitHandler implements RequestHandler<StructMessage> {
+public final class ReportSplitHandler implements RequestHandler<ReportSplitTransactionRequestData> {
 
     /** Records a report without blocking. */
     @FunctionalInterface
@@ -49,7 +48,7 @@ public final class ReportSplitHandler implements RequestHandler<StructMessage> {
         this.clock = clock;
     }
 
-    public Api<StructMessage, StructMessage> api() {
+    public Api<ReportSplitTransactionRequestData, ReportSplitTransactionResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.REPORT_SPLIT_TRANSACTION),
                 Routing.anyBroker(),
                 AccessRule.of(ReportSplitHandler::authorize),
@@ -60,33 +59,32 @@ public final class ReportSplitHandler implements RequestHandler<StructMessage> {
     }
 
     /** Requires the same rights as every other XA request. */
-    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+    private static void authorize(ReportSplitTransactionRequestData request, AccessCheck<ReportSplitTransactionResponseData> check) {
         check.refuseWith(refusal -> response(Errors.forException(refusal)));
         check.require(Operation.ACT_AS_CLIENT, Resource.CLUSTER);
-        check.require(Operation.WRITE, Resource.transactionalId(request.struct().getString(SplitTransactionSchemas.RESOURCE_MANAGER.name)));
+        check.require(Operation.WRITE, Resource.transactionalId(request.resourceManager()));
     }
 
     @Override
-    public void handle(RequestContext context, StructMessage message) {
+    public void handle(RequestContext context, ReportSplitTransactionRequestData request) {
         Requester requester = new Requester(context.principal(), context.clientAddress(), context.listenerName(), context.clientId());
-        Entry report = SplitEntries.toEntry(requester, split(message.struct()));
-        boolean recorded = recorder.record(report, (Boolean) message.struct().get(SplitTransactionSchemas.REPEATED.name));
+        Entry report = SplitEntries.toEntry(requester, split(request));
+        boolean recorded = recorder.record(report, request.repeated());
         context.reply(response(recorded ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS));
     }
 
-    private Split split(Struct request) {
-        return new Split(Instant.ofEpochMilli(request.getLong(SplitTransactionSchemas.TIME.name)),
+    private Split split(ReportSplitTransactionRequestData request) {
+        return new Split(Instant.ofEpochMilli(request.timeMs()),
                 Instant.ofEpochMilli(clock.millis()),
-                request.getString(SplitTransactionSchemas.RESOURCE_MANAGER.name),
-                request.getString(SplitTransactionSchemas.XID.name),
-                (Boolean) request.get(SplitTransactionSchemas.COMMITTED.name),
-                request.getString(SplitTransactionSchemas.SOURCE.name),
-                request.getString(SplitTransactionSchemas.RECORDS.name),
-                request.getString(SplitTransactionSchemas.CAUSE.name));
+                request.resourceManager(),
+                request.xid(),
+                request.committed(),
+                request.source(),
+                request.records(),
+                request.cause());
     }
 
-    private static StructMessage response(Errors error) {
-        return new StructMessage(PrivateApiKey.REPORT_SPLIT_TRANSACTION,
-                new Struct(SplitTransactionSchemas.RESPONSE).set(SplitTransactionSchemas.ERROR.name, error.code()));
+    private static ReportSplitTransactionResponseData response(Errors error) {
+        return new ReportSplitTransactionResponseData().setErrorCode(error.code());
     }
 }

@@ -9,7 +9,8 @@ import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.RequestChainRequestData;
+import org.milena.protocol.message.RequestChainResponseData;
 
 /**
  * The descriptor of RequestChain. The network layer opens a chain, and the descriptors of the requests inside apply. So the handler here sees
@@ -20,7 +21,7 @@ final class RequestChainApi {
     private RequestChainApi() {
     }
 
-    static Api<StructMessage, StructMessage> api() {
+    static Api<RequestChainRequestData, RequestChainResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.REQUEST_CHAIN),
                 Routing.addressed(),
                 AccessRule.forClients((request, check) -> { }),

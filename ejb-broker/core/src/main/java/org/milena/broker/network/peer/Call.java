@@ -14,12 +14,10 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.network.Envelope;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 
 /**
  * An encoded request to another broker, together with the future for its response.
@@ -74,13 +72,12 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
     }
 
     /** Encodes a request of one of Milena's own APIs. */
-    static Call<Struct> of(PrivateApiKey api, Struct request, long deadlineNanos) {
+    static Call<ApiMessage> of(short version, ApiMessage request, long deadlineNanos) {
         int correlationId = CORRELATION_IDS.getAndIncrement();
-        short version = api.versionOf(request);
-        return new Call<>(api.apiName(), api.id(), correlationId,
-                frame(correlationId, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request)), null,
-                laneOf(api), deadlineNanos,
-                PrivateApiKey.RESPONSE_HEADER_VERSION, api.responseSchema(version)::read, new CompletableFuture<>(), null);
+        PrivateApiKey api = PrivateApiKey.of(request);
+        ByteBuffer frame = frame(correlationId, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, request);
+        return new Call<>(api.apiName(), api.id(), correlationId, frame, null, laneOf(api), deadlineNanos, PrivateApiKey.RESPONSE_HEADER_VERSION,
+                bytes -> api.readResponse(bytes, version), new CompletableFuture<>(), null);
     }
 
     private static Lane laneOf(ApiKeys api, ApiMessage request) {
@@ -103,10 +100,8 @@ record Call<T>(String name, short apiKey, int correlationId, ByteBuffer frame, B
 
     /** Returns a copy that also has an {@link #envelope} with the principal of the client for which the request is sent. */
     Call<T> onBehalfOf(Principal principal) {
-        PrivateApiKey api = PrivateApiKey.ENVELOPE;
-        Struct request = new Envelope(principal, frame.slice(Integer.BYTES, frame.remaining() - Integer.BYTES)).toStruct();
-        ByteBuffer wrapped = frame(correlationId, api.id(), api.versionOf(request), PrivateApiKey.REQUEST_HEADER_VERSION,
-                new StructMessage(api, request));
+        ApiMessage request = new Envelope(principal, frame.slice(Integer.BYTES, frame.remaining() - Integer.BYTES)).toData();
+        ByteBuffer wrapped = frame(correlationId, request.apiKey(), (short) 0, PrivateApiKey.REQUEST_HEADER_VERSION, request);
         return new Call<>(name, apiKey, correlationId, frame, wrapped, lane, deadlineNanos, responseHeaderVersion, reader, response, consumed);
     }
 

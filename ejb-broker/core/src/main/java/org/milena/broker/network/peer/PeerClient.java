@@ -23,7 +23,6 @@ import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.cluster.PeerListener;
@@ -31,7 +30,6 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.network.DirectMemory;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
-import org.milena.protocol.PrivateApiKey;
 
 /**
  * The network client for requests to the other brokers of the cluster. It keeps one {@link Peer} per broker, and each peer is confined to one
@@ -106,8 +104,8 @@ public final class PeerClient implements InterBrokerSender, PeerLinks, AutoClose
     }
 
     @Override
-    public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
-        return send(broker, deadline -> Call.of(api, request, deadline));
+    public CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request) {
+        return send(broker, deadline -> Call.of(version, request, deadline));
     }
 
     @Override
@@ -124,8 +122,8 @@ public final class PeerClient implements InterBrokerSender, PeerLinks, AutoClose
             }
 
             @Override
-            public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
-                return PeerClient.this.send(broker, deadline -> Call.of(api, request, deadline).onBehalfOf(principal));
+            public CompletableFuture<ApiMessage> sendPrivate(int broker, short version, ApiMessage request) {
+                return PeerClient.this.send(broker, deadline -> Call.of(version, request, deadline).onBehalfOf(principal));
             }
         };
     }

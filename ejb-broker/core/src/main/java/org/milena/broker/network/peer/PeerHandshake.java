@@ -10,14 +10,13 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.Monitoring;
-import org.milena.broker.handler.member.HandshakeMessages;
-import org.milena.broker.handler.member.HandshakeMessages.Response;
 import org.milena.broker.handler.member.MembershipHandshake;
 import org.milena.broker.handler.member.MembershipHandshake.Side;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ProveMembershipRequestData;
+import org.milena.protocol.message.ProveMembershipResponseData;
 
 /**
  * The handshake that begins a connection to another broker. Both brokers prove by challenge and response that they know the cluster's secret.
@@ -69,26 +68,26 @@ record PeerHandshake(int remoteBroker, int self, String clusterId, List<byte[]> 
 
     private CompletableFuture<Void> prove(Consumer<Call<?>> connection, Side side) {
         byte[] challenge = MembershipHandshake.newChallenge();
-        return sendStep(connection, HandshakeMessages.challengeRequest(self, challenge))
-                .thenCompose(response -> sendStep(connection, HandshakeMessages.proofRequest(self, proof(side, challenge, response))))
+        return sendStep(connection, new ProveMembershipRequestData().setChallenge(challenge))
+                .thenCompose(response -> sendStep(connection, new ProveMembershipRequestData().setProof(proof(side, challenge, response))))
                 .thenAccept(response -> {
-                    if (response.error() != Errors.NONE) {
+                    if (response.errorCode() != Errors.NONE.code()) {
                         throw new ClusterAuthorizationException("it did not accept this broker as broker " + self + " of its cluster ("
-                                + response.error() + ")");
+                                + Errors.forCode(response.errorCode()) + ")");
                     }
                 });
     }
 
-    private CompletableFuture<Response> sendStep(Consumer<Call<?>> connection, Struct request) {
-        Call<Struct> call = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, request, deadlineNanos);
+    private CompletableFuture<ProveMembershipResponseData> sendStep(Consumer<Call<?>> connection, ProveMembershipRequestData request) {
+        Call<ApiMessage> call = Call.of((short) 0, request.setCaller(self), deadlineNanos);
         connection.accept(call);
-        return call.response().thenApply(HandshakeMessages::response);
+        return call.response().thenApply(ProveMembershipResponseData.class::cast);
     }
 
     /** Returns this broker's proof. The other end's proof is verified first, so that only the expected broker ever receives this one. */
-    private byte[] proof(Side side, byte[] challenge, Response response) {
-        if (!response.clusterId().equals(clusterId) || response.acceptor() != remoteBroker) {
-            throw new ClusterAuthorizationException("the process at its address is broker " + response.acceptor() + " of cluster "
+    private byte[] proof(Side side, byte[] challenge, ProveMembershipResponseData response) {
+        if (!response.clusterId().equals(clusterId) || response.called() != remoteBroker) {
+            throw new ClusterAuthorizationException("the process at its address is broker " + response.called() + " of cluster "
                     + response.clusterId() + ". Check advertised.listeners there");
         }
         MembershipHandshake handshake = new MembershipHandshake(clusterId, self, remoteBroker, challenge, response.challenge(), pin);

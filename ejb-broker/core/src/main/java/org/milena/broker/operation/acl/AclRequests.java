@@ -21,7 +21,6 @@ import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsResponseData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.requests.DeleteAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
@@ -55,8 +54,8 @@ import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.statistics.Cached;
 import org.milena.broker.operation.statistics.PeerStatistics;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.StatisticsSchemas;
+import org.milena.protocol.message.ListDenialsRequestData;
+import org.milena.protocol.message.ListDenialsResponseData;
 
 /** ACLs and their mode by Kafka's requests. The status, the denials and checks have no such request, and need the permission of DescribeAcls. */
 public final class AclRequests implements AclOperations {
@@ -75,7 +74,7 @@ public final class AclRequests implements AclOperations {
         this.cluster = cluster;
         this.nodeId = nodeId;
         this.authorizer = authorizer;
-        this.cachedDenials = others.query(PrivateApiKey.LIST_DENIALS, new Struct(StatisticsSchemas.REQUEST),
+        this.cachedDenials = others.query(new ListDenialsRequestData(), ListDenialsResponseData.class,
                 (broker, response) -> ByBroker.of(broker, DenialMessages.denials(response)));
     }
 

@@ -1,30 +1,14 @@
 package org.milena.broker.operation.acl;
 
-import static org.milena.protocol.schema.DenialSchemas.ACL;
-import static org.milena.protocol.schema.DenialSchemas.BROKER;
-import static org.milena.protocol.schema.DenialSchemas.COUNT;
-import static org.milena.protocol.schema.DenialSchemas.DENIALS;
-import static org.milena.protocol.schema.DenialSchemas.ENFORCED;
-import static org.milena.protocol.schema.DenialSchemas.FIRST_MS;
-import static org.milena.protocol.schema.DenialSchemas.GRANT;
-import static org.milena.protocol.schema.DenialSchemas.HOST;
-import static org.milena.protocol.schema.DenialSchemas.LAST_MS;
-import static org.milena.protocol.schema.DenialSchemas.OPERATION;
-import static org.milena.protocol.schema.DenialSchemas.PRINCIPAL;
-import static org.milena.protocol.schema.DenialSchemas.RESOURCE_NAME;
-import static org.milena.protocol.schema.DenialSchemas.RESOURCE_TYPE;
-import static org.milena.protocol.schema.DenialSchemas.RESPONSE;
-import static org.milena.protocol.schema.DenialSchemas.RULE;
-
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.acl.StoredAcl;
 import org.milena.broker.api.security.Access;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.Denial;
 import org.milena.broker.api.security.Verdict;
+import org.milena.protocol.message.ListDenialsResponseData;
+import org.milena.protocol.message.ListDenialsResponseData.DeniedAccess;
 
 /** Reads and writes the response to ListDenials. */
 public final class DenialMessages {
@@ -32,33 +16,28 @@ public final class DenialMessages {
     private DenialMessages() {
     }
 
-    public static Struct response(int broker, List<Denial> denials) {
-        Struct response = new Struct(RESPONSE).set(BROKER.name, broker);
-        return response.set(DENIALS.name, denials.stream().map(denial -> write(response.instance(DENIALS.name), denial)).toArray());
+    public static ListDenialsResponseData response(int broker, List<Denial> denials) {
+        return new ListDenialsResponseData().setBroker(broker).setDenials(denials.stream().map(DenialMessages::write).toList());
     }
 
-    private static Struct write(Struct struct, Denial denial) {
+    private static DeniedAccess write(Denial denial) {
         Access access = denial.access();
         Verdict verdict = denial.verdict();
-        return struct.set(PRINCIPAL.name, access.principal()).set(HOST.name, access.host()).set(OPERATION.name, access.operation().name())
-                .set(RESOURCE_TYPE.name, access.resourceType().name()).set(RESOURCE_NAME.name, access.resourceName())
-                .set(RULE.name, verdict.rule().name()).set(ACL.name, encode(verdict.acl())).set(GRANT.name, encode(verdict.grant()))
-                .set(ENFORCED.name, denial.enforced()).set(COUNT.name, denial.count())
-                .set(FIRST_MS.name, denial.first().toEpochMilli()).set(LAST_MS.name, denial.last().toEpochMilli());
+        return new DeniedAccess().setPrincipal(access.principal()).setHost(access.host()).setOperation(access.operation().name())
+                .setResourceType(access.resourceType().name()).setResourceName(access.resourceName())
+                .setRule(verdict.rule().name()).setAcl(encode(verdict.acl())).setGrant(encode(verdict.grant()))
+                .setEnforced(denial.enforced()).setCount(denial.count())
+                .setFirstMs(denial.first().toEpochMilli()).setLastMs(denial.last().toEpochMilli());
     }
 
-    static List<Denial> denials(Struct response) {
-        return Arrays.stream(response.getArray(DENIALS.name)).map(each -> read((Struct) each)).toList();
-    }
-
-    private static Denial read(Struct struct) {
-        Access access = new Access(struct.getString(PRINCIPAL.name), struct.getString(HOST.name),
-                Acl.Operation.valueOf(struct.getString(OPERATION.name)), Acl.ResourceType.valueOf(struct.getString(RESOURCE_TYPE.name)),
-                struct.getString(RESOURCE_NAME.name));
-        Verdict verdict = new Verdict(Verdict.Rule.valueOf(struct.getString(RULE.name)), decode(struct.getString(ACL.name)),
-                decode(struct.getString(GRANT.name)));
-        return new Denial(access, verdict, (Boolean) struct.get(ENFORCED.name), struct.getLong(COUNT.name),
-                Instant.ofEpochMilli(struct.getLong(FIRST_MS.name)), Instant.ofEpochMilli(struct.getLong(LAST_MS.name)));
+    static List<Denial> denials(ListDenialsResponseData response) {
+        return response.denials().stream().map(each -> {
+            Access access = new Access(each.principal(), each.host(), Acl.Operation.valueOf(each.operation()),
+                    Acl.ResourceType.valueOf(each.resourceType()), each.resourceName());
+            Verdict verdict = new Verdict(Verdict.Rule.valueOf(each.rule()), decode(each.acl()), decode(each.grant()));
+            return new Denial(access, verdict, each.enforced(), each.count(), Instant.ofEpochMilli(each.firstMs()),
+                    Instant.ofEpochMilli(each.lastMs()));
+        }).toList();
     }
 
     private static String encode(Acl acl) {

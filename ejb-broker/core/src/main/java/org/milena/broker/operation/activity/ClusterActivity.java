@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Clients;
@@ -39,8 +38,12 @@ import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.operation.transaction.TransactionActivity;
 import org.milena.broker.time.BrokerClock;
 import org.milena.common.config.ConfigProblem;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.StatisticsSchemas;
+import org.milena.protocol.message.DescribeBrokerActivityRequestData;
+import org.milena.protocol.message.DescribeBrokerActivityResponseData;
+import org.milena.protocol.message.ListBrokerProblemsRequestData;
+import org.milena.protocol.message.ListBrokerProblemsResponseData;
+import org.milena.protocol.message.ListConfigWarningsRequestData;
+import org.milena.protocol.message.ListConfigWarningsResponseData;
 
 /**
  * Implements {@link ClusterMonitoring} with DescribeBrokerActivity and ListBrokerProblems, and responds to those requests of other brokers.
@@ -68,14 +71,14 @@ public final class ClusterActivity implements ClusterMonitoring {
         this.acls = acls;
         this.authorizer = authorizer;
         this.clock = clock;
-        this.remoteSummaries = peers.query(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, Part.SUMMARY.request(),
-                (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.summary(response, clock.millis())));
-        this.remoteClients = peers.query(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, Part.CLIENTS.request(),
-                (broker, response) -> ActivityResponse.share(broker, response, ActivityMessages.clients(response)));
-        this.remoteProblems = peers.query(PrivateApiKey.LIST_BROKER_PROBLEMS, new Struct(StatisticsSchemas.REQUEST),
-                (broker, response) -> ActivityResponse.share(broker, response, ProblemMessages.problems(response)));
+        this.remoteSummaries = peers.query(Part.SUMMARY.request(), DescribeBrokerActivityResponseData.class,
+                (broker, response) -> ActivityResponse.share(broker, response.gap(), ActivityMessages.summary(response, clock.millis())));
+        this.remoteClients = peers.query(Part.CLIENTS.request(), DescribeBrokerActivityResponseData.class,
+                (broker, response) -> ActivityResponse.share(broker, response.gap(), ActivityMessages.clients(response)));
+        this.remoteProblems = peers.query(new ListBrokerProblemsRequestData(), ListBrokerProblemsResponseData.class,
+                (broker, response) -> ActivityResponse.share(broker, response.gap(), ProblemMessages.problems(response)));
         this.configProblems = configProblems;
-        this.remoteConfigWarnings = peers.query(PrivateApiKey.LIST_CONFIG_WARNINGS, new Struct(StatisticsSchemas.REQUEST),
+        this.remoteConfigWarnings = peers.query(new ListConfigWarningsRequestData(), ListConfigWarningsResponseData.class,
                 (broker, response) -> ByBroker.of(broker, ConfigWarningMessages.warnings(response)));
     }
 
@@ -160,7 +163,7 @@ public final class ClusterActivity implements ClusterMonitoring {
     }
 
     /** Returns this broker's response to ListConfigWarnings. */
-    public Struct configWarningsResponse() {
+    public ListConfigWarningsResponseData configWarningsResponse() {
         return ConfigWarningMessages.response(localConfigWarnings());
     }
 
@@ -171,7 +174,7 @@ public final class ClusterActivity implements ClusterMonitoring {
     }
 
     /** Returns this broker's response to DescribeBrokerActivity. Must not be called on an event loop, because it visits every connection. */
-    public CompletableFuture<Struct> respond(Struct request) {
+    public CompletableFuture<DescribeBrokerActivityResponseData> respond(DescribeBrokerActivityRequestData request) {
         try {
             return switch (Part.of(request)) {
                 case SUMMARY -> CompletableFuture.completedFuture(ActivityMessages.response(localSummary(), clock.millis()));
@@ -184,7 +187,7 @@ public final class ClusterActivity implements ClusterMonitoring {
     }
 
     /** Returns this broker's response to ListBrokerProblems. Must not be called on an event loop, because it visits every partition. */
-    public Struct respondWithProblems() {
+    public ListBrokerProblemsResponseData respondWithProblems() {
         try {
             return ProblemMessages.response(sources.problems().get());
         } catch (BrokerNotAvailableException starting) {

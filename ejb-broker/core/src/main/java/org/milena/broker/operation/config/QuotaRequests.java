@@ -1,17 +1,5 @@
 package org.milena.broker.operation.config;
 
-import static org.milena.protocol.schema.ThrottledClientSchemas.BROKER;
-import static org.milena.protocol.schema.ThrottledClientSchemas.CLIENTS;
-import static org.milena.protocol.schema.ThrottledClientSchemas.CLIENT_ID;
-import static org.milena.protocol.schema.ThrottledClientSchemas.IP;
-import static org.milena.protocol.schema.ThrottledClientSchemas.LIMIT;
-import static org.milena.protocol.schema.ThrottledClientSchemas.QUOTA;
-import static org.milena.protocol.schema.ThrottledClientSchemas.RATE;
-import static org.milena.protocol.schema.ThrottledClientSchemas.RESPONSE;
-import static org.milena.protocol.schema.ThrottledClientSchemas.THROTTLE_TIME_MS;
-import static org.milena.protocol.schema.ThrottledClientSchemas.USER;
-
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +17,6 @@ import org.apache.kafka.common.message.AlterClientQuotasRequestData.OpData;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.security.QuotaOperations;
@@ -37,7 +24,9 @@ import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.statistics.PeerStatistics;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ListThrottledClientsRequestData;
+import org.milena.protocol.message.ListThrottledClientsResponseData;
+import org.milena.protocol.message.ListThrottledClientsResponseData.Throttle;
 
 /** Quota operations as Kafka's requests, and the throttled clients of all brokers. */
 public final class QuotaRequests implements QuotaOperations {
@@ -105,24 +94,23 @@ public final class QuotaRequests implements QuotaOperations {
     @Override
     public CompletionStage<List<ThrottledClient>> throttled(Caller caller) {
         return Failures.wrap("The throttled clients could not be listed", () -> describe(caller, true)
-                .thenCompose(authorized -> others.sendToAll(PrivateApiKey.LIST_THROTTLED_CLIENTS))
+                .thenCompose(authorized -> others.sendToAll(new ListThrottledClientsRequestData(), 0, ListThrottledClientsResponseData.class))
                 .thenApply(responses -> Stream.concat(local.get().stream(), responses.stream().flatMap(QuotaRequests::clients))
                         .sorted(Comparator.comparingInt(ThrottledClient::throttleTimeMs).reversed()).toList()));
     }
 
     /** This broker's response to ListThrottledClients. */
-    public Struct localResponse() {
-        Struct response = new Struct(RESPONSE);
-        return response.set(CLIENTS.name, local.get().stream().map(client -> response.instance(CLIENTS.name).set(BROKER.name, client.broker())
-                .set(USER.name, client.user()).set(CLIENT_ID.name, client.clientId()).set(IP.name, client.ip()).set(QUOTA.name, client.type().key())
-                .set(LIMIT.name, client.limit()).set(RATE.name, client.rate()).set(THROTTLE_TIME_MS.name, client.throttleTimeMs())).toArray());
+    public ListThrottledClientsResponseData localResponse() {
+        return new ListThrottledClientsResponseData().setClients(local.get().stream().map(client -> new Throttle().setBroker(client.broker())
+                .setUser(client.user()).setClientId(client.clientId()).setIp(client.ip()).setQuota(client.type().key())
+                .setLimit(client.limit()).setRate(client.rate()).setThrottleTimeMs(client.throttleTimeMs())).toList());
     }
 
     /** Leaves out the quota types of a later release. */
-    private static Stream<ThrottledClient> clients(Struct response) {
-        return Arrays.stream(response.getArray(CLIENTS.name)).map(Struct.class::cast).flatMap(client ->
-                QuotaType.forKey(client.getString(QUOTA.name)).stream().map(type -> new ThrottledClient(client.getInt(BROKER.name),
-                        client.getString(USER.name), client.getString(CLIENT_ID.name), client.getString(IP.name), type,
-                        (Double) client.get(LIMIT.name), (Double) client.get(RATE.name), client.getInt(THROTTLE_TIME_MS.name))));
+    private static Stream<ThrottledClient> clients(ListThrottledClientsResponseData response) {
+        return response.clients().stream().flatMap(client ->
+                QuotaType.forKey(client.quota()).stream().map(type -> new ThrottledClient(client.broker(),
+                        client.user(), client.clientId(), client.ip(), type,
+                        client.limit(), client.rate(), client.throttleTimeMs())));
     }
 }

@@ -8,8 +8,10 @@ import org.milena.broker.handler.audit.Outcome;
 import org.milena.broker.handler.audit.RequestedChange;
 import org.milena.broker.operation.finish.FinishMessages.Request;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.FinishRecordSchemas.Action;
+import org.milena.protocol.message.FinishAction;
+import org.milena.protocol.message.FinishRecordsRequestData;
+import org.milena.protocol.message.FinishRecordsRequestData.FinishedRecord;
+import org.milena.protocol.message.FinishRecordsResponseData;
 
 /** The audit entry of a FinishRecords request. It has the offsets that were finished, or after a failure those that were requested. */
 final class FinishAudit {
@@ -17,16 +19,16 @@ final class FinishAudit {
     private FinishAudit() {
     }
 
-    static AuditedRequest<StructMessage> of(StructMessage message) {
+    static AuditedRequest<FinishRecordsResponseData> of(FinishRecordsRequestData message) {
         Request request = FinishMessages.request(message);
-        List<Long> requested = FinishMessages.offsets(message);
+        List<Long> requested = message.records().stream().map(FinishedRecord::offset).toList();
         return new AuditedRequest<>(operation(request.action()), response -> {
-            Errors error = FinishMessages.error(response);
+            Errors error = Errors.forCode(response.errorCode());
             return outcome(request, error == Errors.NONE ? FinishMessages.finished(response).offsets() : requested, error);
         }, error -> outcome(request, requested, error));
     }
 
-    private static String operation(Action action) {
+    private static String operation(FinishAction action) {
         return action == null ? PrivateApiKey.FINISH_RECORDS.apiName() : switch (action) {
             case DELETE -> "DeleteShareRecord";
             case MOVE -> "MoveShareRecord";

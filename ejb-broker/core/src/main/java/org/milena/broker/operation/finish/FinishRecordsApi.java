@@ -33,9 +33,10 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.operation.finish.FinishMessages.Request;
 import org.milena.broker.share.QueueBrowser.Claim;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 import org.milena.protocol.jms.DestinationKind;
-import org.milena.protocol.schema.FinishRecordSchemas.Action;
+import org.milena.protocol.message.FinishAction;
+import org.milena.protocol.message.FinishRecordsRequestData;
+import org.milena.protocol.message.FinishRecordsResponseData;
 
 /**
  * Serves FinishRecords. It needs the rights of an offset reset, and WRITE on the topic that gets the copies. Requests with the same transactional
@@ -53,7 +54,7 @@ public final class FinishRecordsApi {
         this.environment = environment;
     }
 
-    public Api<StructMessage, StructMessage> api() {
+    public Api<FinishRecordsRequestData, FinishRecordsResponseData> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.FINISH_RECORDS),
                 Routing.addressed(),
                 AccessRule.of(FinishRecordsApi::authorize),
@@ -63,7 +64,7 @@ public final class FinishRecordsApi {
                 this::handle);
     }
 
-    private static void authorize(StructMessage message, AccessCheck<StructMessage> check) {
+    private static void authorize(FinishRecordsRequestData message, AccessCheck<FinishRecordsResponseData> check) {
         Request request = FinishMessages.request(message);
         check.refuseWith(FinishMessages::errorResponse);
         check.require(Operation.READ, Resource.group(request.group()));
@@ -73,7 +74,7 @@ public final class FinishRecordsApi {
         }
     }
 
-    private void handle(RequestContext context, StructMessage message) {
+    private void handle(RequestContext context, FinishRecordsRequestData message) {
         completedFuture(message).thenCompose(start -> serve(context, message)).thenApply(FinishMessages::response).exceptionally(failure -> {
             if (!(Errors.maybeUnwrapException(failure) instanceof ApiException)) {
                 LOG.log(Level.ERROR, "FinishRecords failed for " + FinishMessages.request(message).source(), failure);
@@ -82,7 +83,7 @@ public final class FinishRecordsApi {
         }).thenAccept(context::reply);
     }
 
-    private CompletableFuture<Claim> serve(RequestContext context, StructMessage message) {
+    private CompletableFuture<Claim> serve(RequestContext context, FinishRecordsRequestData message) {
         if (!context.byOperator() && context.member() < 0) { // The copies would not count against the client's quota.
             throw new InvalidRequestException("FinishRecords is not served to clients. Use the REST API");
         }
@@ -93,7 +94,7 @@ public final class FinishRecordsApi {
             return completedFuture(new Claim(List.of(), 0, null));
         }
         Request request = asked.target() == null ? asked : withTargetPartition(asked, letters.get(0).copy().key());
-        if (request.action() == Action.DELETE || request.action() == Action.MOVE) {
+        if (request.action() == FinishAction.DELETE || request.action() == FinishAction.MOVE) {
             return finishInQueue(request, letters).thenApply(claim -> requireFinished(request, letters.get(0).offset(), claim));
         }
         return request.group().equals(request.source().topic()) ? finishInQueue(request, letters)
@@ -101,7 +102,7 @@ public final class FinishRecordsApi {
     }
 
     private static void validate(Request request, List<Letter> letters) {
-        boolean copies = request.action() == Action.MOVE || request.action() == Action.REPLAY;
+        boolean copies = request.action() == FinishAction.MOVE || request.action() == FinishAction.REPLAY;
         if (request.action() == null || copies != (request.target() != null)) {
             throw new InvalidRequestException("The action is unknown, or does not fit the target");
         }
@@ -120,7 +121,7 @@ public final class FinishRecordsApi {
     /** Chooses like Kafka's producer if the request names no partition, or one that no longer exists. */
     private Request withTargetPartition(Request request, byte[] key) {
         TopicImage target = environment.router().topic(request.target());
-        if (request.action() == Action.MOVE) {
+        if (request.action() == FinishAction.MOVE) {
             requireOtherQueue(environment.router().topic(request.source().topic()), target);
             Map<String, String> configs = environment.router().image().groupConfigs().getOrDefault(request.group(), Map.of());
             if (target.name().equals(configs.getOrDefault(ShareGroupOperations.DEAD_LETTER_TOPIC, "").trim())) {

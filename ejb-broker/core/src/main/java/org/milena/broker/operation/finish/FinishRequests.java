@@ -24,10 +24,10 @@ import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.RequestTarget;
 import org.milena.broker.share.QueueBrowser.Claim;
 import org.milena.common.DeadLetterMarks;
-import org.milena.protocol.StructMessage;
 import org.milena.protocol.jms.DestinationKind;
 import org.milena.protocol.jms.JmsNames;
-import org.milena.protocol.schema.FinishRecordSchemas.Action;
+import org.milena.protocol.message.FinishAction;
+import org.milena.protocol.message.FinishRecordsResponseData;
 
 /**
  * The operations that send FinishRecords. A share group's request goes to the partition's leader. All requests for the marks of one dead-letter
@@ -36,13 +36,13 @@ import org.milena.protocol.schema.FinishRecordSchemas.Action;
 public record FinishRequests(RequestRouter router, RecordOperations records) {
 
     public CompletableFuture<Void> delete(Caller caller, String group, TopicPartition source, long offset) {
-        return sendToLeader(caller, new Request(Action.DELETE, group, source, null, -1), List.of(new Letter(offset, offset, offset + 1, null)))
+        return sendToLeader(caller, new Request(FinishAction.DELETE, group, source, null, -1), List.of(new Letter(offset, offset, offset + 1, null)))
                 .thenApply(finished -> null);
     }
 
     public CompletableFuture<Void> move(Caller caller, String group, TopicPartition source, long offset, String target) {
         String topic = router.image().topic(target) != null ? target : JmsNames.topic(true, target);
-        Request request = new Request(Action.MOVE, group, source, topic, -1);
+        Request request = new Request(FinishAction.MOVE, group, source, topic, -1);
         // A request without records has the caller's rights checked and a refusal audited, before a read can fail for a lesser right.
         return sendToLeader(caller, request, List.of()).thenCompose(authorized -> read(caller, source, offset))
                 .thenCompose(record -> sendToLeader(caller, request,
@@ -84,12 +84,13 @@ public record FinishRequests(RequestRouter router, RecordOperations records) {
     private static Request request(DeadLetterBatch batch, String group) {
         TopicPartition source = new TopicPartition(batch.topic(), batch.partition());
         if (batch.target() == null) {
-            return new Request(Action.DISCARD, group, source, null, -1);
+            return new Request(FinishAction.DISCARD, group, source, null, -1);
         }
         if (batch.letters().stream().anyMatch(letter -> letter.copy() == null)) {
             throw new InvalidRequestException("Each dead letter needs the record to replay");
         }
-        return new Request(Action.REPLAY, group, source, batch.target(), batch.letters().isEmpty() ? -1 : batch.letters().get(0).copy().partition());
+        return new Request(FinishAction.REPLAY, group, source, batch.target(), batch.letters().isEmpty() ? -1
+                : batch.letters().get(0).copy().partition());
     }
 
     /** While a leader may not know the request, this broker refuses it with the cause. */
@@ -100,7 +101,7 @@ public record FinishRequests(RequestRouter router, RecordOperations records) {
     }
 
     private static CompletableFuture<Claim> send(RequestTarget broker, Caller caller, Request request, List<Letter> letters) {
-        return broker.send(caller, FinishMessages.request(request, letters), StructMessage.class).thenApply(FinishMessages::finished)
+        return broker.send(caller, FinishMessages.request(request, letters), FinishRecordsResponseData.class).thenApply(FinishMessages::finished)
                 .exceptionallyCompose(failure -> {
                     Errors error = Errors.forException(failure);
                     return failedFuture(letters.isEmpty() || !FinishMessages.isUndecided(error) ? failure

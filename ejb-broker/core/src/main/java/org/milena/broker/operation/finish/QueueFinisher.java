@@ -18,10 +18,10 @@ import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.share.QueueBrowser;
 import org.milena.broker.share.QueueBrowser.Claim;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.FinishRecordSchemas.Action;
-import org.milena.protocol.schema.JmsCatalogSchemas;
+import org.milena.protocol.message.CatalogAction;
+import org.milena.protocol.message.FinishAction;
+import org.milena.protocol.message.JmsCatalogRequestData;
+import org.milena.protocol.message.JmsCatalogResponseData;
 
 /** Finishes records in a share group, at the leader of their partition. Records that are copied are locked first, so no member gets them. */
 record QueueFinisher(FinishEnvironment environment) {
@@ -65,7 +65,7 @@ record QueueFinisher(FinishEnvironment environment) {
         return attempt.get().exceptionallyCompose(failure -> {
             Errors error = Errors.forException(failure);
             boolean isUnused = error == Errors.GROUP_ID_NOT_FOUND || error == Errors.RESOURCE_NOT_FOUND;
-            boolean isDeadLetterQueue = request.action() == Action.DISCARD || request.action() == Action.REPLAY;
+            boolean isDeadLetterQueue = request.action() == FinishAction.DISCARD || request.action() == FinishAction.REPLAY;
             return !isUnused || !isDeadLetterQueue ? failedFuture(failure) : setUpQueue(request.source().topic())
                     .thenCompose(ready -> browsers.start(request.group(), request.source())).thenCompose(started -> attempt.get());
         });
@@ -74,13 +74,13 @@ record QueueFinisher(FinishEnvironment environment) {
     /** Does what the queue's first sender would. Fails with InconsistentGroupProtocolException if another kind of group has the queue's name. */
     private CompletableFuture<Void> setUpQueue(String topic) {
         RequestRouter router = environment.router();
-        StructMessage request =
-                new StructMessage(PrivateApiKey.JMS_CATALOG, JmsCatalogSchemas.request(JmsCatalogSchemas.Action.SEND_TO_QUEUE, topic, ""));
+        JmsCatalogRequestData request =
+                CatalogAction.SEND_TO_QUEUE.request(topic, "");
         return environment.retry(() -> router.coordinatorId(STEP, CoordinatorType.GROUP, topic)
-                .thenCompose(coordinator -> router.broker(coordinator).send(STEP, request, StructMessage.class)).thenAccept(response -> {
-                    Errors error = Errors.forCode(response.struct().getShort(JmsCatalogSchemas.ERROR.name));
+                .thenCompose(coordinator -> router.broker(coordinator).send(STEP, request, JmsCatalogResponseData.class)).thenAccept(response -> {
+                    Errors error = Errors.forCode(response.errorCode());
                     Errors reported = error == Errors.INVALID_TOPIC_EXCEPTION ? Errors.INCONSISTENT_GROUP_PROTOCOL : error;
-                    Failures.check(reported.code(), response.struct().getString(JmsCatalogSchemas.MESSAGE.name));
+                    Failures.check(reported.code(), response.errorMessage());
                 }));
     }
 }

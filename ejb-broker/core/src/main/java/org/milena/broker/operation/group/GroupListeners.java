@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.api.operation.Caller;
@@ -24,7 +23,8 @@ import org.milena.broker.handler.group.ListenerMessages;
 import org.milena.broker.operation.routing.CoordinatorClient;
 import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.RequestRouter;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.DescribeListenersRequestData;
+import org.milena.protocol.message.DescribeListenersResponseData;
 
 /**
  * Reads the listeners of a group from its coordinator. Only brokers may send DescribeListeners, so the caller is authorized on this broker.
@@ -48,11 +48,12 @@ public record GroupListeners(RequestRouter addresses, CoordinatorClient coordina
         if (coordinator == nodeId) {
             return CompletableFuture.completedFuture(local.listeners(group));
         }
-        return peers.send(coordinator, PrivateApiKey.DESCRIBE_LISTENERS, ListenerMessages.describeRequest(group)).handleAsync((response, error) -> {
+        DescribeListenersRequestData request = new DescribeListenersRequestData().setGroupId(group);
+        return peers.send(coordinator, request, DescribeListenersResponseData.class).handleAsync((response, error) -> {
             if (error != null) {
                 return withoutResponse(coordinator, Errors.maybeUnwrapException(error));
             }
-            Failures.check(ListenerMessages.error(response).code(), null);
+            Failures.check(response.errorCode(), null);
             return ListenerMessages.described(response);
         }, answers);
     }
@@ -81,11 +82,11 @@ public record GroupListeners(RequestRouter addresses, CoordinatorClient coordina
     }
 
     /** This broker's response to DescribeListeners. */
-    public Struct respond(Struct request) {
+    public DescribeListenersResponseData respond(DescribeListenersRequestData request) {
         try {
-            return ListenerMessages.describeResponse(Errors.NONE, local.listeners(ListenerMessages.groupId(request)));
+            return ListenerMessages.describeResponse(local.listeners(request.groupId()));
         } catch (ApiException e) {
-            return ListenerMessages.describeResponse(Errors.forException(e), List.of());
+            return new DescribeListenersResponseData().setErrorCode(Errors.forException(e).code());
         }
     }
 }

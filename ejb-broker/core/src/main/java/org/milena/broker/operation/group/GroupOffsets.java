@@ -19,7 +19,6 @@ import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequest
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations.Members;
 import org.milena.broker.api.operation.GroupOperations.NewOffset;
@@ -40,8 +39,8 @@ import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.ShareGroupMessages;
 import org.milena.broker.operation.routing.ShareGroupMessages.StartOffset;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.ResetGroupOffsetsRequestData;
+import org.milena.protocol.message.ResetGroupOffsetsResponseData;
 
 /**
  * Reads the offsets and the lag of consumer groups and share groups, previews an offset reset, and carries it out. A consumer group is reset with
@@ -276,17 +275,17 @@ final class GroupOffsets {
     }
 
     private CompletableFuture<Integer> resetConsumerGroup(Caller caller, String group, List<NewOffset> offsets, Members members) {
-        Struct request = OffsetResetMessages.request(group, switch (members) {
+        ResetGroupOffsetsRequestData request = OffsetResetMessages.request(group, switch (members) {
             case NEW_GROUP -> OffsetReset.MemberHandling.NEW_GROUP;
             case NONE -> OffsetReset.MemberHandling.REQUIRE_EMPTY;
             case REJOIN -> OffsetReset.MemberHandling.REJOIN;
         }, offsets.stream().map(offset -> new OffsetResetMessages.Entry(new TopicPartition(offset.topic(), offset.partition()), offset.offset()))
                 .toList());
         return coordinators.call(coordinator ->
-                coordinator.send(caller, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, request), StructMessage.class)
+                coordinator.send(caller, request, ResetGroupOffsetsResponseData.class)
                 .thenApply(response -> {
-                    Failures.check(OffsetResetMessages.error(response.struct()).code(), OffsetResetMessages.message(response.struct()));
-                    return OffsetResetMessages.removedMembers(response.struct());
+                    Failures.check(response.errorCode(), response.errorMessage());
+                    return response.removedMembers();
                 }));
     }
 }

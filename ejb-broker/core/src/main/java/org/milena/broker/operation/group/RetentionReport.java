@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.MissingBroker;
 import org.milena.broker.api.operation.NameLimits;
@@ -27,8 +26,8 @@ import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.retention.RetentionMessages;
 import org.milena.broker.retention.SkipCounter;
 import org.milena.broker.time.BrokerClock;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.StatisticsSchemas;
+import org.milena.protocol.message.DescribeRetentionRequestData;
+import org.milena.protocol.message.DescribeRetentionResponseData;
 
 /** Collects what groups hold from all partition leaders, and what they have skipped from all coordinators. Reads only memory. */
 public final class RetentionReport {
@@ -42,7 +41,7 @@ public final class RetentionReport {
         this.replicas = replicas;
         this.skips = skips;
         this.clock = clock;
-        this.others = peers.query(PrivateApiKey.DESCRIBE_RETENTION, new Struct(StatisticsSchemas.REQUEST),
+        this.others = peers.query(new DescribeRetentionRequestData(), DescribeRetentionResponseData.class,
                 (broker, response) -> ByBroker.of(broker, RetentionMessages.status(response)));
     }
 

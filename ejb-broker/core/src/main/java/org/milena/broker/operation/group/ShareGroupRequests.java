@@ -7,12 +7,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.NewOffset;
@@ -32,8 +33,10 @@ import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.RequestTarget;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.ShareRecordSchemas.Action;
+import org.milena.protocol.message.AlterShareRecordRequestData;
+import org.milena.protocol.message.AlterShareRecordResponseData;
+import org.milena.protocol.message.ListShareRecordsResponseData;
+import org.milena.protocol.message.ShareRecordAction;
 
 /** The operations that only share groups have. See {@link GroupOperations} for those that all groups have. */
 public final class ShareGroupRequests implements ShareGroupOperations {
@@ -82,20 +85,22 @@ public final class ShareGroupRequests implements ShareGroupOperations {
     @Override
     public CompletionStage<Listing> unfinishedRecords(Caller caller, String group, PartitionName partition, long fromOffset, int maxRecords) {
         return Failures.wrap("The unfinished records of group " + group + " can't be listed", () -> sendToLeader(caller,
-                ShareRecordMessages.listRequest(group, topicPartition(partition), fromOffset, maxRecords)).thenApply(ShareRecordMessages::listing));
+                ShareRecordMessages.listRequest(group, topicPartition(partition), fromOffset, maxRecords), ListShareRecordsResponseData.class,
+                response -> Failures.check(response.errorCode(), response.errorMessage())).thenApply(ShareRecordMessages::listing));
     }
 
     @Override
     public CompletionStage<KeyWait> deliverNow(Caller caller, String group, PartitionName partition, long offset) {
-        return Failures.wrap("The record can't be delivered now", () -> sendToLeader(caller,
-                ShareRecordMessages.alterRequest(group, topicPartition(partition), offset, Action.DELIVER_NOW))
+        return Failures.wrap("The record can't be delivered now", () -> alter(caller,
+                ShareRecordMessages.alterRequest(group, topicPartition(partition), offset, ShareRecordAction.DELIVER_NOW))
                 .thenApply(ShareRecordMessages::keyWait));
     }
 
     @Override
     public CompletionStage<Void> moveToDeadLetters(Caller caller, String group, PartitionName partition, long offset) {
-        return Failures.wrap("The record can't be moved to the dead-letter topic", () -> sendToLeader(caller,
-                ShareRecordMessages.alterRequest(group, topicPartition(partition), offset, Action.MOVE_TO_DEAD_LETTERS)).thenApply(moved -> null));
+        return Failures.wrap("The record can't be moved to the dead-letter topic", () -> alter(caller,
+                ShareRecordMessages.alterRequest(group, topicPartition(partition), offset, ShareRecordAction.MOVE_TO_DEAD_LETTERS))
+                        .thenApply(moved -> null));
     }
 
     @Override
@@ -112,11 +117,15 @@ public final class ShareGroupRequests implements ShareGroupOperations {
         return new TopicPartition(partition.topic(), partition.partition());
     }
 
+    private CompletableFuture<AlterShareRecordResponseData> alter(Caller caller, AlterShareRecordRequestData request) {
+        return sendToLeader(caller, request, AlterShareRecordResponseData.class,
+                response -> Failures.check(response.errorCode(), response.errorMessage()));
+    }
+
     /** The leader passes on the errors of the group's coordinator, so the request is retried while that moves. */
-    private CompletableFuture<StructMessage> sendToLeader(Caller caller, StructMessage request) {
-        return coordinators.call(any -> addresses.forQueueOptions().send(caller, request, StructMessage.class).thenApply(response -> {
-            ApiError error = ShareRecordMessages.error(response);
-            Failures.check(error.error().code(), error.message());
+    private <R extends ApiMessage> CompletableFuture<R> sendToLeader(Caller caller, ApiMessage request, Class<R> responseType, Consumer<R> check) {
+        return coordinators.call(any -> addresses.forQueueOptions().send(caller, request, responseType).thenApply(response -> {
+            check.accept(response);
             return response;
         }));
     }

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.QueueStatus.Waiting;
 import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
 import org.milena.broker.operation.group.QueueStatisticsMessages.AtLeader;
@@ -15,7 +13,7 @@ import org.milena.broker.operation.group.QueueStatisticsMessages.Key;
 import org.milena.broker.operation.group.ShareStatisticsMessages.Led;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.statistics.PeerStatistics;
-import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.message.ShareGroupStatisticsResponseData;
 
 /** Collects what the leaders hold of some share groups, and tells a partition that holds nothing from one whose leader has not responded. */
 public final class ShareLoads {
@@ -45,9 +43,9 @@ public final class ShareLoads {
         }
 
         /** Builds the reports from the responses of {@code responses.size()} out of {@code brokers} brokers. */
-        static Reports of(List<Struct> responses, int brokers) {
+        static Reports of(List<ShareGroupStatisticsResponseData> responses, int brokers) {
             Map<Key, Load> loads = new HashMap<>();
-            for (Struct response : responses) {
+            for (ShareGroupStatisticsResponseData response : responses) {
                 Map<Key, AtLeader> queues = QueueStatisticsMessages.queues(response).led();
                 for (Led each : ShareStatisticsMessages.report(response).partitions()) {
                     Key key = new Key(each.group(), new TopicPartition(each.partition().topic(), each.partition().partition()));
@@ -80,8 +78,6 @@ public final class ShareLoads {
             return CompletableFuture.completedFuture(Reports.MISSING);
         }
         int brokers = router.image().brokers().size();
-        Struct request = QueueStatisticsMessages.request(groups, Map.of());
-        return local.respond(request).thenCombine(peers.sendToAll(PrivateApiKey.SHARE_GROUP_STATISTICS, request),
-                (here, others) -> Reports.of(Stream.concat(Stream.of(here), others.stream()).toList(), brokers));
+        return local.collectQueues(groups, Map.of()).thenApply(responses -> Reports.of(responses, brokers));
     }
 }

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.GroupOperations.Progress;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.QueueStatus;
@@ -36,8 +35,8 @@ import org.milena.broker.operation.overview.CoordinatedShareGroups;
 import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.share.SharePartitionStatistics;
 import org.milena.broker.share.WaitingStatistics;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ShareStatisticsSchemas;
+import org.milena.protocol.message.ShareGroupStatisticsRequestData;
+import org.milena.protocol.message.ShareGroupStatisticsResponseData;
 
 /**
  * Collects the deliveries and waiting records of share groups from all partition leaders, and their pending acknowledgements and skipped offsets
@@ -92,14 +91,22 @@ public final class ShareStatistics {
     }
 
     private CompletableFuture<List<Report>> collect(Query query) {
-        return local(query).thenCombine(cluster.sendToAll(PrivateApiKey.SHARE_GROUP_STATISTICS, ShareStatisticsMessages.request(query)),
+        return local(query).thenCombine(cluster.sendToAll(ShareStatisticsMessages.request(query), 0, ShareGroupStatisticsResponseData.class),
                 (here, responses) -> Stream.concat(Stream.of(here), responses.stream().map(ShareStatisticsMessages::report)).toList());
     }
 
+    /** The responses of all brokers in version 1, this one's first. */
+    CompletableFuture<List<ShareGroupStatisticsResponseData>> collectQueues(Set<String> groups, Map<TopicPartition, Long> logStartOffsets) {
+        ShareGroupStatisticsRequestData request = QueueStatisticsMessages.request(groups, logStartOffsets);
+        return respond(request, QueueStatisticsMessages.VERSION).thenCombine(
+                cluster.sendToAll(request, QueueStatisticsMessages.VERSION, ShareGroupStatisticsResponseData.class),
+                (here, others) -> Stream.concat(Stream.of(here), others.stream()).toList());
+    }
+
     /** This broker's response to ShareGroupStatistics. */
-    public CompletableFuture<Struct> respond(Struct request) {
+    public CompletableFuture<ShareGroupStatisticsResponseData> respond(ShareGroupStatisticsRequestData request, int version) {
         Query query = ShareStatisticsMessages.query(request);
-        if (request.schema() == ShareStatisticsSchemas.REQUEST) {
+        if (version < QueueStatisticsMessages.VERSION) {
             return local(query).thenApply(ShareStatisticsMessages::response);
         }
         return coordinated.all().thenApply(groups -> QueueStatisticsMessages.response(report(query, groups),
@@ -114,10 +121,9 @@ public final class ShareStatistics {
     CompletableFuture<QueueStatus> queueStatus(String group, List<Progress> partitions) {
         Map<TopicPartition, Long> logStartOffsets = partitions.stream().filter(each -> each.start() >= 0)
                 .collect(Collectors.toMap(each -> new TopicPartition(each.topic(), each.partition()), Progress::start));
-        Struct request = QueueStatisticsMessages.request(group, logStartOffsets);
-        return respond(request).thenCombine(cluster.sendToAll(PrivateApiKey.SHARE_GROUP_STATISTICS, request), (here, responses) -> {
+        return collectQueues(Set.of(group), logStartOffsets).thenApply(responses -> {
             Queues all = new Queues(new HashMap<>(), new HashMap<>());
-            Stream.concat(Stream.of(here), responses.stream()).map(QueueStatisticsMessages::queues).forEach(reported -> {
+            responses.stream().map(QueueStatisticsMessages::queues).forEach(reported -> {
                 all.led().putAll(reported.led());
                 all.skipped().putAll(reported.skipped());
             });
@@ -144,10 +150,9 @@ public final class ShareStatistics {
         if (groups.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
-        Struct request = QueueStatisticsMessages.request(groups, Map.of());
-        return respond(request).thenCombine(cluster.sendToAll(PrivateApiKey.SHARE_GROUP_STATISTICS, request), (here, responses) -> {
+        return collectQueues(groups, Map.of()).thenApply(responses -> {
             Map<Key, Load> byPartition = new HashMap<>(); // during a leader change, both leaders may report a partition
-            Stream.concat(Stream.of(here), responses.stream()).forEach(response -> {
+            responses.stream().forEach(response -> {
                 Map<Key, AtLeader> waiting = QueueStatisticsMessages.queues(response).led();
                 for (Led each : ShareStatisticsMessages.report(response).partitions()) {
                     Key key = new Key(each.group(), new TopicPartition(each.partition().topic(), each.partition().partition()));

@@ -1,42 +1,14 @@
 package org.milena.broker.operation.group;
 
-import static org.milena.protocol.schema.ShareStatisticsSchemas.ACCEPTED;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.ACQUIRED;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.AWAITING_DEAD_LETTER;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.AWAITING_REDELIVERY;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.DEAD_LETTERS;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.EXHAUSTED;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.FIRST_OFFSET;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.GROUP_ID;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.GROUP_IDS;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.IN_TRANSACTION;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.LAST_OFFSET;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.LOCK_LIMIT;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.LOCK_TIMEOUTS;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.OF_PRODUCER;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.PARTITION;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.PARTITIONS;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.PENDING;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.PRODUCER_ID;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.RECORDS;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.REDELIVERIES;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.REJECTED;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.RELEASED;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.REQUEST;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.RESPONSE;
-import static org.milena.protocol.schema.ShareStatisticsSchemas.TOPIC;
-
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
 import org.milena.broker.api.operation.ShareGroupOperations.PartitionDeliveries;
 import org.milena.broker.api.operation.ShareGroupOperations.PendingAcknowledgement;
+import org.milena.protocol.message.ShareGroupStatisticsRequestData;
+import org.milena.protocol.message.ShareGroupStatisticsResponseData;
+import org.milena.protocol.message.ShareGroupStatisticsResponseData.DeliveryCounts;
+import org.milena.protocol.message.ShareGroupStatisticsResponseData.PendingRecords;
 
 /** Reads and writes the messages of ShareGroupStatistics. */
 final class ShareStatisticsMessages {
@@ -58,62 +30,42 @@ final class ShareStatisticsMessages {
     private ShareStatisticsMessages() {
     }
 
-    static Struct request(Query query) {
-        return new Struct(REQUEST).set(GROUP_IDS.name, query.groups().toArray()).set(OF_PRODUCER.name, query.producerId());
+    static ShareGroupStatisticsRequestData request(Query query) {
+        return new ShareGroupStatisticsRequestData().setGroupIds(List.copyOf(query.groups())).setOfProducerId(query.producerId());
     }
 
-    static Query query(Struct request) {
-        return new Query(array(request, GROUP_IDS, String.class).collect(Collectors.toSet()), request.getLong(OF_PRODUCER.name));
-    }
-
-    static Struct response(Report report) {
-        return response(RESPONSE, report);
+    static Query query(ShareGroupStatisticsRequestData request) {
+        return new Query(Set.copyOf(request.groupIds()), request.ofProducerId());
     }
 
     /** Sets the fields that all versions have. */
-    static Struct response(Schema schema, Report report) {
-        Struct response = new Struct(schema);
-        return response.set(PARTITIONS.name, report.partitions().stream().map(led -> write(led, response.instance(PARTITIONS.name))).toArray())
-                .set(PENDING.name, report.pending().stream().map(pending -> write(pending, response.instance(PENDING.name))).toArray());
+    static ShareGroupStatisticsResponseData response(Report report) {
+        return new ShareGroupStatisticsResponseData().setPartitions(report.partitions().stream().map(ShareStatisticsMessages::write).toList())
+                .setPendingAcknowledgements(report.pending().stream().map(each -> new PendingRecords().setGroupId(each.group())
+                        .setTopic(each.topic()).setPartition(each.partition()).setProducerId(each.producerId()).setFirstOffset(each.firstOffset())
+                        .setLastOffset(each.lastOffset()).setRecords(each.records())).toList());
     }
 
-    private static Struct write(Led led, Struct struct) {
+    private static DeliveryCounts write(Led led) {
         PartitionDeliveries partition = led.partition();
         Deliveries counts = partition.deliveries();
-        return struct.set(GROUP_ID.name, led.group()).set(TOPIC.name, partition.topic()).set(PARTITION.name, partition.partition())
-                .set(LOCK_LIMIT.name, partition.lockLimit()).set(ACQUIRED.name, counts.acquired()).set(IN_TRANSACTION.name, counts.inTransaction())
-                .set(AWAITING_REDELIVERY.name, counts.awaitingRedelivery()).set(AWAITING_DEAD_LETTER.name, counts.awaitingDeadLetter())
-                .set(ACCEPTED.name, counts.accepted()).set(RELEASED.name, counts.released()).set(REJECTED.name, counts.rejected())
-                .set(LOCK_TIMEOUTS.name, counts.lockTimeouts()).set(REDELIVERIES.name, counts.redeliveries())
-                .set(EXHAUSTED.name, counts.exhausted()).set(DEAD_LETTERS.name, counts.deadLetters());
+        return new DeliveryCounts().setGroupId(led.group()).setTopic(partition.topic()).setPartition(partition.partition())
+                .setLockLimit(partition.lockLimit()).setAcquired(counts.acquired()).setInTransaction(counts.inTransaction())
+                .setAwaitingRedelivery(counts.awaitingRedelivery()).setAwaitingDeadLetter(counts.awaitingDeadLetter())
+                .setAccepted(counts.accepted()).setReleased(counts.released()).setRejected(counts.rejected())
+                .setLockTimeouts(counts.lockTimeouts()).setRedeliveries(counts.redeliveries())
+                .setExhausted(counts.exhausted()).setDeadLetters(counts.deadLetters());
     }
 
-    private static Struct write(PendingAcknowledgement pending, Struct struct) {
-        return struct.set(GROUP_ID.name, pending.group()).set(TOPIC.name, pending.topic()).set(PARTITION.name, pending.partition())
-                .set(PRODUCER_ID.name, pending.producerId()).set(FIRST_OFFSET.name, pending.firstOffset())
-                .set(LAST_OFFSET.name, pending.lastOffset()).set(RECORDS.name, pending.records());
+    static Report report(ShareGroupStatisticsResponseData response) {
+        return new Report(response.partitions().stream().map(ShareStatisticsMessages::led).toList(),
+                response.pendingAcknowledgements().stream().map(each -> new PendingAcknowledgement(each.groupId(), each.topic(), each.partition(),
+                        each.producerId(), each.firstOffset(), each.lastOffset(), each.records())).toList());
     }
 
-    static Report report(Struct response) {
-        return new Report(array(response, PARTITIONS, Struct.class).map(ShareStatisticsMessages::led).toList(),
-                array(response, PENDING, Struct.class).map(ShareStatisticsMessages::pending).toList());
-    }
-
-    private static Led led(Struct struct) {
-        Deliveries counts = new Deliveries(struct.getLong(ACQUIRED.name), struct.getLong(IN_TRANSACTION.name),
-                struct.getLong(AWAITING_REDELIVERY.name), struct.getLong(AWAITING_DEAD_LETTER.name), struct.getLong(ACCEPTED.name),
-                struct.getLong(RELEASED.name), struct.getLong(REJECTED.name), struct.getLong(LOCK_TIMEOUTS.name), struct.getLong(REDELIVERIES.name),
-                struct.getLong(EXHAUSTED.name), struct.getLong(DEAD_LETTERS.name));
-        return new Led(struct.getString(GROUP_ID.name),
-                new PartitionDeliveries(struct.getString(TOPIC.name), struct.getInt(PARTITION.name), struct.getInt(LOCK_LIMIT.name), counts));
-    }
-
-    private static PendingAcknowledgement pending(Struct struct) {
-        return new PendingAcknowledgement(struct.getString(GROUP_ID.name), struct.getString(TOPIC.name), struct.getInt(PARTITION.name),
-                struct.getLong(PRODUCER_ID.name), struct.getLong(FIRST_OFFSET.name), struct.getLong(LAST_OFFSET.name), struct.getLong(RECORDS.name));
-    }
-
-    private static <T> Stream<T> array(Struct struct, Field field, Class<T> type) {
-        return Arrays.stream(struct.getArray(field.name)).map(type::cast);
+    private static Led led(DeliveryCounts each) {
+        Deliveries counts = new Deliveries(each.acquired(), each.inTransaction(), each.awaitingRedelivery(), each.awaitingDeadLetter(),
+                each.accepted(), each.released(), each.rejected(), each.lockTimeouts(), each.redeliveries(), each.exhausted(), each.deadLetters());
+        return new Led(each.groupId(), new PartitionDeliveries(each.topic(), each.partition(), each.lockLimit(), counts));
     }
 }

@@ -18,8 +18,8 @@ import org.milena.broker.handler.offsets.BacklogMessages.Position;
 import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.RequestTarget;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.DescribeBacklogsRequestData;
+import org.milena.protocol.message.DescribeBacklogsResponseData;
 
 /**
  * Looks up the backlog for many positions, each of which is a partition and a consumer's offset in it. A {@link Backlog} holds the partition's log
@@ -78,9 +78,9 @@ public final class BacklogLookup {
     }
 
     private static CompletableFuture<Map<Position, Backlog>> request(Caller caller, RequestTarget leader, List<Position> positions) {
-        StructMessage request = new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.request(positions));
-        return leader.send(caller, request, StructMessage.class).thenApply(response -> {
-            List<Backlog> backlogs = BacklogMessages.backlogs(response.struct());
+        DescribeBacklogsRequestData request = BacklogMessages.request(positions);
+        return leader.send(caller, request, DescribeBacklogsResponseData.class).thenApply(response -> {
+            List<Backlog> backlogs = BacklogMessages.backlogs(response);
             Map<Position, Backlog> byPosition = new HashMap<>();
             for (int i = 0; i < backlogs.size(); i++) {
                 if (backlogs.get(i).error() == Errors.NONE) {

@@ -47,8 +47,8 @@ import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.routing.RequestTarget;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.DescribeBacklogsRequestData;
+import org.milena.protocol.message.DescribeBacklogsResponseData;
 
 /** The record operations that cover many partitions of a topic. Their number of requests depends on the number of leaders, not of partitions. */
 final class BatchedRequests {
@@ -73,9 +73,9 @@ final class BatchedRequests {
 
     private static CompletableFuture<Map<Integer, Backlog>> describe(RequestTarget leader, Caller caller, String topic, List<Integer> partitions) {
         List<Position> positions = partitions.stream().map(each -> new Position(new TopicPartition(topic, each), BacklogMessages.NO_OFFSET)).toList();
-        StructMessage request = new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.request(positions, /* withMaxTimestamps */ true));
-        return leader.send(caller, request, StructMessage.class).thenApply(response -> {
-            List<Backlog> backlogs = BacklogMessages.backlogs(response.struct());
+        DescribeBacklogsRequestData request = BacklogMessages.request(positions, /* withMaxTimestamps */ true);
+        return leader.send(caller, request, DescribeBacklogsResponseData.class).thenApply(response -> {
+            List<Backlog> backlogs = BacklogMessages.backlogs(response);
             Map<Integer, Backlog> byPartition = new HashMap<>();
             for (int i = 0; i < backlogs.size(); i++) {
                 byPartition.put(partitions.get(i), backlogs.get(i));

@@ -6,7 +6,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.handler.RequestContext;
-import org.milena.protocol.StructMessage;
 
 /**
  * Sends requests to another broker of the cluster. A request is authorized and audited on this broker, like a local one, and then forwarded with the
@@ -21,9 +20,7 @@ public record RemoteBrokerTarget(int id, LocalBrokerTarget localBroker, InterBro
 
     private void forward(RequestContext context, ApiMessage request) {
         InterBrokerSender brokers = peers.onBehalfOf(context.authorization().forwardedPrincipal());
-        CompletableFuture<? extends ApiMessage> future = request instanceof StructMessage privateRequest
-                ? brokers.send(id, privateRequest.api(), privateRequest.struct())
-                        .thenApply(struct -> new StructMessage(privateRequest.api(), struct))
+        CompletableFuture<ApiMessage> future = context.apiKey() == null ? brokers.sendPrivate(id, context.apiVersion(), request)
                 : brokers.send(id, context.apiKey(), context.apiVersion(), request);
         future.whenComplete((response, error) -> {
             if (error == null) {

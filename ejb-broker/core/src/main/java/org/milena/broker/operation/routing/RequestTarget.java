@@ -12,7 +12,7 @@ public interface RequestTarget {
      * Sends a request in the version that {@link org.milena.broker.handler.ApiSpec#versionOf} returns. Error codes within the response are left for
      * the caller to check.
      *
-     * @param request a Kafka request, or a {@link org.milena.protocol.StructMessage} for one of Milena's own APIs
+     * @param request of one of Kafka's APIs, or of a private one
      * @return a future that always completes within a bounded time: with the response, whose records are all on the heap, or with an
      *         {@link ApiException}
      */

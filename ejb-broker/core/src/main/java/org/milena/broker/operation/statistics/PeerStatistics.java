@@ -13,8 +13,8 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.MissingBroker;
@@ -29,7 +29,14 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.StatisticsSchemas;
+import org.milena.protocol.message.CacheStatisticsRequestData;
+import org.milena.protocol.message.CacheStatisticsResponseData;
+import org.milena.protocol.message.GroupStatisticsRequestData;
+import org.milena.protocol.message.GroupStatisticsResponseData;
+import org.milena.protocol.message.ListStalledFollowersRequestData;
+import org.milena.protocol.message.ListStalledFollowersResponseData;
+import org.milena.protocol.message.TopicStatisticsRequestData;
+import org.milena.protocol.message.TopicStatisticsResponseData;
 
 /**
  * Collects statistics from the other live brokers with Milena's own inter-broker requests ({@link PrivateApiKey}). These requests carry no user's
@@ -69,7 +76,7 @@ public final class PeerStatistics {
 
     /** Returns the statistics of the partitions that other brokers lead, merged by topic name. */
     public CompletableFuture<Map<String, TopicStatistics>> topics() {
-        return sendToAll(PrivateApiKey.TOPIC_STATISTICS).thenApply(responses -> {
+        return sendToAll(new TopicStatisticsRequestData(), 0, TopicStatisticsResponseData.class).thenApply(responses -> {
             Map<String, TopicStatistics> all = new HashMap<>();
             responses.forEach(response -> StatisticsMessages.readTopics(response)
                     .forEach((topic, statistics) -> all.merge(topic, statistics, TopicStatistics::plus)));
@@ -81,7 +88,7 @@ public final class PeerStatistics {
     public CompletableFuture<ByBroker<List<GroupLag>>> groups() {
         return gather(otherBrokers(), LONGER_TIMEOUTS_MS.get(PrivateApiKey.GROUP_STATISTICS), id -> groupStatistics(id).thenApplyAsync(response -> {
             ByBroker<List<GroupLag>> groups = ByBroker.of(id, StatisticsMessages.readGroups(response));
-            return StatisticsMessages.hasAllGroups(response) ? groups : groups.and(missing(id, Reason.COORDINATOR_UNAVAILABLE));
+            return response.complete() ? groups : groups.and(missing(id, Reason.COORDINATOR_UNAVAILABLE));
         }, executor));
     }
 
@@ -90,15 +97,16 @@ public final class PeerStatistics {
     }
 
     /** Release 0.4 knows only version 0. */
-    private CompletableFuture<Struct> groupStatistics(int broker) {
-        return FutureUtils.recover(peers.send(broker, PrivateApiKey.GROUP_STATISTICS, new Struct(StatisticsSchemas.GROUPS_REQUEST_V1)),
-                UnsupportedVersionException.class, () -> peers.send(broker, PrivateApiKey.GROUP_STATISTICS, new Struct(StatisticsSchemas.REQUEST)));
+    private CompletableFuture<GroupStatisticsResponseData> groupStatistics(int broker) {
+        GroupStatisticsRequestData request = new GroupStatisticsRequestData();
+        return FutureUtils.recover(peers.send(broker, request, 1, GroupStatisticsResponseData.class), UnsupportedVersionException.class,
+                () -> peers.send(broker, request, 0, GroupStatisticsResponseData.class));
     }
 
     /** Returns the segment cache use by broker id. */
     public CompletableFuture<Map<Integer, CacheUse>> caches() {
-        return sendToAll(PrivateApiKey.CACHE_STATISTICS)
-                .thenApply(responses -> responses.stream().collect(Collectors.toMap(CacheMessages::brokerId, CacheMessages::cacheUse)));
+        return sendToAll(new CacheStatisticsRequestData(), 0, CacheStatisticsResponseData.class)
+                .thenApply(responses -> responses.stream().collect(Collectors.toMap(CacheStatisticsResponseData::broker, CacheMessages::cacheUse)));
     }
 
     /**
@@ -106,18 +114,14 @@ public final class PeerStatistics {
      * support the request is omitted.
      */
     public CompletableFuture<List<StalledFollower>> stalledFollowers() {
-        return sendToAll(PrivateApiKey.LIST_STALLED_FOLLOWERS)
+        return sendToAll(new ListStalledFollowersRequestData(), 0, ListStalledFollowersResponseData.class)
                 .thenApply(responses -> responses.stream().flatMap(response -> StalledMessages.followers(response).stream()).toList());
     }
 
-    /** Sends a request without a body to all other brokers, and returns the responses that arrive in time. */
-    public CompletableFuture<List<Struct>> sendToAll(PrivateApiKey key) {
-        return sendToAll(key, new Struct(StatisticsSchemas.REQUEST));
-    }
-
     /** Sends a request to all other brokers, and returns the responses that arrive in time. */
-    public CompletableFuture<List<Struct>> sendToAll(PrivateApiKey key, Struct request) {
-        return gather(otherBrokers(), LONGER_TIMEOUTS_MS.getOrDefault(key, TIMEOUT_MS), id -> peers.send(id, key, request).thenApply(response ->
+    public <R extends ApiMessage> CompletableFuture<List<R>> sendToAll(ApiMessage request, int version, Class<R> responseType) {
+        long timeoutMs = LONGER_TIMEOUTS_MS.getOrDefault(PrivateApiKey.of(request), TIMEOUT_MS);
+        return gather(otherBrokers(), timeoutMs, id -> peers.send(id, request, version, responseType).thenApply(response ->
                 ByBroker.of(id, response))).thenApply(responses -> List.copyOf(responses.values().values()));
     }
 
@@ -127,13 +131,14 @@ public final class PeerStatistics {
      *
      * @param reader converts a broker's id and response to its share
      */
-    public <T> Cached<ByBroker<T>> query(PrivateApiKey key, Struct request, BiFunction<Integer, Struct, ByBroker<T>> reader) {
+    public <R extends ApiMessage, T> Cached<ByBroker<T>> query(ApiMessage request, Class<R> responseType, BiFunction<Integer, R,
+            ByBroker<T>> reader) {
         return new Cached<>(() -> {
             List<Integer> live = otherBrokers();
             ByBroker<T> offline = ByBroker.without(members.get().stream().map(MemberStatus::member)
                     .filter(member -> member.state() == Member.State.ACTIVE && member.id() != localId && !live.contains(member.id()))
                     .map(member -> new MissingBroker(member.id(), Reason.OFFLINE)).toList());
-            return gather(live, id -> peers.send(id, key, request).thenApplyAsync(response -> reader.apply(id, response), executor))
+            return gather(live, id -> peers.send(id, request, responseType).thenApplyAsync(response -> reader.apply(id, response), executor))
                     .thenApply(offline::and);
         }, clock);
     }

@@ -1,55 +1,34 @@
 package org.milena.broker.operation.tiered;
 
-import static org.milena.protocol.schema.DisplacedRecordSchemas.ABORTED;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.BATCHES;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.BYTES;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.DISCARD_REQUEST;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.DISCARD_RESPONSE;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.DISPLACED;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.END;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.END_OFFSET;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.ERROR;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.EXPORT_REQUEST;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.EXPORT_RESPONSE;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.FIRST_OFFSET;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.ID;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.LEADERS;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.LIST_REQUEST;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.LIST_RESPONSE;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.MESSAGE;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.NEXT_OFFSET;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.OBJECTS;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.OFFSET;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.PARTITION;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.PARTITIONS;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.PRODUCER_ID;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.SINCE;
-import static org.milena.protocol.schema.DisplacedRecordSchemas.TOPIC;
-
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.api.operation.DisplacedStatus.Range;
 import org.milena.broker.remote.DisplacedRecords;
 import org.milena.broker.remote.RemoteLogStatus;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
+import org.milena.protocol.message.DiscardDisplacedRecordsRequestData;
+import org.milena.protocol.message.ExportDisplacedRecordsRequestData;
+import org.milena.protocol.message.ExportDisplacedRecordsResponseData;
+import org.milena.protocol.message.ExportDisplacedRecordsResponseData.AbortedProducer;
+import org.milena.protocol.message.ListDisplacedRecordsRequestData;
+import org.milena.protocol.message.ListDisplacedRecordsResponseData;
+import org.milena.protocol.message.ListDisplacedRecordsResponseData.DisplacedRange;
+import org.milena.protocol.message.ListDisplacedRecordsResponseData.DisplacingPartition;
+import org.milena.protocol.message.MessageLimits;
 
 /** Reads and writes the messages of ListDisplacedRecords, ExportDisplacedRecords and DiscardDisplacedRecords. */
 public final class DisplacedMessages {
 
+    /** The offset of the first request of an export. */
+    static final long BEGIN = -1;
+    /** The next offset after the last batch. */
+    private static final long END = -1;
     /** A message may quote the object store, and a string on the wire has at most 32 KB. */
     private static final int MAX_MESSAGE_CHARS = 1_500;
 
@@ -76,110 +55,51 @@ public final class DisplacedMessages {
         return HexFormat.of().toHexDigits(id);
     }
 
-    public static StructMessage listRequest(String topic, List<Integer> partitions) {
-        return new StructMessage(PrivateApiKey.LIST_DISPLACED_RECORDS,
-                new Struct(LIST_REQUEST).set(TOPIC.name, topic).set(PARTITIONS.name, partitions.toArray()));
+    public static ListDisplacedRecordsRequestData listRequest(String topic, List<Integer> partitions) {
+        return new ListDisplacedRecordsRequestData().setTopic(topic).setPartitions(partitions);
     }
 
-    public static StructMessage exportRequest(TopicPartition partition, long id, long offset) {
-        return new StructMessage(PrivateApiKey.EXPORT_DISPLACED_RECORDS, request(EXPORT_REQUEST, partition, id).set(OFFSET.name, offset));
+    public static ExportDisplacedRecordsRequestData exportRequest(TopicPartition partition, long id, long offset) {
+        return new ExportDisplacedRecordsRequestData().setTopic(partition.topic()).setPartition(partition.partition()).setId(id).setOffset(offset);
     }
 
-    public static StructMessage discardRequest(TopicPartition partition, long id) {
-        return new StructMessage(PrivateApiKey.DISCARD_DISPLACED_RECORDS, request(DISCARD_REQUEST, partition, id));
+    public static DiscardDisplacedRecordsRequestData discardRequest(TopicPartition partition, long id) {
+        return new DiscardDisplacedRecordsRequestData().setTopic(partition.topic()).setPartition(partition.partition()).setId(id);
     }
 
-    private static Struct request(Schema schema, TopicPartition partition, long id) {
-        return new Struct(schema).set(TOPIC.name, partition.topic()).set(PARTITION.name, partition.partition()).set(ID.name, id);
+    static ListDisplacedRecordsResponseData listResponse(List<RemoteLogStatus> led) {
+        return new ListDisplacedRecordsResponseData().setLeaders(led.stream().map(status -> new DisplacingPartition()
+                .setPartition(status.partition().partition()).setDisplaced(status.displaced().stream().map(DisplacedMessages::write).toList()))
+                .toList());
     }
 
-    static String topic(StructMessage request) {
-        return request.struct().getString(TOPIC.name);
+    private static DisplacedRange write(DisplacedRecords displaced) {
+        return new DisplacedRange().setId(displaced.id()).setFirstOffset(displaced.firstOffset()).setEndOffset(displaced.endOffset())
+                .setBytes(displaced.bytes()).setObjects(displaced.objects()).setSinceTimestamp(displaced.sinceMs());
     }
 
-    static Stream<TopicPartition> partitions(StructMessage request) {
-        return Arrays.stream(request.struct().getArray(PARTITIONS.name)).map(index -> new TopicPartition(topic(request), (Integer) index));
+    static ExportDisplacedRecordsResponseData exportResponse(Chunk chunk) {
+        return new ExportDisplacedRecordsResponseData().setFirstOffset(chunk.firstOffset()).setNextOffset(chunk.nextOffset())
+                .setBatches(chunk.batches().duplicate()).setAbortedTransactions(chunk.aborted().stream()
+                        .map(each -> new AbortedProducer().setProducerId(each.producerId()).setFirstOffset(each.firstOffset())).toList());
     }
 
-    static TopicPartition partition(StructMessage request) {
-        return new TopicPartition(topic(request), request.struct().getInt(PARTITION.name));
-    }
-
-    static long id(StructMessage request) {
-        return request.struct().getLong(ID.name);
-    }
-
-    static long offset(StructMessage request) {
-        return request.struct().getLong(OFFSET.name);
-    }
-
-    static StructMessage listResponse(List<RemoteLogStatus> led) {
-        Struct response = response(LIST_RESPONSE);
-        response.set(LEADERS.name, led.stream().map(status -> {
-            Struct leader = response.instance(LEADERS.name).set(PARTITION.name, status.partition().partition());
-            return leader.set(DISPLACED.name, status.displaced().stream().map(each -> write(each, leader.instance(DISPLACED.name))).toArray());
-        }).toArray());
-        return new StructMessage(PrivateApiKey.LIST_DISPLACED_RECORDS, response);
-    }
-
-    private static Struct write(DisplacedRecords displaced, Struct struct) {
-        return struct.set(ID.name, displaced.id()).set(FIRST_OFFSET.name, displaced.firstOffset()).set(END_OFFSET.name, displaced.endOffset())
-                .set(BYTES.name, displaced.bytes()).set(OBJECTS.name, displaced.objects()).set(SINCE.name, displaced.sinceMs());
-    }
-
-    static StructMessage exportResponse(Chunk chunk) {
-        Struct response = response(EXPORT_RESPONSE).set(FIRST_OFFSET.name, chunk.firstOffset()).set(NEXT_OFFSET.name, chunk.nextOffset())
-                .set(BATCHES.name, chunk.batches().duplicate());
-        response.set(ABORTED.name, chunk.aborted().stream().map(each -> response.instance(ABORTED.name).set(PRODUCER_ID.name, each.producerId())
-                .set(FIRST_OFFSET.name, each.firstOffset())).toArray());
-        return new StructMessage(PrivateApiKey.EXPORT_DISPLACED_RECORDS, response);
-    }
-
-    static StructMessage discardResponse() {
-        return new StructMessage(PrivateApiKey.DISCARD_DISPLACED_RECORDS, response(DISCARD_RESPONSE));
-    }
-
-    private static Struct response(Schema schema) {
-        return new Struct(schema).set(ERROR.name, Errors.NONE.code()).set(MESSAGE.name, null);
-    }
-
-    /** The response to a request that has failed or is refused. */
-    static StructMessage errorResponse(StructMessage request, Throwable failure) {
-        StructMessage response = switch (request.api()) {
-            case LIST_DISPLACED_RECORDS -> listResponse(List.of());
-            case EXPORT_DISPLACED_RECORDS -> exportResponse(Chunk.NONE);
-            default -> discardResponse();
-        };
+    /** The error of a request that has failed or is refused. */
+    static ApiError error(Throwable failure) {
         ApiError error = ApiError.fromThrowable(failure);
-        String message = error.messageWithFallback();
-        response.struct().set(ERROR.name, error.error().code())
-                .set(MESSAGE.name, message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS)));
-        return response;
-    }
-
-    public static ApiError error(StructMessage response) {
-        return new ApiError(response.struct().getShort(ERROR.name), response.struct().getString(MESSAGE.name));
+        return new ApiError(error.error(), MessageLimits.truncate(error.messageWithFallback(), MAX_MESSAGE_CHARS));
     }
 
     /** By partition. A partition of which the broker knows nothing is absent. */
-    public static Map<Integer, List<Range>> ranges(StructMessage response) {
-        return entries(response.struct(), LEADERS).collect(Collectors.toMap(leader -> leader.getInt(PARTITION.name),
-                leader -> entries(leader, DISPLACED).map(each -> range(leader.getInt(PARTITION.name), each)).toList()));
+    public static Map<Integer, List<Range>> ranges(ListDisplacedRecordsResponseData response) {
+        return response.leaders().stream().collect(Collectors.toMap(DisplacingPartition::partition, leader -> leader.displaced().stream()
+                .map(each -> new Range(leader.partition(), format(each.id()), each.firstOffset(), each.endOffset(), each.bytes(), each.objects(),
+                        Instant.ofEpochMilli(each.sinceTimestamp()))).toList()));
     }
 
-    private static Range range(int partition, Struct entry) {
-        return new Range(partition, format(entry.getLong(ID.name)), entry.getLong(FIRST_OFFSET.name), entry.getLong(END_OFFSET.name),
-                entry.getLong(BYTES.name), entry.getInt(OBJECTS.name), Instant.ofEpochMilli(entry.getLong(SINCE.name)));
-    }
-
-    public static Chunk chunk(StructMessage response) {
-        Struct struct = response.struct();
-        List<AbortedTransaction> aborted = entries(struct, ABORTED).map(each -> new AbortedTransaction()
-                .setProducerId(each.getLong(PRODUCER_ID.name)).setFirstOffset(each.getLong(FIRST_OFFSET.name))).toList();
-        return new Chunk(struct.getLong(FIRST_OFFSET.name), struct.getLong(NEXT_OFFSET.name), aborted, (ByteBuffer) struct.get(BATCHES.name));
-    }
-
-    private static Stream<Struct> entries(Struct struct, Field array) {
-        return Arrays.stream(struct.getArray(array.name)).map(Struct.class::cast);
+    public static Chunk chunk(ExportDisplacedRecordsResponseData response) {
+        List<AbortedTransaction> aborted = response.abortedTransactions().stream()
+                .map(each -> new AbortedTransaction().setProducerId(each.producerId()).setFirstOffset(each.firstOffset())).toList();
+        return new Chunk(response.firstOffset(), response.nextOffset(), aborted, response.batches());
     }
 }

@@ -14,7 +14,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.ResourceNotFoundException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.DisplacedStatus;
 import org.milena.broker.api.operation.DisplacedStatus.Range;
@@ -25,8 +24,9 @@ import org.milena.broker.operation.routing.Failures;
 import org.milena.broker.operation.routing.FutureUtils;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.operation.tiered.DisplacedMessages.Chunk;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.DisplacedRecordSchemas;
+import org.milena.protocol.message.DiscardDisplacedRecordsResponseData;
+import org.milena.protocol.message.ExportDisplacedRecordsResponseData;
+import org.milena.protocol.message.ListDisplacedRecordsResponseData;
 
 /** Lists, exports and discards displaced records, with requests to the leaders of their partitions. Thread-safe. */
 public record DisplacedRequests(RequestRouter router) {
@@ -50,7 +50,8 @@ public record DisplacedRequests(RequestRouter router) {
 
     private CompletableFuture<Map<Integer, List<Range>>> list(Caller caller, int leader, String topic, List<Integer> partitions) {
         return CompletableFuture.completedFuture(leader)
-                .thenCompose(id -> router.broker(id).send(caller, DisplacedMessages.listRequest(topic, partitions), StructMessage.class))
+                .thenCompose(id -> router.broker(id)
+                .send(caller, DisplacedMessages.listRequest(topic, partitions), ListDisplacedRecordsResponseData.class))
                 .thenApply(DisplacedMessages::ranges).exceptionally(error -> {
                     LOG.log(Level.DEBUG, () -> "The displaced records of partitions " + partitions + " of " + topic + " are unknown", error);
                     return Map.of();
@@ -60,17 +61,22 @@ public record DisplacedRequests(RequestRouter router) {
     /** Completes when the first batches have been read. */
     public CompletionStage<RecordCursor> export(Caller caller, TopicPartition partition, String id) {
         String summary = "Cannot export the displaced records of " + partition;
-        return Failures.wrap(summary, () -> read(caller, partition, id, DisplacedRecordSchemas.BEGIN)
+        return Failures.wrap(summary, () -> read(caller, partition, id, DisplacedMessages.BEGIN)
                 .thenApply(first -> new DisplacedCursor(summary, first, offset -> read(caller, partition, id, offset))));
     }
 
     private CompletableFuture<Chunk> read(Caller caller, TopicPartition partition, String id, long offset) {
-        return send(caller, partition, DisplacedMessages.exportRequest(partition, parse(id), offset)).thenApply(DisplacedMessages::chunk);
+        return router.send(caller, DisplacedMessages.exportRequest(partition, parse(id), offset), ExportDisplacedRecordsResponseData.class)
+                .thenApply(response -> {
+                    check(partition, response.errorCode(), response.errorMessage());
+                    return DisplacedMessages.chunk(response);
+                });
     }
 
     public CompletionStage<Void> discard(Caller caller, TopicPartition partition, String id) {
         return Failures.wrap("Cannot discard the displaced records of " + partition,
-                () -> send(caller, partition, DisplacedMessages.discardRequest(partition, parse(id))).thenApply(response -> null));
+                () -> router.send(caller, DisplacedMessages.discardRequest(partition, parse(id)), DiscardDisplacedRecordsResponseData.class)
+                        .thenAccept(response -> check(partition, response.errorCode(), response.errorMessage())));
     }
 
     private static long parse(String id) {
@@ -80,14 +86,10 @@ public record DisplacedRequests(RequestRouter router) {
         return HexFormat.fromHexDigitsToLong(id);
     }
 
-    private CompletableFuture<StructMessage> send(Caller caller, TopicPartition partition, StructMessage request) {
-        return router.send(caller, request, StructMessage.class).thenApply(response -> {
-            ApiError error = DisplacedMessages.error(response);
-            if (error.is(Errors.NOT_LEADER_OR_FOLLOWER) && !ClusterShares.isEnabled(router.topic(partition.topic()))) {
-                throw new ResourceNotFoundException("The topic is not tiered");
-            }
-            Failures.check(error.error().code(), error.message());
-            return response;
-        });
+    private void check(TopicPartition partition, short error, String message) {
+        if (error == Errors.NOT_LEADER_OR_FOLLOWER.code() && !ClusterShares.isEnabled(router.topic(partition.topic()))) {
+            throw new ResourceNotFoundException("The topic is not tiered");
+        }
+        Failures.check(error, message);
     }
 }

@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.ByBroker;
 import org.milena.broker.api.operation.TieredStorageStatus;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
@@ -14,8 +13,8 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.operation.statistics.Cached;
 import org.milena.broker.operation.statistics.PeerStatistics;
 import org.milena.broker.time.BrokerClock;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.StatisticsSchemas;
+import org.milena.protocol.message.DescribeTieredStorageRequestData;
+import org.milena.protocol.message.DescribeTieredStorageResponseData;
 
 /** Collects the state of tiered storage from all brokers with DescribeTieredStorage. Each share may be two seconds old. Thread-safe. */
 public final class TieredStorageReport {
@@ -31,12 +30,12 @@ public final class TieredStorageReport {
         this.metadata = metadata;
         this.local = local;
         this.own = new Cached<>(() -> CompletableFuture.completedFuture(local.get()), clock);
-        this.others = peers.query(PrivateApiKey.DESCRIBE_TIERED_STORAGE, new Struct(StatisticsSchemas.REQUEST),
+        this.others = peers.query(new DescribeTieredStorageRequestData(), DescribeTieredStorageResponseData.class,
                 (broker, response) -> ByBroker.of(broker, TieredStorageMessages.share(response)));
     }
 
     /** This broker's response to DescribeTieredStorage. */
-    public Struct respond() {
+    public DescribeTieredStorageResponseData respond() {
         return TieredStorageMessages.response(local.get());
     }
 

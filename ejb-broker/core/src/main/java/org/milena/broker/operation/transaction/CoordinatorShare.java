@@ -1,30 +1,13 @@
 package org.milena.broker.operation.transaction;
 
-import static org.milena.broker.operation.statistics.ActivityResponse.elements;
-import static org.milena.protocol.schema.ActivitySchemas.BRANCHES;
-import static org.milena.protocol.schema.ActivitySchemas.PARTITION;
-import static org.milena.protocol.schema.ActivitySchemas.PARTITIONS;
-import static org.milena.protocol.schema.ActivitySchemas.PRODUCER_EPOCH;
-import static org.milena.protocol.schema.ActivitySchemas.PRODUCER_ID;
-import static org.milena.protocol.schema.ActivitySchemas.RESOURCE_MANAGER;
-import static org.milena.protocol.schema.ActivitySchemas.SINCE_MS;
-import static org.milena.protocol.schema.ActivitySchemas.STATE;
-import static org.milena.protocol.schema.ActivitySchemas.TIMEOUT_MS;
-import static org.milena.protocol.schema.ActivitySchemas.TOPIC;
-import static org.milena.protocol.schema.ActivitySchemas.TRANSACTIONAL_ID;
-import static org.milena.protocol.schema.ActivitySchemas.TRANSACTIONS;
-import static org.milena.protocol.schema.ActivitySchemas.XID;
-
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData.TopicData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData.TransactionState;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.WaitingBranch;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Operation;
@@ -33,6 +16,10 @@ import org.milena.broker.operation.statistics.ActivityResponse;
 import org.milena.broker.transaction.Branch;
 import org.milena.broker.transaction.RecoveredBranch;
 import org.milena.broker.transaction.UnfinishedState;
+import org.milena.protocol.message.DescribeBrokerActivityResponseData;
+import org.milena.protocol.message.DescribeBrokerActivityResponseData.OpenTransaction;
+import org.milena.protocol.message.DescribeBrokerActivityResponseData.PreparedBranch;
+import org.milena.protocol.message.DescribeBrokerActivityResponseData.WrittenPartition;
 
 /**
  * The unfinished transactions that one broker coordinates, and their form in a response to DescribeBrokerActivity. Instances are cached and shared
@@ -69,46 +56,45 @@ record CoordinatorShare(List<TransactionState> states, List<WaitingBranch> branc
                 .filter(branch -> UnfinishedTransactions.partitions(branch).stream().map(TopicPartition::topic).allMatch(topics)).toList());
     }
 
-    ActivityResponse response() {
-        return new ActivityResponse()
-                .setAll(TRANSACTIONS, states, (struct, state) -> write(struct, UnfinishedTransactions.partitions(state))
-                        .set(TRANSACTIONAL_ID.name, state.transactionalId()).set(PRODUCER_ID.name, state.producerId())
-                        .set(PRODUCER_EPOCH.name, state.producerEpoch()).set(STATE.name, state.transactionState())
-                        .set(SINCE_MS.name, state.transactionStartTimeMs()).set(TIMEOUT_MS.name, state.transactionTimeoutMs()))
-                .setAll(BRANCHES, branches, (struct, branch) -> write(struct, UnfinishedTransactions.partitions(branch))
-                        .set(TRANSACTIONAL_ID.name, branch.transactionalId()).set(PRODUCER_ID.name, branch.producerId())
-                        .set(PRODUCER_EPOCH.name, branch.producerEpoch()).set(STATE.name, branch.state().name())
-                        .set(SINCE_MS.name, branch.preparedAt().toEpochMilli()).set(XID.name, branch.xid())
-                        .set(RESOURCE_MANAGER.name, branch.resourceManager()));
+    DescribeBrokerActivityResponseData response() {
+        DescribeBrokerActivityResponseData response = new DescribeBrokerActivityResponseData();
+        return response.setTransactions(ActivityResponse.limited(states, CoordinatorShare::write, response::setGap))
+                .setBranches(ActivityResponse.limited(branches, CoordinatorShare::write, response::setGap));
     }
 
-    private static Struct write(Struct struct, List<TopicPartition> partitions) {
-        return struct.set(PARTITIONS.name, partitions.stream()
-                .map(each -> struct.instance(PARTITIONS.name).set(TOPIC.name, each.topic()).set(PARTITION.name, each.partition())).toArray());
+    private static OpenTransaction write(TransactionState state) {
+        return new OpenTransaction().setTransactionalId(state.transactionalId()).setProducerId(state.producerId())
+                .setProducerEpoch(state.producerEpoch()).setState(state.transactionState()).setSinceMs(state.transactionStartTimeMs())
+                .setTimeoutMs(state.transactionTimeoutMs()).setPartitions(write(UnfinishedTransactions.partitions(state)));
     }
 
-    static CoordinatorShare read(Struct response) {
-        return new CoordinatorShare(elements(response, TRANSACTIONS).map(CoordinatorShare::readState).toList(),
-                elements(response, BRANCHES).map(CoordinatorShare::readBranch).toList());
+    private static PreparedBranch write(WaitingBranch branch) {
+        return new PreparedBranch().setTransactionalId(branch.transactionalId()).setProducerId(branch.producerId())
+                .setProducerEpoch(branch.producerEpoch()).setState(branch.state().name()).setSinceMs(branch.preparedAt().toEpochMilli())
+                .setXid(branch.xid()).setResourceManager(branch.resourceManager()).setPartitions(write(UnfinishedTransactions.partitions(branch)));
     }
 
-    private static TransactionState readState(Struct struct) {
-        TransactionState state = new TransactionState().setTransactionalId(struct.getString(TRANSACTIONAL_ID.name))
-                .setProducerId(struct.getLong(PRODUCER_ID.name)).setProducerEpoch(struct.getShort(PRODUCER_EPOCH.name))
-                .setTransactionState(struct.getString(STATE.name)).setTransactionStartTimeMs(struct.getLong(SINCE_MS.name))
-                .setTransactionTimeoutMs(struct.getInt(TIMEOUT_MS.name));
-        readPartitions(struct).collect(Collectors.groupingBy(TopicPartition::topic, Collectors.mapping(TopicPartition::partition,
+    private static List<WrittenPartition> write(List<TopicPartition> partitions) {
+        return partitions.stream().map(each -> new WrittenPartition().setTopic(each.topic()).setPartition(each.partition())).toList();
+    }
+
+    static CoordinatorShare read(DescribeBrokerActivityResponseData response) {
+        return new CoordinatorShare(response.transactions().stream().map(CoordinatorShare::readState).toList(),
+                response.branches().stream().map(CoordinatorShare::readBranch).toList());
+    }
+
+    private static TransactionState readState(OpenTransaction open) {
+        TransactionState state = new TransactionState().setTransactionalId(open.transactionalId()).setProducerId(open.producerId())
+                .setProducerEpoch(open.producerEpoch()).setTransactionState(open.state()).setTransactionStartTimeMs(open.sinceMs())
+                .setTransactionTimeoutMs(open.timeoutMs());
+        open.partitions().stream().collect(Collectors.groupingBy(WrittenPartition::topic, Collectors.mapping(WrittenPartition::partition,
                 Collectors.toList()))).forEach((topic, indexes) -> state.topics().add(new TopicData().setTopic(topic).setPartitions(indexes)));
         return state;
     }
 
-    private static WaitingBranch readBranch(Struct struct) {
-        return new WaitingBranch(struct.getString(XID.name), struct.getString(RESOURCE_MANAGER.name), struct.getString(TRANSACTIONAL_ID.name),
-                struct.getLong(PRODUCER_ID.name), struct.getShort(PRODUCER_EPOCH.name), Instant.ofEpochMilli(struct.getLong(SINCE_MS.name)),
-                WaitingBranch.State.valueOf(struct.getString(STATE.name)), readPartitions(struct).map(TopicPartition::toString).toList());
-    }
-
-    private static Stream<TopicPartition> readPartitions(Struct struct) {
-        return elements(struct, PARTITIONS).map(each -> new TopicPartition(each.getString(TOPIC.name), each.getInt(PARTITION.name)));
+    private static WaitingBranch readBranch(PreparedBranch branch) {
+        List<String> partitions = branch.partitions().stream().map(each -> each.topic() + "-" + each.partition()).toList();
+        return new WaitingBranch(branch.xid(), branch.resourceManager(), branch.transactionalId(), branch.producerId(), branch.producerEpoch(),
+                Instant.ofEpochMilli(branch.sinceMs()), WaitingBranch.State.valueOf(branch.state()), partitions);
     }
 }

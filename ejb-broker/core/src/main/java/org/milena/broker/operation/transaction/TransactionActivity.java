@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.WaitingBranch;
 import org.milena.broker.api.cluster.ClusterMonitoring.ClusterTransactions;
 import org.milena.broker.api.cluster.ClusterMonitoring.CoordinatedTransaction;
@@ -40,8 +39,7 @@ import org.milena.broker.operation.transaction.UnfinishedTransactions.PartitionS
 import org.milena.broker.transaction.TransactionCoordinator;
 import org.milena.broker.transaction.TransactionTopic;
 import org.milena.broker.transaction.UnfinishedState;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ActivitySchemas;
+import org.milena.protocol.message.DescribeBrokerActivityResponseData;
 
 /**
  * Lists the unfinished transactions of all coordinators for the console. Unlike {@link TransactionRequests#unfinished}, it does not wait for a hung
@@ -66,15 +64,15 @@ public final class TransactionActivity {
         this.coordinator = coordinator;
         this.executor = executor;
         this.unfinished = new UnfinishedTransactions(router, coordinators);
-        this.remote = peers.query(PrivateApiKey.DESCRIBE_BROKER_ACTIVITY, Part.TRANSACTIONS.request(),
-                (broker, response) -> ActivityResponse.share(broker, response, CoordinatorShare.read(response)));
+        this.remote = peers.query(Part.TRANSACTIONS.request(), DescribeBrokerActivityResponseData.class,
+                (broker, response) -> ActivityResponse.share(broker, response.gap(), CoordinatorShare.read(response)));
     }
 
     /** Returns this broker's response to DescribeBrokerActivity. */
-    public CompletableFuture<Struct> respond() {
+    public CompletableFuture<DescribeBrokerActivityResponseData> respond() {
         return coordinator.get().observeUnfinished().thenApplyAsync(local -> {
-            ActivityResponse response = CoordinatorShare.of(local).response();
-            return (local.complete() ? response : response.set(ActivitySchemas.GAP, Reason.COORDINATOR_UNAVAILABLE.name())).build();
+            DescribeBrokerActivityResponseData response = CoordinatorShare.of(local).response();
+            return local.complete() ? response : response.setGap(Reason.COORDINATOR_UNAVAILABLE.name());
         }, executor);
     }
 

@@ -30,9 +30,8 @@ import org.milena.broker.operation.routing.RequestTarget;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
-import org.milena.protocol.schema.XaAdminSchemas.Action;
+import org.milena.protocol.message.OperateXaBranchesResponseData;
+import org.milena.protocol.message.OperatorAction;
 
 /**
  * Implements {@link TransactionOperations} with ListTransactions, DescribeTransactions and InitProducerId.
@@ -149,13 +148,13 @@ public final class TransactionRequests implements TransactionOperations {
 
     // ---- XA branches
 
-    private static CompletableFuture<List<OperatorMessages.Answer>> sendXaRequest(RequestTarget target, Caller caller, Action action,
+    private static CompletableFuture<List<OperatorMessages.Answer>> sendXaRequest(RequestTarget target, Caller caller, OperatorAction action,
             BranchRequest... branches) {
-        return target.send(caller, new StructMessage(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)),
-                        StructMessage.class)
+        return target.send(caller, OperatorMessages.request(action, branches),
+                        OperateXaBranchesResponseData.class)
                 .thenApply(response -> {
-                    ensureAvailable(OperatorMessages.answer(response.struct()));
-                    return OperatorMessages.answers(response.struct());
+                    ensureAvailable(OperatorMessages.answer(response));
+                    return OperatorMessages.answers(response);
                 });
     }
 
@@ -172,7 +171,7 @@ public final class TransactionRequests implements TransactionOperations {
 
     /** Any broker returns the branches of all coordinators in the cluster. */
     static CompletableFuture<List<WaitingBranch>> listBranches(RequestRouter router, Caller caller) {
-        return sendXaRequest(router, caller, Action.LIST).thenApply(results ->
+        return sendXaRequest(router, caller, OperatorAction.LIST).thenApply(results ->
                 results.stream().map(TransactionRequests::toWaitingBranch).sorted(Comparator.comparing(WaitingBranch::preparedAt)).toList());
     }
 
@@ -186,15 +185,15 @@ public final class TransactionRequests implements TransactionOperations {
     @Override
     public CompletionStage<BranchAnswer> completeBranch(Caller caller, WaitingBranch branch, boolean commit) {
         return Failures.wrap("XA branch " + branch.xid() + " can't be " + (commit ? "committed" : "rolled back"),
-                () -> applyBranchAction(caller, commit ? Action.COMMIT : Action.ROLLBACK, branch));
+                () -> applyBranchAction(caller, commit ? OperatorAction.COMMIT : OperatorAction.ROLLBACK, branch));
     }
 
     @Override
     public CompletionStage<BranchAnswer> forgetBranch(Caller caller, WaitingBranch branch) {
-        return Failures.wrap("XA branch " + branch.xid() + " can't be forgotten", () -> applyBranchAction(caller, Action.FORGET, branch));
+        return Failures.wrap("XA branch " + branch.xid() + " can't be forgotten", () -> applyBranchAction(caller, OperatorAction.FORGET, branch));
     }
 
-    private CompletableFuture<BranchAnswer> applyBranchAction(Caller caller, Action action, WaitingBranch branch) {
+    private CompletableFuture<BranchAnswer> applyBranchAction(Caller caller, OperatorAction action, WaitingBranch branch) {
         BranchRequest request = new BranchRequest(branch.transactionalId(), branch.producerId(), branch.producerEpoch(), xid(branch),
                 branch.resourceManager());
         return coordinators.call(coordinator -> sendXaRequest(coordinator, caller, action, request)).thenApply(results -> {

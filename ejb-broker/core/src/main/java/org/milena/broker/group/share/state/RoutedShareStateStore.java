@@ -3,17 +3,15 @@ package org.milena.broker.group.share.state;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.apache.kafka.common.protocol.types.Schema;
-import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.Feature;
 import org.milena.broker.cluster.FeatureGate;
 import org.milena.broker.cluster.InterBrokerSender;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.schema.ShareStateSchemas;
-import org.milena.protocol.schema.ShareStateSchemas.Action;
+import org.milena.protocol.message.ShareStateAction;
+import org.milena.protocol.message.UpdateShareStateRequestData;
+import org.milena.protocol.message.UpdateShareStateResponseData;
 
 /** Passes each call to the group's coordinator: directly if that is this broker, and otherwise as an UpdateShareState request. */
 public final class RoutedShareStateStore implements ShareStateStore {
@@ -41,7 +39,7 @@ public final class RoutedShareStateStore implements ShareStateStore {
         if (broker == HERE) {
             return hasQueueOptions() ? local.read(key, leaderEpoch, offsets) : local.readWithoutPages(key, leaderEpoch);
         }
-        return send(broker, ShareStateMessages.request(schema(), Action.READ, key, leaderEpoch, -1, -1, offsets));
+        return send(broker, ShareStateMessages.request(ShareStateAction.READ, key, leaderEpoch, -1, -1, offsets));
     }
 
     @Override
@@ -50,8 +48,8 @@ public final class RoutedShareStateStore implements ShareStateStore {
             return CompletableFuture.completedFuture(StatePages.Slice.NONE); // otherwise the read would have been refused
         }
         int broker = coordinator(key);
-        return broker == HERE ? local.readPages(key, leaderEpoch, stateEpoch, fromOffset) : peers.send(broker, PrivateApiKey.UPDATE_SHARE_STATE,
-                ShareStateMessages.request(schema(), Action.READ_PAGES, key, leaderEpoch, stateEpoch, fromOffset, List.of()))
+        return broker == HERE ? local.readPages(key, leaderEpoch, stateEpoch, fromOffset) : exchange(broker,
+                ShareStateMessages.request(ShareStateAction.READ_PAGES, key, leaderEpoch, stateEpoch, fromOffset, List.of()))
                 .thenApply(ShareStateMessages::pages);
     }
 
@@ -59,28 +57,28 @@ public final class RoutedShareStateStore implements ShareStateStore {
     public CompletableFuture<ShareState> initialize(ShareKey key, int leaderEpoch, long startOffset) {
         int broker = coordinator(key);
         return broker == HERE ? local.initialize(key, leaderEpoch, startOffset)
-                : send(broker, ShareStateMessages.request(schema(), Action.INITIALIZE, key, leaderEpoch, -1, startOffset, List.of()));
+                : send(broker, ShareStateMessages.request(ShareStateAction.INITIALIZE, key, leaderEpoch, -1, startOffset, List.of()));
     }
 
     @Override
     public CompletableFuture<ShareState> reconcile(ShareKey key, int leaderEpoch, long stateEpoch, long epochEndOffset) {
         int broker = coordinator(key);
         return broker == HERE ? local.reconcile(key, leaderEpoch, stateEpoch, epochEndOffset)
-                : send(broker, ShareStateMessages.request(schema(), Action.RECONCILE, key, leaderEpoch, stateEpoch, epochEndOffset, List.of()));
+                : send(broker, ShareStateMessages.request(ShareStateAction.RECONCILE, key, leaderEpoch, stateEpoch, epochEndOffset, List.of()));
     }
 
     @Override
     public CompletableFuture<Void> write(ShareKey key, int leaderEpoch, long stateEpoch, StateUpdate update) {
         int broker = coordinator(key);
         return broker == HERE ? local.write(key, leaderEpoch, stateEpoch, update)
-                : send(broker, ShareStateMessages.request(schema(), key, leaderEpoch, stateEpoch, update)).thenApply(none -> null);
+                : send(broker, ShareStateMessages.request(key, leaderEpoch, stateEpoch, update)).thenApply(none -> null);
     }
 
     @Override
     public CompletableFuture<Void> acknowledge(ShareKey key, int leaderEpoch, long stateEpoch, TransactionalAck ack) {
         int broker = coordinator(key);
         return broker == HERE ? local.acknowledge(key, leaderEpoch, stateEpoch, ack)
-                : send(broker, ShareStateMessages.request(schema(), key, leaderEpoch, stateEpoch, ack)).thenApply(none -> null);
+                : send(broker, ShareStateMessages.request(key, leaderEpoch, stateEpoch, ack)).thenApply(none -> null);
     }
 
     /**
@@ -91,11 +89,11 @@ public final class RoutedShareStateStore implements ShareStateStore {
         return features.isSupported(Feature.QUEUE_OPTIONS);
     }
 
-    private Schema schema() {
+    private int version() {
         if (features.isSupported(Feature.DEAD_LETTER_ATTEMPTS)) {
-            return ShareStateSchemas.REQUEST_V2;
+            return 2;
         }
-        return hasQueueOptions() ? ShareStateSchemas.REQUEST_V1 : ShareStateSchemas.REQUEST;
+        return hasQueueOptions() ? 1 : 0;
     }
 
     /** Also returns HERE for a group without a coordinator, so that the local store reports that. */
@@ -106,7 +104,11 @@ public final class RoutedShareStateStore implements ShareStateStore {
         return leader == self || leader < 0 ? HERE : leader;
     }
 
-    private CompletableFuture<ShareState> send(int broker, Struct request) {
-        return peers.send(broker, PrivateApiKey.UPDATE_SHARE_STATE, request).thenApply(ShareStateMessages::state);
+    private CompletableFuture<ShareState> send(int broker, UpdateShareStateRequestData request) {
+        return exchange(broker, request).thenApply(ShareStateMessages::state);
+    }
+
+    private CompletableFuture<UpdateShareStateResponseData> exchange(int broker, UpdateShareStateRequestData request) {
+        return peers.send(broker, request, version(), UpdateShareStateResponseData.class);
     }
 }

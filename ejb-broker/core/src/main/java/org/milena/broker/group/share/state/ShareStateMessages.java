@@ -1,220 +1,146 @@
 package org.milena.broker.group.share.state;
 
-import static org.milena.protocol.schema.ShareStateSchemas.ACTION;
-import static org.milena.protocol.schema.ShareStateSchemas.ATTEMPT;
-import static org.milena.protocol.schema.ShareStateSchemas.DELIVERY_COUNT;
-import static org.milena.protocol.schema.ShareStateSchemas.DUE;
-import static org.milena.protocol.schema.ShareStateSchemas.ERROR;
-import static org.milena.protocol.schema.ShareStateSchemas.FINISHED;
-import static org.milena.protocol.schema.ShareStateSchemas.FIRST_OFFSET;
-import static org.milena.protocol.schema.ShareStateSchemas.GROUP;
-import static org.milena.protocol.schema.ShareStateSchemas.LAST_OFFSET;
-import static org.milena.protocol.schema.ShareStateSchemas.LEADER_EPOCH;
-import static org.milena.protocol.schema.ShareStateSchemas.LOG_EPOCH;
-import static org.milena.protocol.schema.ShareStateSchemas.MAY_PAGE;
-import static org.milena.protocol.schema.ShareStateSchemas.MESSAGE;
-import static org.milena.protocol.schema.ShareStateSchemas.OFFSET;
-import static org.milena.protocol.schema.ShareStateSchemas.PAGE;
-import static org.milena.protocol.schema.ShareStateSchemas.PAGES;
-import static org.milena.protocol.schema.ShareStateSchemas.PARTITION;
-import static org.milena.protocol.schema.ShareStateSchemas.PENDING;
-import static org.milena.protocol.schema.ShareStateSchemas.PRODUCER_EPOCH;
-import static org.milena.protocol.schema.ShareStateSchemas.PRODUCER_ID;
-import static org.milena.protocol.schema.ShareStateSchemas.RANGES;
-import static org.milena.protocol.schema.ShareStateSchemas.RESPONSE;
-import static org.milena.protocol.schema.ShareStateSchemas.RESPONSE_V1;
-import static org.milena.protocol.schema.ShareStateSchemas.RESPONSE_V2;
-import static org.milena.protocol.schema.ShareStateSchemas.SKIPPED;
-import static org.milena.protocol.schema.ShareStateSchemas.STATE_EPOCH;
-import static org.milena.protocol.schema.ShareStateSchemas.TOPIC;
-import static org.milena.protocol.schema.ShareStateSchemas.TOPIC_ID;
-import static org.milena.protocol.schema.ShareStateSchemas.TRANSACTIONAL_ID;
-
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
-import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.protocol.schema.ShareStateSchemas.Action;
+import org.milena.protocol.message.MessageLimits;
+import org.milena.protocol.message.Ordinals;
+import org.milena.protocol.message.ShareStateAction;
+import org.milena.protocol.message.UpdateShareStateRequestData;
+import org.milena.protocol.message.UpdateShareStateRequestData.ChangedRange;
+import org.milena.protocol.message.UpdateShareStateResponseData;
+import org.milena.protocol.message.UpdateShareStateResponseData.StoredPage;
+import org.milena.protocol.message.UpdateShareStateResponseData.StoredRange;
+import org.milena.protocol.message.UpdateShareStateResponseData.TransactionalRange;
 
 /** Converts between the messages of UpdateShareState and the calls of a {@link ShareStateStore}. */
 public final class ShareStateMessages {
-
-    /** A message may quote a group id, and must fit into a string field. */
-    private static final int MAX_MESSAGE_CHARS = 1_000;
 
     private ShareStateMessages() {
     }
 
     // ---- the sender
 
-    /** @param schema of the version to send; version 0 has no due times */
-    static Struct request(Schema schema, Action action, ShareKey key, int leaderEpoch, long stateEpoch, long offset, List<StateRange> ranges) {
-        Struct request = new Struct(schema).set(ACTION.name, (byte) action.ordinal()).set(GROUP.name, key.groupId())
-                .set(TOPIC_ID.name, key.topicId()).set(PARTITION.name, key.partition()).set(LEADER_EPOCH.name, leaderEpoch)
-                .set(STATE_EPOCH.name, stateEpoch).set(OFFSET.name, offset).set(PRODUCER_ID.name, -1L).set(PRODUCER_EPOCH.name, (short) -1);
-        setAttempt(request, null);
-        return withRanges(isV1(request) ? request.set(SKIPPED.name, 0L).set(MAY_PAGE.name, false) : request, ranges);
+    static UpdateShareStateRequestData request(ShareStateAction action, ShareKey key, int leaderEpoch, long stateEpoch, long offset,
+                                               List<StateRange> ranges) {
+        return new UpdateShareStateRequestData().setAction((byte) action.ordinal()).setGroupId(key.groupId()).setTopicId(key.topicId())
+                .setPartition(key.partition()).setLeaderEpoch(leaderEpoch).setStateEpoch(stateEpoch).setOffset(offset)
+                .setRanges(ranges.stream().map(range -> new ChangedRange().setFirstOffset(range.firstOffset()).setLastOffset(range.lastOffset())
+                        .setFinished(range.finished()).setDeliveryCount(range.deliveryCount()).setDueMs(range.dueMs())).toList());
     }
 
-    static Struct request(Schema schema, ShareKey key, int leaderEpoch, long stateEpoch, StateUpdate update) {
-        Struct request = request(schema, Action.WRITE, key, leaderEpoch, stateEpoch, update.startOffset(), update.changes());
-        setAttempt(request, update.attempt());
-        return isV1(request) ? request.set(SKIPPED.name, update.skipped()).set(MAY_PAGE.name, update.mayPage()) : request;
+    static UpdateShareStateRequestData request(ShareKey key, int leaderEpoch, long stateEpoch, StateUpdate update) {
+        return request(ShareStateAction.WRITE, key, leaderEpoch, stateEpoch, update.startOffset(), update.changes())
+                .setSkipped(update.skipped()).setMayPage(update.mayPage()).setDeadLetterAttempt(encode(update.attempt()));
     }
 
-    static Struct request(Schema schema, ShareKey key, int leaderEpoch, long stateEpoch, TransactionalAck ack) {
-        return request(schema, Action.ACKNOWLEDGE, key, leaderEpoch, stateEpoch, -1, ack.ranges()).set(TOPIC.name, ack.topic())
-                .set(TRANSACTIONAL_ID.name, ack.transactionalId()).set(PRODUCER_ID.name, ack.producerId())
-                .set(PRODUCER_EPOCH.name, ack.producerEpoch());
+    static UpdateShareStateRequestData request(ShareKey key, int leaderEpoch, long stateEpoch, TransactionalAck ack) {
+        return request(ShareStateAction.ACKNOWLEDGE, key, leaderEpoch, stateEpoch, -1, ack.ranges()).setTopic(ack.topic())
+                .setTransactionalId(ack.transactionalId()).setProducerId(ack.producerId()).setProducerEpoch(ack.producerEpoch());
     }
 
     /** @throws org.apache.kafka.common.errors.ApiException if the response is an error */
-    static ShareState state(Struct response) {
+    static ShareState state(UpdateShareStateResponseData response) {
         checkError(response);
-        List<PendingRange> pending = structs(response, PENDING).map(each -> new PendingRange(each.getLong(FIRST_OFFSET.name),
-                each.getLong(LAST_OFFSET.name), each.getInt(DELIVERY_COUNT.name), each.getLong(PRODUCER_ID.name))).toList();
-        return new ShareState(response.getLong(STATE_EPOCH.name), response.getInt(LOG_EPOCH.name), response.getLong(OFFSET.name), ranges(response),
-                pending, StatePages.NONE, skipped(response), attempt(response));
+        List<StateRange> ranges = response.ranges().stream()
+                .map(each -> new StateRange(each.firstOffset(), each.lastOffset(), each.finished(), each.deliveryCount(), each.dueMs())).toList();
+        List<PendingRange> pending = response.pending().stream()
+                .map(each -> new PendingRange(each.firstOffset(), each.lastOffset(), each.deliveryCount(), each.producerId())).toList();
+        return new ShareState(response.stateEpoch(), response.logEpoch(), response.offset(), ranges, pending, StatePages.NONE, response.skipped(),
+                ShareStateCodec.attempt(response.deadLetterAttempt().duplicate()));
     }
 
     /** @throws org.apache.kafka.common.errors.ApiException if the response is an error */
-    static StatePages.Slice pages(Struct response) {
+    static StatePages.Slice pages(UpdateShareStateResponseData response) {
         checkError(response);
         NavigableMap<Long, StatePage> pages = new TreeMap<>();
-        structs(response, PAGES).forEach(each -> pages.put(each.getLong(FIRST_OFFSET.name), StatePage.decode((ByteBuffer) each.get(PAGE.name))));
-        return new StatePages.Slice(pages, response.getLong(OFFSET.name));
+        response.pages().forEach(each -> pages.put(each.firstOffset(), StatePage.decode(each.page())));
+        return new StatePages.Slice(pages, response.offset());
     }
 
-    private static void checkError(Struct response) {
-        Errors error = Errors.forCode(response.getShort(ERROR.name));
+    private static void checkError(UpdateShareStateResponseData response) {
+        Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.NONE) {
-            throw error.exception(response.getString(MESSAGE.name));
+            throw error.exception(response.errorMessage());
         }
     }
 
     // ---- the coordinator
 
     /** Carries out a request. The future always completes with a response. */
-    public static CompletableFuture<Struct> serve(LocalShareStateStore store, Struct request) {
-        Schema schema = isV2(request) ? RESPONSE_V2 : isV1(request) ? RESPONSE_V1 : RESPONSE;
-        CompletableFuture<Struct> result;
+    public static CompletableFuture<UpdateShareStateResponseData> serve(LocalShareStateStore store, UpdateShareStateRequestData request,
+                                                                        short version) {
+        CompletableFuture<UpdateShareStateResponseData> result;
         try {
-            result = call(store, request, schema);
+            result = call(store, request, /* knowsPages */ version >= 1);
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             result = CompletableFuture.failedFuture(new InvalidRequestException(e.getMessage()));
         }
-        return result.exceptionally(error -> response(schema, Errors.maybeUnwrapException(error)));
+        return result.exceptionally(error -> response(Errors.maybeUnwrapException(error)));
     }
 
-    private static CompletableFuture<Struct> call(LocalShareStateStore store, Struct request, Schema schema) {
-        int action = (Byte) request.get(ACTION.name);
-        if (action < 0 || action > (isV1(request) ? Action.READ_PAGES : Action.ACKNOWLEDGE).ordinal()) {
-            throw new IllegalArgumentException("Unknown action " + action);
+    private static CompletableFuture<UpdateShareStateResponseData> call(LocalShareStateStore store, UpdateShareStateRequestData request,
+                                                                        boolean knowsPages) {
+        ShareStateAction action = Ordinals.find(ShareStateAction.values(), request.action());
+        if (action == null || action == ShareStateAction.READ_PAGES && !knowsPages) {
+            throw new IllegalArgumentException("Unknown action " + request.action());
         }
-        ShareKey key = new ShareKey(request.getString(GROUP.name), (Uuid) request.get(TOPIC_ID.name), request.getInt(PARTITION.name));
-        int leaderEpoch = request.getInt(LEADER_EPOCH.name);
-        long stateEpoch = request.getLong(STATE_EPOCH.name);
-        long offset = request.getLong(OFFSET.name);
-        Function<ShareState, Struct> withState = state -> response(schema, state);
-        Function<Void, Struct> withoutState = done -> response(schema, ShareState.UNINITIALIZED);
-        return switch (Action.values()[action]) {
-            case READ -> (isV1(request) ? store.read(key, leaderEpoch, ranges(request)) : store.readWithoutPages(key, leaderEpoch))
-                    .thenApply(withState);
-            case INITIALIZE -> store.initialize(key, leaderEpoch, offset).thenApply(withState);
-            case RECONCILE -> store.reconcile(key, leaderEpoch, stateEpoch, offset).thenApply(withState);
-            case WRITE -> store.write(key, leaderEpoch, stateEpoch, new StateUpdate(offset, ranges(request), skipped(request),
-                    isV1(request) && (Boolean) request.get(MAY_PAGE.name), attempt(request))).thenApply(withoutState);
+        ShareKey key = new ShareKey(request.groupId(), request.topicId(), request.partition());
+        int leaderEpoch = request.leaderEpoch();
+        long stateEpoch = request.stateEpoch();
+        long offset = request.offset();
+        Function<Void, UpdateShareStateResponseData> withoutState = done -> response(ShareState.UNINITIALIZED);
+        return switch (action) {
+            case READ -> (knowsPages ? store.read(key, leaderEpoch, ranges(request)) : store.readWithoutPages(key, leaderEpoch))
+                    .thenApply(ShareStateMessages::response);
+            case INITIALIZE -> store.initialize(key, leaderEpoch, offset).thenApply(ShareStateMessages::response);
+            case RECONCILE -> store.reconcile(key, leaderEpoch, stateEpoch, offset).thenApply(ShareStateMessages::response);
+            case WRITE -> store.write(key, leaderEpoch, stateEpoch, new StateUpdate(offset, ranges(request), request.skipped(), request.mayPage(),
+                    ShareStateCodec.attempt(request.deadLetterAttempt().duplicate()))).thenApply(withoutState);
             case ACKNOWLEDGE -> store.acknowledge(key, leaderEpoch, stateEpoch, acknowledgement(request)).thenApply(withoutState);
-            case READ_PAGES -> store.readPages(key, leaderEpoch, stateEpoch, offset).thenApply(slice -> response(schema, slice));
+            case READ_PAGES -> store.readPages(key, leaderEpoch, stateEpoch, offset).thenApply(ShareStateMessages::response);
         };
     }
 
-    private static TransactionalAck acknowledgement(Struct request) {
-        String transactionalId = request.getString(TRANSACTIONAL_ID.name);
-        String topic = request.getString(TOPIC.name);
-        if (transactionalId == null || topic == null) {
+    private static List<StateRange> ranges(UpdateShareStateRequestData request) {
+        return request.ranges().stream()
+                .map(each -> new StateRange(each.firstOffset(), each.lastOffset(), each.finished(), each.deliveryCount(), each.dueMs())).toList();
+    }
+
+    private static TransactionalAck acknowledgement(UpdateShareStateRequestData request) {
+        if (request.transactionalId() == null || request.topic() == null) {
             throw new IllegalArgumentException("A transactional acknowledgement needs a transactional id and a topic");
         }
-        return new TransactionalAck(transactionalId, request.getLong(PRODUCER_ID.name), request.getShort(PRODUCER_EPOCH.name), topic,
-                ranges(request));
+        return new TransactionalAck(request.transactionalId(), request.producerId(), request.producerEpoch(), request.topic(), ranges(request));
     }
 
-    private static Struct response(Schema schema, ShareState state) {
-        Struct response = new Struct(schema).set(ERROR.name, Errors.NONE.code()).set(STATE_EPOCH.name, state.stateEpoch())
-                .set(LOG_EPOCH.name, state.logEpoch()).set(OFFSET.name, state.startOffset());
-        if (isV1(response)) {
-            response.set(SKIPPED.name, state.skipped()).set(PAGES.name, new Object[0]);
-        }
-        setAttempt(response, state.attempt());
-        return withRanges(response, state.ranges()).set(PENDING.name, state.pending().stream().map(range -> response.instance(PENDING.name)
-                .set(FIRST_OFFSET.name, range.firstOffset()).set(LAST_OFFSET.name, range.lastOffset())
-                .set(DELIVERY_COUNT.name, range.deliveryCount()).set(PRODUCER_ID.name, range.producerId())).toArray());
+    private static UpdateShareStateResponseData response(ShareState state) {
+        return new UpdateShareStateResponseData().setStateEpoch(state.stateEpoch()).setLogEpoch(state.logEpoch()).setOffset(state.startOffset())
+                .setSkipped(state.skipped()).setDeadLetterAttempt(encode(state.attempt()))
+                .setRanges(state.ranges().stream().map(range -> new StoredRange().setFirstOffset(range.firstOffset())
+                        .setLastOffset(range.lastOffset()).setFinished(range.finished()).setDeliveryCount(range.deliveryCount())
+                        .setDueMs(range.dueMs())).toList())
+                .setPending(state.pending().stream().map(range -> new TransactionalRange().setFirstOffset(range.firstOffset())
+                        .setLastOffset(range.lastOffset()).setDeliveryCount(range.deliveryCount()).setProducerId(range.producerId())).toList());
     }
 
-    private static Struct response(Schema schema, StatePages.Slice slice) {
-        Struct response = response(schema, ShareState.UNINITIALIZED).set(OFFSET.name, slice.nextOffset());
-        return response.set(PAGES.name, slice.pages().entrySet().stream()
-                .map(page -> response.instance(PAGES.name).set(FIRST_OFFSET.name, page.getKey()).set(PAGE.name, page.getValue().bytes())).toArray());
+    private static UpdateShareStateResponseData response(StatePages.Slice slice) {
+        return response(ShareState.UNINITIALIZED).setOffset(slice.nextOffset()).setPages(slice.pages().entrySet().stream()
+                .map(page -> new StoredPage().setFirstOffset(page.getKey()).setPage(page.getValue().bytes())).toList());
     }
 
-    private static Struct response(Schema schema, Throwable error) {
-        String message = error.getMessage();
-        return response(schema, ShareState.UNINITIALIZED).set(ERROR.name, Errors.forException(error).code())
-                .set(MESSAGE.name, message == null ? null : message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS)));
+    private static UpdateShareStateResponseData response(Throwable error) {
+        return response(ShareState.UNINITIALIZED).setErrorCode(Errors.forException(error).code())
+                .setErrorMessage(MessageLimits.truncate(error.getMessage(), MessageLimits.TEXT_CHARS));
     }
 
-    // ---- fields of both
-
-    private static boolean isV2(Struct message) {
-        return message.schema().get(ATTEMPT.name) != null;
-    }
-
-    private static void setAttempt(Struct message, DeadLetterAttempt attempt) {
-        if (isV2(message)) {
-            message.set(ATTEMPT.name, ByteBuffer.wrap(attempt == null ? new byte[0] : ShareStateCodec.encode(attempt)));
-        }
-    }
-
-    private static DeadLetterAttempt attempt(Struct message) {
-        return isV2(message) ? ShareStateCodec.attempt(((ByteBuffer) message.get(ATTEMPT.name)).duplicate()) : null;
-    }
-
-    /** Also true for later versions. */
-    private static boolean isV1(Struct message) {
-        return message.schema().get(SKIPPED.name) != null;
-    }
-
-    private static long skipped(Struct message) {
-        return isV1(message) ? message.getLong(SKIPPED.name) : 0;
-    }
-
-    private static Struct withRanges(Struct message, List<StateRange> ranges) {
-        boolean dueTimes = isV1(message);
-        return message.set(RANGES.name, ranges.stream().map(range -> {
-            Struct struct = message.instance(RANGES.name).set(FIRST_OFFSET.name, range.firstOffset()).set(LAST_OFFSET.name, range.lastOffset())
-                    .set(FINISHED.name, range.finished()).set(DELIVERY_COUNT.name, range.deliveryCount());
-            return dueTimes ? struct.set(DUE.name, range.dueMs()) : struct;
-        }).toArray());
-    }
-
-    private static List<StateRange> ranges(Struct message) {
-        boolean dueTimes = isV1(message);
-        return structs(message, RANGES).map(each -> new StateRange(each.getLong(FIRST_OFFSET.name), each.getLong(LAST_OFFSET.name),
-                (Boolean) each.get(FINISHED.name), each.getInt(DELIVERY_COUNT.name), dueTimes ? each.getLong(DUE.name) : 0)).toList();
-    }
-
-    private static Stream<Struct> structs(Struct message, Field array) {
-        return Arrays.stream(message.getArray(array.name)).map(Struct.class::cast);
+    private static ByteBuffer encode(DeadLetterAttempt attempt) {
+        return ByteBuffer.wrap(attempt == null ? new byte[0] : ShareStateCodec.encode(attempt));
     }
 }

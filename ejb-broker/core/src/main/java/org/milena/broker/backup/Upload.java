@@ -33,6 +33,13 @@ record Upload(Map<PartitionId, Copy> copies, List<Run> runs, Map<Restore.Branch,
     }
 
     static Upload read(Decoder in) {
-        return new Upload(Point.readCopies(in), in.list(() -> Run.read(in)), Point.readOutcomes(in), in.number(), in.text(), in.flag(), in.flag());
+        Map<PartitionId, Copy> copies = Point.readCopies(in);
+        List<Run> runs = in.list(() -> Run.read(in));
+        Map<Restore.Branch, Boolean> outcomes = Point.readOutcomes(in);
+        long outcomesMs = in.number();
+        String problem = in.text();
+        boolean isBehind = in.flag();
+        boolean isSettled = in.flag();
+        return new Upload(copies, runs, outcomes, outcomesMs, problem, isBehind, isSettled);
     }
 }

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.access.AccessStore.Binding;
@@ -72,13 +71,54 @@ public record Access(List<StoredUser> users, List<StoredToken> tokens, Map<Strin
     }
 
     static Access read(Decoder in) {
-        Supplier<Role> role = () -> in.nullable(() -> Role.valueOf(in.text()));
-        Supplier<Instant> time = () -> in.nullable(() -> Instant.ofEpochSecond(in.number(), in.number()));
-        List<StoredUser> users = in.list(() -> new StoredUser(new User(in.text(), role.get(), in.list(in::text), in.list(in::text), in.flag()),
-                in.nullable(in::text), time.get(), in.number(), in.flag(), in.nullable(in::text),
-                in.nullable(() -> new Binding(new OidcIdentity(in.text(), in.text()), role.get()))));
-        List<StoredToken> tokens = in.list(() -> new StoredToken(in.text(), in.text(), new Token(in.text(), time.get(), time.get(), null)));
-        return new Access(users, tokens, in.map(in::text, in::text));
+        List<StoredUser> users = in.list(() -> readUser(in));
+        List<StoredToken> tokens = in.list(() -> readToken(in));
+        Map<String, String> secrets = in.map(in::text, in::text);
+        return new Access(users, tokens, secrets);
+    }
+
+    private static StoredUser readUser(Decoder in) {
+        String name = in.text();
+        Role role = readRole(in);
+        List<String> topics = in.list(in::text);
+        List<String> groups = in.list(in::text);
+        boolean isCompany = in.flag();
+        String legacyPasswordHash = in.nullable(in::text);
+        Instant passwordChangedAt = readTime(in);
+        long id = in.number();
+        boolean isLinked = in.flag();
+        String scramKeys = in.nullable(in::text);
+        Binding binding = in.nullable(() -> readBinding(in));
+        return new StoredUser(new User(name, role, topics, groups, isCompany), legacyPasswordHash, passwordChangedAt, id, isLinked, scramKeys,
+                binding);
+    }
+
+    private static Binding readBinding(Decoder in) {
+        String issuer = in.text();
+        String subject = in.text();
+        Role tokenCeiling = readRole(in);
+        return new Binding(new OidcIdentity(issuer, subject), tokenCeiling);
+    }
+
+    private static StoredToken readToken(Decoder in) {
+        String user = in.text();
+        String hash = in.text();
+        String name = in.text();
+        Instant createdAt = readTime(in);
+        Instant expiresAt = readTime(in);
+        return new StoredToken(user, hash, new Token(name, createdAt, expiresAt, null));
+    }
+
+    private static Role readRole(Decoder in) {
+        return in.nullable(() -> Role.valueOf(in.text()));
+    }
+
+    private static Instant readTime(Decoder in) {
+        return in.nullable(() -> {
+            long seconds = in.number();
+            long nanos = in.number();
+            return Instant.ofEpochSecond(seconds, nanos);
+        });
     }
 
     /** Omits the credentials. */

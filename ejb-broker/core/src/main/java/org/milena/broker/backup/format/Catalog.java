@@ -95,9 +95,22 @@ public record Catalog(Map<Integer, String> racks, List<Topic> topics, Map<String
     }
 
     static Catalog read(Decoder in) {
-        return new Catalog(in.map(in::integer, in::text),
-                in.list(() -> new Topic(in.uuid(), in.text(), in.flag(), in.flag(), in.integer(), in.integer(), in.map(in::text, in::text))),
-                in.map(in::text, () -> in.map(in::text, () -> in.map(in::text, in::text))), Access.read(in));
+        Map<Integer, String> racks = in.map(in::integer, in::text);
+        List<Topic> topics = in.list(() -> readTopic(in));
+        Map<String, Map<String, Map<String, String>>> resources = in.map(in::text, () -> in.map(in::text, () -> in.map(in::text, in::text)));
+        Access access = Access.read(in);
+        return new Catalog(racks, topics, resources, access);
+    }
+
+    private static Topic readTopic(Decoder in) {
+        Uuid id = in.uuid();
+        String name = in.text();
+        boolean isInternal = in.flag();
+        boolean configsHeld = in.flag();
+        int partitions = in.integer();
+        int replicationFactor = in.integer();
+        Map<String, String> configs = in.map(in::text, in::text);
+        return new Topic(id, name, isInternal, configsHeld, partitions, replicationFactor, configs);
     }
 
     /** Omits the configs, which may be secret. */

@@ -55,7 +55,15 @@ public record Copy(long since, long logStartOffset, long endOffset, int leaderEp
         int leaderEpoch = in.integer();
         int lastEpoch = in.integer();
         boolean isComplete = in.flag();
-        Remote remote = in.flag() ? new Remote(in.number(), Extent.read(in), in.number(), Extent.read(in)) : Remote.NONE;
+        Remote remote = in.flag() ? readRemote(in) : Remote.NONE;
         return new Copy(since, logStartOffset, endOffset, leaderEpoch, lastEpoch, remote, isComplete);
+    }
+
+    private static Remote readRemote(Decoder in) {
+        long firstOffset = in.number();
+        Extent start = Extent.read(in);
+        long endOffset = in.number();
+        Extent manifest = Extent.read(in);
+        return new Remote(firstOffset, start, endOffset, manifest);
     }
 }

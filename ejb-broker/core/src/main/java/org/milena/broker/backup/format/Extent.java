@@ -18,6 +18,10 @@ public record Extent(long pack, int position, int length, int checksum) {
     }
 
     static Extent read(Decoder in) {
-        return new Extent(in.number(), in.integer(), in.integer(), in.integer());
+        long pack = in.number();
+        int position = in.integer();
+        int length = in.integer();
+        int checksum = in.integer();
+        return new Extent(pack, position, length, checksum);
     }
 }

@@ -127,7 +127,16 @@ public final class Generations {
     public CompletableFuture<Origin> origin(long generation, Mark mark) {
         String key = key(generation, mark);
         return store.read(key).thenApply(bytes -> Decoder.unseal("Object " + key, bytes))
-                .thenApply(in -> new Origin(PointId.read(in), in.number(), in.number(), in.integer(), in.number()));
+                .thenApply(Generations::readOrigin);
+    }
+
+    private static Origin readOrigin(Decoder in) {
+        PointId point = PointId.read(in);
+        long timeMs = in.number();
+        long token = in.number();
+        int epochFloor = in.integer();
+        long producerIdFloor = in.number();
+        return new Origin(point, timeMs, token, epochFloor, producerIdFloor);
     }
 
     /** Empty if the mark is damaged or missing. */

@@ -47,7 +47,16 @@ public record PointHeader(PointId id, Kind kind, long timeMs, long outcomesMs, l
     }
 
     static PointHeader read(Decoder in) {
-        return new PointHeader(PointId.read(in), Kind.valueOf(in.text()), in.number(), in.number(), in.number(), in.integer(),
-                new Totals(in.number(), in.number(), in.number()), in.nullable(() -> PointId.read(in)));
+        PointId id = PointId.read(in);
+        Kind kind = Kind.valueOf(in.text());
+        long timeMs = in.number();
+        long outcomesMs = in.number();
+        long intervalMs = in.number();
+        int maxEpoch = in.integer();
+        long bytes = in.number();
+        long baseBytes = in.number();
+        long lastComplete = in.number();
+        PointId twin = in.nullable(() -> PointId.read(in));
+        return new PointHeader(id, kind, timeMs, outcomesMs, intervalMs, maxEpoch, new Totals(bytes, baseBytes, lastComplete), twin);
     }
 }

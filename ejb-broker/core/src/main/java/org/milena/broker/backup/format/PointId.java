@@ -26,7 +26,10 @@ public record PointId(ChainId chain, long number) implements Comparable<PointId>
     }
 
     public static PointId read(Decoder in) {
-        return new ChainId(in.number(), in.number()).point(in.number());
+        long generation = in.number();
+        long startMs = in.number();
+        long number = in.number();
+        return new ChainId(generation, startMs).point(number);
     }
 
     /** The order in which a cluster has completed its points, whatever its clock has said. */

@@ -10,6 +10,10 @@ public record Run(PartitionId partition, long from, long end, Extent extent) {
     }
 
     public static Run read(Decoder in) {
-        return new Run(PartitionId.read(in), in.number(), in.number(), Extent.read(in));
+        PartitionId partition = PartitionId.read(in);
+        long from = in.number();
+        long end = in.number();
+        Extent extent = Extent.read(in);
+        return new Run(partition, from, end, extent);
     }
 }

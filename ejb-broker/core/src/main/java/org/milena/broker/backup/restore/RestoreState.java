@@ -54,14 +54,31 @@ record RestoreState(String clusterId, Nodes nodes, List<String> logDirs, Phase p
     static Optional<RestoreState> read(Disk disk, List<Path> logDirs) {
         return logDirs.stream().map(directory -> directory.resolve(NAME)).filter(disk::exists).findFirst().map(file -> {
             try {
-                Decoder in = Decoder.unseal("The file " + file, disk.readAll(file));
-                return new RestoreState(in.text(), new Nodes(in.map(in::integer, in::text)), in.list(in::text), Phase.valueOf(in.text()),
-                        Snapshot.read(in), in.number(), in.nullable(() -> new Ready(Restore.Mode.valueOf(in.text()), in.text(), in.number())),
-                        in.hasMore() && in.flag(), in.hasMore() && in.flag());
+                return decode(Decoder.unseal("The file " + file, disk.readAll(file)));
             } catch (IOException e) {
                 throw new BackupException("The file " + file + " cannot be read: " + e.getMessage(), e);
             }
         });
+    }
+
+    private static RestoreState decode(Decoder in) {
+        String clusterId = in.text();
+        Nodes nodes = new Nodes(in.map(in::integer, in::text));
+        List<String> logDirs = in.list(in::text);
+        Phase phase = Phase.valueOf(in.text());
+        Snapshot point = Snapshot.read(in);
+        long fromNumber = in.number();
+        Ready ready = in.nullable(() -> decodeReady(in));
+        boolean hasGaps = in.hasMore() && in.flag();
+        boolean allowsInsecure = in.hasMore() && in.flag();
+        return new RestoreState(clusterId, nodes, logDirs, phase, point, fromNumber, ready, hasGaps, allowsInsecure);
+    }
+
+    private static Ready decodeReady(Decoder in) {
+        Restore.Mode mode = Restore.Mode.valueOf(in.text());
+        String tip = in.text();
+        long generation = in.number();
+        return new Ready(mode, tip, generation);
     }
 
     static List<String> names(List<Path> logDirs) {

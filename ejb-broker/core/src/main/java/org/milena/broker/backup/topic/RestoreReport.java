@@ -37,7 +37,18 @@ record RestoreReport(Uuid topicId, int broker, Stage stage, Map<Integer, Progres
     }
 
     static RestoreReport read(Decoder in) {
-        return new RestoreReport(in.uuid(), in.integer(), Stage.valueOf(in.text()),
-                in.map(in::integer, () -> new Progress(in.integer(), in.number(), in.flag())), in.text());
+        Uuid topicId = in.uuid();
+        int broker = in.integer();
+        Stage stage = Stage.valueOf(in.text());
+        Map<Integer, Progress> partitions = in.map(in::integer, () -> readProgress(in));
+        String problem = in.text();
+        return new RestoreReport(topicId, broker, stage, partitions, problem);
+    }
+
+    private static Progress readProgress(Decoder in) {
+        int leaderEpoch = in.integer();
+        long restored = in.number();
+        boolean isDone = in.flag();
+        return new Progress(leaderEpoch, restored, isDone);
     }
 }

@@ -57,7 +57,7 @@ class EndTransactionTest {
         f.markers.resume();
         assertThat(f.markers.written).containsExactly(new Marker(A, p.id(), (short) 1, 1, commit, V2));
         assertThat(f.end(p, commit, V2)).as("a retried request").isEqualTo(p.plus(1));
-        assertThat(f.end(p, !commit, V2).error()).isEqualTo(Errors.INVALID_TXN_STATE);
+        assertThat(f.end(p, !commit, V2).error()).isEqualTo(commit ? Errors.INVALID_TXN_STATE : Errors.PRODUCER_FENCED);
         assertThat(f.add(p, V2, A)).as("a late message").isEqualTo(Errors.PRODUCER_FENCED);
         assertThat(f.add(p.plus(1), V2, B)).isEqualTo(Errors.NONE);
         assertThat(f.end(p, commit, V2).error()).as("a retry that comes too late").isEqualTo(Errors.PRODUCER_FENCED);

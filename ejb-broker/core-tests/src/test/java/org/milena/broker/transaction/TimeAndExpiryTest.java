@@ -42,7 +42,7 @@ class TimeAndExpiryTest {
         if (version == V0) {
             assertThat(f.end(p, true, V0).error()).isEqualTo(Errors.PRODUCER_FENCED);
         } else {
-            assertThat(f.end(p, true, V2).error()).as("as one whose answer was lost: it was not committed").isEqualTo(Errors.INVALID_TXN_STATE);
+            assertThat(f.end(p, true, V2).error()).as("KAFKA-20785: Kafka Streams recovers from this").isEqualTo(Errors.PRODUCER_FENCED);
             assertThat(f.end(p, false, V2)).isEqualTo(p.plus(1));
         }
         assertThat(f.init(initRequest(ID, p.id(), p.epoch()))).as("KIP-360: the producer may come back").isEqualTo(p.plus(1));

@@ -6,6 +6,7 @@ import static org.milena.broker.transaction.TransactionMetadata.NO_PRODUCER_ID;
 
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -140,7 +141,7 @@ final class Transitions {
                                    long freshProducerId, long nowMs) {
         boolean repeated = transactionVersion < EPOCH_BUMP || isRepeated(current, producerId, epoch);
         if (repeated && current.state().isDecided() && current.branch() == null && current.isCommit() != commit) {
-            throw Errors.INVALID_TXN_STATE.exception(); // to come again would not help
+            throw opposite(commit, transactionVersion); // to come again would not help
         }
         if (isOthers(current)) {
             throw Errors.CONCURRENT_TRANSACTIONS.exception();
@@ -152,7 +153,7 @@ final class Transitions {
     private static TransactionMetadata endClassic(TransactionMetadata current, boolean commit, short transactionVersion, long nowMs) {
         return switch (current.state()) {
             case ONGOING -> current.decided(commit, transactionVersion, NO_PRODUCER_ID, nowMs);
-            case COMPLETE_COMMIT, COMPLETE_ABORT -> repeated(current, commit);
+            case COMPLETE_COMMIT, COMPLETE_ABORT -> repeated(current, commit, transactionVersion);
             default -> throw Errors.INVALID_TXN_STATE.exception();
         };
     }
@@ -164,7 +165,7 @@ final class Transitions {
     private static TransactionMetadata endWithBump(TransactionMetadata current, boolean repeated, boolean commit, short transactionVersion,
                                                    long freshProducerId, long nowMs) {
         if (repeated) {
-            return repeated(current, commit);
+            return repeated(current, commit, transactionVersion);
         }
         if (commit && current.state() != TransactionState.ONGOING) {
             throw Errors.INVALID_TXN_STATE.exception();
@@ -183,11 +184,16 @@ final class Transitions {
     }
 
     /** What is done stays done; to ask for the opposite is an error. */
-    private static TransactionMetadata repeated(TransactionMetadata current, boolean commit) {
+    private static TransactionMetadata repeated(TransactionMetadata current, boolean commit, short transactionVersion) {
         if (current.isCommit() != commit) {
-            throw Errors.INVALID_TXN_STATE.exception();
+            throw opposite(commit, transactionVersion);
         }
         return current;
+    }
+
+    /** A producer repeats only its own decision. So a commit that finds an abort was overtaken by the coordinator's (KAFKA-20785). */
+    private static ApiException opposite(boolean commit, short transactionVersion) {
+        return (commit && transactionVersion >= EPOCH_BUMP ? Errors.PRODUCER_FENCED : Errors.INVALID_TXN_STATE).exception();
     }
 
     /** Aborts an open transaction in its producer's place, whose epoch is worth nothing from then on. */

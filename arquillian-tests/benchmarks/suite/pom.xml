@@ -76,6 +76,12 @@
   </build>
   <profiles>
     <profile>
+      <!-- The suite uses the persistence module's test classes, which are not compiled then. -->
+      <id>no-tests</id>
+      <activation><property><name>maven.test.skip</name></property></activation>
+      <properties><maven.main.skip>true</maven.main.skip></properties>
+    </profile>
+    <profile>
       <!-- These dependencies only order the build. -->
       <id>archives-first</id>
       <activation><property><name>!built</name></property></activation>

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,17 @@ public final class AddedSources {
         applyChanges(changes("diff", "HEAD"), added);
         git("ls-files", "--others", "--exclude-standard", "--", "*.java").lines().forEach(added::add);
         return added.stream().map(root::resolve).filter(Files::exists).toList();
+    }
+
+    /** Those of the files that a check has to read: all, unless the property {@code milena.changed.since} names a commit to compare with. */
+    public List<Path> toCheck(List<Path> files) throws IOException, InterruptedException {
+        String commit = System.getProperty("milena.changed.since");
+        if (commit == null) {
+            return files;
+        }
+        Set<Path> changed = Stream.concat(git("diff", "--name-only", commit).lines(), git("ls-files", "--others", "--exclude-standard").lines())
+                .map(root::resolve).collect(Collectors.toSet());
+        return files.stream().filter(changed::contains).toList();
     }
 
     private Stream<String> changes(String command, String... arguments) throws IOException, InterruptedException {

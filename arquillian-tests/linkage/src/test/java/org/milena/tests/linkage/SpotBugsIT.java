@@ -38,15 +38,19 @@ class SpotBugsIT {
         assumeTrue(sources.hasHistorySince(RELEASE), "SpotBugs is skipped: it needs git's history back to release 0.3 to find the new files");
         List<String> classes = new ArrayList<>();
         Set<String> classPath = new LinkedHashSet<>();
-        for (Path source : sources.since(RELEASE)) {
+        List<Path> added = sources.since(RELEASE);
+        Set<Path> checked = Set.copyOf(sources.toCheck(added));
+        for (Path source : added) {
             String[] parts = source.toString().replace(File.separatorChar, '/').split(SOURCES);
             if (parts.length == 2 && !source.endsWith("package-info.java")) {
                 Path output = Path.of(parts[0], "target", "classes");
                 classPath.add(output.toString());
-                classes.addAll(classesOf(output.resolve(parts[1].replaceFirst("\\.java$", ""))));
+                if (checked.contains(source)) {
+                    classes.addAll(classesOf(output.resolve(parts[1].replaceFirst("\\.java$", ""))));
+                }
             }
         }
-        assertThat(classes).as("classes added since release 0.3").isNotEmpty();
+        assertThat(classPath).as("modules with classes added since release 0.3").isNotEmpty();
         classes.add("target/test-classes/" + PlantedBug.class.getName().replace('.', '/') + ".class");
         classPath.addAll(shippedLibraries());
         classPath.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));

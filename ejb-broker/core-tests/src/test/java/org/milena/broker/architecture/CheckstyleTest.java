@@ -26,7 +26,8 @@ class CheckstyleTest {
         List<Path> added = sources.since(FIRST_RELEASE);
 
         assertThat(added).as("files added since " + FIRST_RELEASE).anyMatch(file -> file.endsWith("CheckstyleTest.java"));
-        assertThat(violations(added, directory)).isEmpty();
+        List<Path> checked = sources.toCheck(added);
+        assertThat(checked.isEmpty() ? List.<String>of() : violations(checked, directory)).isEmpty();
     }
 
     @Test

@@ -32,7 +32,7 @@ duration() {
 
 # report [EXPECTED_SKIPS]: without the file, no JUnit test was to run. Failures come last, because a long log is often read only from its end.
 report() {
-  printf '%s\n' "" "${times[@]}" "in all: $(duration $SECONDS)"
+  printf '%s\n' "" "${times[@]}" "in all: $(duration "$SECONDS")"
   [ ! -f "$results/server-starts" ] || echo "Application server starts: $(grep -c '^start' "$results/server-starts")"
   [ $# = 0 ] || java -cp arquillian-tests/support/target/classes org.milena.testing.report.TestReport "$results/journal" "$1" || failed_steps+=(report)
   [ ${#failed_steps[@]} = 0 ] && return

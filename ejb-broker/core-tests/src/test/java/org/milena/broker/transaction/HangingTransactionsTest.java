@@ -106,7 +106,7 @@ class HangingTransactionsTest {
         Producer next = f.init();
         f.add(next, V2, B);
         assertThat(check(next, A)).as("this partition is not part of it").isEmpty();
-        assertThat(f.end(next, true, V2).error()).isEqualTo(Errors.INVALID_TXN_STATE);
+        assertThat(f.end(next, true, V2).error()).isEqualTo(Errors.PRODUCER_FENCED);
         assertThat(check(next, A)).containsExactly("abort a-0 1000/" + next.epoch());
     }
 

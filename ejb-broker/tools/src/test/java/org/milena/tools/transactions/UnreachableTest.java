@@ -126,6 +126,6 @@ class UnreachableTest {
     @Test
     void anAnswerOfOtherBytes() throws IOException {
         assertThat(complaint(milena(new byte[] {1, 2, 3})))
-                .startsWith("ADDRESS sent a response that cannot be parsed: org.apache.kafka.common.protocol.types.SchemaException");
+                .startsWith("ADDRESS sent a response that cannot be parsed: java.nio.BufferUnderflowException");
     }
 }

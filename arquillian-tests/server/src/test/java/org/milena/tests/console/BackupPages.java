@@ -122,7 +122,7 @@ public final class BackupPages {
 
     public void heldTopicsAreReleased() throws Exception {
         for (String topic : List.of("held-a", "held-b")) {
-            rest.call("POST", "/topics", "{\"name\": \"" + topic + "\", \"configs\": {\"milena.cleanup.held\": \"true\"}}", 201);
+            rest.call("POST", "/topics", "{\"name\": \"" + topic + "\", \"settings\": {\"milena.cleanup.held\": \"true\"}}", 201);
         }
         Assertions.assertThat(rest.call("GET", "/backup/held", null, 200).get("total").getAsInt()).isEqualTo(2);
         Assertions.assertThat(rest.call("POST", "/backup/release", "{\"topics\": [\"held-a\"]}", 200).toString()).contains("\"done\"");

@@ -25,10 +25,11 @@ final class BackupScenes {
         return new Standalone(directory, Tiering.brokerConfigs(directory.resolve("bucket"), BackupKeys.INTERVAL_MS, "100"));
     }
 
+    /** The stale backup comes last, because it leaves the stage's clock four days ahead. */
     static List<AlertScene<Standalone>> all() {
-        return List.of(new AlertScene<>("a stale backup", Duration.ZERO, Duration.ZERO, List.of(stale(), unverified(), held())),
-                new AlertScene<>("a stopped standby", Duration.ZERO, Duration.ZERO, List.of(lagging())),
-                new AlertScene<>("a promotion that is cancelled", Duration.ZERO, Duration.ZERO, List.of(fenced())));
+        return List.of(new AlertScene<>("a stopped standby", Duration.ZERO, Duration.ZERO, List.of(lagging())),
+                new AlertScene<>("a promotion that is cancelled", Duration.ZERO, Duration.ZERO, List.of(fenced())),
+                new AlertScene<>("a stale backup", Duration.ZERO, Duration.ZERO, List.of(stale(), unverified(), held())));
     }
 
     private static State<Standalone> stale() {

@@ -50,8 +50,12 @@ def on_config(config: MkDocsConfig) -> None:
 
 
 def on_startup(command: str, dirty: bool) -> None:
-    if subprocess.run(["mvn", "-B", "-q", "-f", str(SITE / "pom.xml"), "generate-resources"], check=False).returncode != 0:
-        raise PluginError("The Javadoc could not be generated. Maven's messages are above.")
+    # Javadoc also reads the classes that are generated from the specs of the private messages.
+    messages = ["-f", str(ROOT / "pom.xml"), "-pl", "ejb-broker/protocol", "-am", "compile"]
+    javadoc = ["-f", str(SITE / "pom.xml"), "generate-resources"]
+    for arguments in (messages, javadoc):
+        if subprocess.run(["mvn", "-B", "-q", *arguments], check=False).returncode != 0:
+            raise PluginError("The Javadoc could not be generated. Maven's messages are above.")
 
 
 def linked_files(page: str, seen: set[str]) -> Iterator[str]:

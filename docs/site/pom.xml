@@ -57,6 +57,7 @@
                   <sourcepath>
                     <dirset dir="../.." includes="ejb-broker/*/src/main/java jca-connector/*/src/main/java jca-connector/jms/provider/src/main/java"
                             excludes="jca-connector/ra/**"/>
+                    <pathelement location="../../ejb-broker/protocol/target/generated-sources/messages"/>
                   </sourcepath>
                   <header>&lt;a href="{@docRoot}/../index.html"&gt;Back to the manual&lt;/a&gt;</header>
                   <arg line="-quiet -notimestamp --no-platform-links -Xdoclint:reference -J-XX:TieredStopAtLevel=1"/>

@@ -321,8 +321,10 @@ class RecoveryPointsTest {
             Wait.forValue("the standby's end", () -> standby.poll(finder), Optional::isPresent);
         }
 
-        assertThat(second.start().committed("orders")).hasSizeBetween(2 + acknowledged.get(), 3 + acknowledged.get())
-                .isEqualTo(original.committed("orders"));
+        List<String> promoted = second.start().committed("orders");
+        assertThat(promoted).hasSizeGreaterThanOrEqualTo(2 + acknowledged.get());
+        // The fence may have overtaken the last append, which is then refused and need not be in the final point.
+        assertThat(original.committed("orders")).hasSizeLessThanOrEqualTo(3 + acknowledged.get()).startsWith(promoted.toArray(String[]::new));
         assertThatThrownBy(promotion::cancel).hasMessageContaining("has started");
     }
 

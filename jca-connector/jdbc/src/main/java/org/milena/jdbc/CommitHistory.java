@@ -230,6 +230,8 @@ final class CommitHistory {
             if (!missing.isEmpty()) {
                 report(database, missing, missing.contains(oldest));
                 missing.forEach(commit -> commits.compareAndSet(commit.slot(), commit, null));
+            } else {
+                noteRestart(database, unchecked.get(unchecked.size() - 1));
             }
             save();
         }
@@ -249,6 +251,13 @@ final class CommitHistory {
         LOG.log(Level.WARNING, "XA branch " + Xa.text(commit.xid()) + " in " + database.name() + " was committed again, because a failover or"
                 + " restore had undone its commit. Replicate synchronously, or the next failover may lose whole transactions");
         return committed;
+    }
+
+    /** Only the operator knows whether it was a restore. A copy can look like a database that has restarted, if others have written to it. */
+    private static void noteRestart(Database database, Commit latest) {
+        LOG.log(Level.WARNING, database.name() + " has restarted or moved, and shows no loss of the commits up to "
+                + Instant.ofEpochMilli(latest.timeMs()) + ". If it was restored from a backup, that is unknown: check whether the rows of the records"
+                + " since that backup exist");
     }
 
     private void report(Database database, List<Commit> missing, boolean includesOldest) {

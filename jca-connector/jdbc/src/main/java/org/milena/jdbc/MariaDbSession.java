@@ -1,5 +1,7 @@
 package org.milena.jdbc;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,6 +11,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -22,23 +25,30 @@ import javax.transaction.xa.Xid;
  */
 final class MariaDbSession implements Session {
 
+    private static final Logger LOG = System.getLogger(MariaDbSession.class.getName());
     /** Newer servers name the values. */
     private static final String IS_READ_ONLY = "CONCAT(@@read_only) NOT IN ('0', 'OFF')";
     /** Both operands count from the statement's start, so the result is the same in every session. */
     private static final String START_TIME =
             "(SELECT UNIX_TIMESTAMP() - CAST(VARIABLE_VALUE AS SIGNED) FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'UPTIME')";
-    private static final String DESCRIBE = "SELECT @@server_id, " + IS_READ_ONLY + ", @@gtid_slave_pos <> '', GET_LOCK(?, 0), " + START_TIME;
+    /** The number of the binary log's current file, or 0. Each start begins the next file. */
+    private static final String LOG_FILE = "SELECT CAST(SUBSTRING_INDEX(MAX(VARIABLE_VALUE), '.', -1) AS SIGNED)"
+            + " FROM information_schema.SESSION_STATUS WHERE VARIABLE_NAME = 'BINLOG_SNAPSHOT_FILE' AND VARIABLE_VALUE <> ''";
+    private static final long LOG_FILE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final String DESCRIBE = "SELECT @@server_id, " + IS_READ_ONLY + ", @@gtid_slave_pos <> '', GET_LOCK(?, 0), " + START_TIME
+            + ", (" + LOG_FILE + ")";
     private static final String STATUS_VARIABLE = "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = ?";
     /** A compound statement returns the GTID of a prepare or commit in the same round trip. */
     private static final String XA_WITH_GTID =
             "BEGIN NOT ATOMIC XA %s X'%s',X'%s',%s; SELECT IF(@@log_bin AND @@sql_log_bin, @@last_gtid, NULL); END";
 
     /**
-     * @param lock   null for a session of another process
-     * @param server the {@code server_id} and the start time, separated by "@"
-     * @param gtid   of the prepare, and later of the commit; null if it is unknown, and empty if the session has written nothing
+     * @param lock    null for a session of another process
+     * @param server  the {@code server_id} and the start time, separated by "@"
+     * @param gtid    of the prepare, and later of the commit; null if it is unknown, and empty if the session has written nothing
+     * @param logFile the server's {@link #LOG_FILE} at about that time
      */
-    private record Id(String lock, String server, String gtid) implements TransactionId {
+    private record Id(String lock, String server, String gtid, long logFile) implements TransactionId {
 
         String serverId() {
             return server.substring(0, server.indexOf('@'));
@@ -46,7 +56,7 @@ final class MariaDbSession implements Session {
 
         @Override
         public List<String> fields() {
-            return gtid == null || gtid.isEmpty() ? List.of(server) : List.of(server, gtid);
+            return gtid == null || gtid.isEmpty() ? List.of(server) : List.of(server, gtid, Long.toString(logFile));
         }
     }
 
@@ -63,6 +73,8 @@ final class MariaDbSession implements Session {
     private final XAResource resource;
     private final Server server;
     private final Id own;
+    private volatile long logFile;
+    private volatile long logFileNanos = System.nanoTime();
 
     private MariaDbSession(XAConnection pooled) throws SQLException {
         this.pooled = pooled;
@@ -77,9 +89,10 @@ final class MariaDbSession implements Session {
                 row.next();
                 String serverId = row.getString(1);
                 this.server = new Server(serverId + "@" + row.getString(5), serverId, row.getBoolean(2), row.getBoolean(3), false);
+                this.logFile = row.getLong(6);
             }
         }
-        this.own = new Id(lock, server.id(), null);
+        this.own = new Id(lock, server.id(), null, logFile);
         jdbc.setNetworkTimeout(Runnable::run, configuredMs);
     }
 
@@ -119,9 +132,25 @@ final class MariaDbSession implements Session {
         jdbc.setAutoCommit(true);
     }
 
+    /** An outdated number of the log's file would make the next restart look like two. */
     @Override
     public void branchStarted() {
-        // MariaDB tracks the state of the branch itself.
+        if (logFile == 0 || System.nanoTime() - logFileNanos < LOG_FILE_INTERVAL_NANOS) {
+            return;
+        }
+        try {
+            runWithTimeout(this::readLogFile);
+        } catch (SQLException | XAException e) {
+            LOG.log(Level.DEBUG, "The binary log's file cannot be read. If the connection is lost, the branch's first statement fails", e);
+        }
+    }
+
+    private void readLogFile() throws SQLException {
+        try (Statement statement = jdbc.createStatement(); ResultSet row = statement.executeQuery(LOG_FILE)) {
+            row.next();
+            logFile = row.getLong(1);
+            logFileNanos = System.nanoTime();
+        }
     }
 
     @Override
@@ -150,13 +179,13 @@ final class MariaDbSession implements Session {
 
     @Override
     public TransactionId prepare(Xid xid, TransactionId id) throws SQLException {
-        return new Id(own.lock(), server.id(), executeForGtid("PREPARE", xid));
+        return new Id(own.lock(), server.id(), executeForGtid("PREPARE", xid), logFile);
     }
 
     @Override
     public TransactionId commit(Xid xid, TransactionId id) throws SQLException {
         requireDetached((Id) id);
-        return new Id(null, server.id(), executeForGtid("COMMIT", xid));
+        return new Id(null, server.id(), executeForGtid("COMMIT", xid), logFile);
     }
 
     /** Returns null without a binary log. */
@@ -205,7 +234,7 @@ final class MariaDbSession implements Session {
         if (Arrays.stream(preparedBranches()).noneMatch(prepared -> Xa.same(prepared, xid))) {
             return null;
         }
-        return known instanceof Id id ? new Id(id.lock(), server.id(), id.gtid()) : new Id(null, server.id(), null);
+        return known instanceof Id id ? new Id(id.lock(), server.id(), id.gtid(), logFile) : new Id(null, server.id(), null, logFile);
     }
 
     /** A branch cannot be started while any session has one with the same Xid. */
@@ -234,7 +263,12 @@ final class MariaDbSession implements Session {
         if (id.server().equals(server.id())) {
             return Status.COMMITTED;
         }
-        return id.gtid() != null && hasReplicated(id) ? Status.COMMITTED : Status.UNKNOWN;
+        return id.gtid() != null && !mayHaveMissedStart(id) && hasReplicated(id) ? Status.COMMITTED : Status.UNKNOWN;
+    }
+
+    /** A restored copy may have assigned the GTID again in a start that the guard has missed. */
+    private boolean mayHaveMissedStart(Id id) {
+        return id.serverId().equals(own.serverId()) && logFile != id.logFile() + 1;
     }
 
     /**
@@ -266,14 +300,17 @@ final class MariaDbSession implements Session {
 
     @Override
     public TransactionId restore(List<String> fields) {
-        return new Id(null, fields.get(0), fields.size() > 1 ? fields.get(1) : null);
+        if (fields.size() < 3) {
+            return new Id(null, fields.get(0), null, 0);
+        }
+        return new Id(null, fields.get(0), fields.get(1), Long.parseLong(fields.get(2)));
     }
 
     /** An id with a lock has the GTID of the prepare, which a later server may have without the commit. */
     @Override
     public TransactionId adopt(TransactionId known) {
         Id id = (Id) known;
-        return new Id(null, server.id(), id.lock() == null ? id.gtid() : null);
+        return new Id(null, server.id(), id.lock() == null ? id.gtid() : null, logFile);
     }
 
     @Override

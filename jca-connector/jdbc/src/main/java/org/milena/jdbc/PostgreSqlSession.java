@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
@@ -51,6 +52,10 @@ final class PostgreSqlSession implements Session {
     private static final String IDENTIFY = "SELECT pg_catalog.txid_current(), pg_catalog.pg_backend_pid(), current_user, ";
     private static final String IDENTIFY_BY_LOG = IDENTIFY + LOG_POSITION + ", " + Replication.RAISE_SETTINGS;
     private static final String IDENTIFY_WITHOUT_LOG = IDENTIFY + NO_POSITION + ", " + Replication.RAISE_SETTINGS;
+    /** Each start that replays the log discards the statistics, and a clean restart keeps them. It has the format of the start time. */
+    private static final String LAST_RECOVERY =
+            "SELECT pg_catalog.to_char(stats_reset AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS') FROM pg_catalog.pg_stat_archiver";
+    private static final String NO_RECOVERY = "0";
     private static final String MAKE_WITNESS = "BEGIN; SELECT pg_catalog.txid_current(), pg_catalog.pg_current_wal_insert_lsn()::text; ROLLBACK";
     private static final long WITNESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -62,28 +67,36 @@ final class PostgreSqlSession implements Session {
     }
 
     /**
+     * Where a transaction is in the server's history.
+     *
+     * @param lsn      a position in the timeline after the transaction's writes
+     * @param recovery when the server had last replayed its log
+     */
+    private record Place(String timeline, String lsn, String recovery) {
+    }
+
+    /**
      * @param process 0 if it is unknown
      * @param owner   the role that has prepared the branch, which alone may complete it
-     * @param lsn     a position in the timeline after the transaction's writes, or null if the server does not show its log
+     * @param place   null if the server does not show its log
      * @param witness null before the commit, and if there is none
      */
-    private record Id(long transaction, int process, String owner, String server, String timeline, String lsn, Witness witness)
-            implements TransactionId {
+    private record Id(long transaction, int process, String owner, String server, Place place, Witness witness) implements TransactionId {
 
         Id with(Witness latest) {
-            return new Id(transaction, process, owner, server, timeline, lsn, latest);
+            return new Id(transaction, process, owner, server, place, latest);
         }
 
         @Override
         public List<String> fields() {
             String number = Long.toString(transaction);
-            if (lsn == null) {
+            if (place == null) {
                 return List.of(number, server);
             }
             if (witness == null) {
-                return List.of(number, server, timeline, lsn);
+                return List.of(number, server, place.timeline(), place.lsn(), place.recovery());
             }
-            return List.of(number, server, timeline, lsn, Long.toString(witness.transaction()), witness.lsn());
+            return List.of(number, server, place.timeline(), place.lsn(), place.recovery(), Long.toString(witness.transaction()), witness.lsn());
         }
     }
 
@@ -102,6 +115,7 @@ final class PostgreSqlSession implements Session {
     private volatile String role;
     private volatile Server server;
     private volatile boolean showsLog;
+    private volatile String lastRecovery;
     /** Null until it is needed. */
     private volatile LogStart logStart;
     /** 0 in a session of an application, which has only the network timeout. */
@@ -136,6 +150,7 @@ final class PostgreSqlSession implements Session {
             boolean isStandby = row.getBoolean(3);
             String timeline = isStandby ? null : queryIfAllowed("SELECT " + LOG_POSITION);
             showsLog = isStandby ? "t".equals(query(MAY_SHOW_LOG)) : timeline != null;
+            lastRecovery = Objects.requireNonNullElse(queryIfAllowed(LAST_RECOVERY), NO_RECOVERY);
             String started = row.getString(2);
             if (!isStandby && !showsLog) {
                 timeline = started; // Every start may have been a promotion.
@@ -223,8 +238,12 @@ final class PostgreSqlSession implements Session {
         try (PreparedStatement query = jdbc.prepareStatement(showsLog ? IDENTIFY_BY_LOG : IDENTIFY_WITHOUT_LOG);
              ResultSet row = query.executeQuery()) {
             row.next();
-            return new Id(row.getLong(1), row.getInt(2), row.getString(3), server.id(), row.getString(4), row.getString(5), null);
+            return new Id(row.getLong(1), row.getInt(2), row.getString(3), server.id(), place(row.getString(4), row.getString(5)), null);
         }
+    }
+
+    private Place place(String timeline, String lsn) {
+        return lsn == null ? null : new Place(timeline, lsn, lastRecovery);
     }
 
     @Override
@@ -347,7 +366,7 @@ final class PostgreSqlSession implements Session {
                 }
                 long next = row.getLong(2);
                 int distance = (int) (row.getLong(1) - next);
-                return new Id(next + distance, 0, row.getString(3), server.id(), row.getString(4), row.getString(5), null);
+                return new Id(next + distance, 0, row.getString(3), server.id(), place(row.getString(4), row.getString(5)), null);
             }
         }
     }
@@ -388,20 +407,35 @@ final class PostgreSqlSession implements Session {
         if (id.server().equals(server.id()) || status == Status.LOST) {
             return status;
         }
-        if (id.lsn() == null || !showsLog) {
+        if (id.place() == null || !showsLog) {
             return status == Status.ROLLED_BACK ? Status.LOST : Status.UNKNOWN;
         }
-        if (Long.compareUnsigned(logStart().position(), parseLsn(id.lsn())) <= 0) {
+        if (Long.compareUnsigned(logStart().position(), parseLsn(id.place().lsn())) <= 0) {
             return Status.LOST;
         }
-        if (id.timeline().equals(server.timeline())) {
-            return isReassigned(id.witness()) ? Status.LOST : status;
+        if (id.place().timeline().equals(server.timeline())) {
+            return validateOnSameTimeline(id, status);
         }
         if (status == Status.ROLLED_BACK) {
             return Status.LOST;
         }
-        boolean isNextTimeline = Long.parseLong(server.timeline(), 16) == Long.parseLong(id.timeline(), 16) + 1;
+        boolean isNextTimeline = Long.parseLong(server.timeline(), 16) == Long.parseLong(id.place().timeline(), 16) + 1;
         return isNextTimeline && logStart().isFork() ? status : Status.UNKNOWN;
+    }
+
+    /** The log's start proves nothing after a start that the guard has missed, because a restored copy may have assigned the id again in it. */
+    private Status validateOnSameTimeline(Id id, Status status) throws SQLException {
+        if (isReassigned(id.witness())) {
+            return Status.LOST;
+        }
+        boolean hasMissedStart = !lastRecovery.equals(id.place().recovery()) && lastRecovery.compareTo(server.id()) < 0;
+        return hasMissedStart && status == Status.COMMITTED && !isWitnessed(id) ? Status.UNKNOWN : status;
+    }
+
+    /** A server that knows a later id as rolled back has not assigned this one again. */
+    private boolean isWitnessed(Id id) throws SQLException {
+        Witness later = id.witness();
+        return later != null && later.transaction() > id.transaction() && statusOf(later.transaction(), Status.UNKNOWN) == Status.ROLLED_BACK;
     }
 
     /** A crash alone can lose a witness at the log's end, because no rollback waits for the disk. */
@@ -412,17 +446,16 @@ final class PostgreSqlSession implements Session {
 
     @Override
     public TransactionId restore(List<String> fields) {
-        boolean hasPosition = fields.size() > 2;
-        String timeline = hasPosition ? fields.get(2) : null;
-        String lsn = hasPosition ? fields.get(3) : null;
-        Witness earlier = fields.size() > 4 ? new Witness(Long.parseLong(fields.get(4)), fields.get(5)) : null;
-        return new Id(Long.parseLong(fields.get(0)), 0, role, fields.get(1), timeline, lsn, earlier);
+        Place place = fields.size() > 4 ? new Place(fields.get(2), fields.get(3), fields.get(4)) : null;
+        Witness earlier = fields.size() > 6 ? new Witness(Long.parseLong(fields.get(5)), fields.get(6)) : null;
+        return new Id(Long.parseLong(fields.get(0)), 0, role, fields.get(1), place, earlier);
     }
 
     @Override
     public TransactionId adopt(TransactionId known) {
         Id id = (Id) known;
-        return new Id(id.transaction(), 0, id.owner(), server.id(), server.timeline(), showsLog ? id.lsn() : null, recentWitness());
+        Place place = showsLog && id.place() != null ? place(server.timeline(), id.place().lsn()) : null;
+        return new Id(id.transaction(), 0, id.owner(), server.id(), place, recentWitness());
     }
 
     /** @param expired the result for an id that is so old that the server has discarded its status */

@@ -9,11 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,6 +193,47 @@ class LostCommitTest {
 
         assertThat(reportsOfNextProcess(standby)).singleElement().asString().contains("may lack 1 transaction(s)", "and earlier ones");
         assertThat(reportsOfNextProcess(standby)).isEmpty();
+    }
+
+    /** The second commit of a session has only the witness of the first, which the snapshot includes. */
+    @Test
+    void aSnapshotThatHasRestartedUnseenIsReportedAlthoughItHasTheWitness() throws Exception {
+        Path signal = Path.of(sql(standby, "SHOW data_directory"), "standby.signal");
+        Session.TransactionId lost;
+        try (Session session = PostgreSqlSession.open(DriverManager.getConnection(Orders.url(primary), "app", ""))) {
+            List<String> first = commitIn(session).fields();
+            awaitReplay();
+            standby.stop();
+            List<String> second = new ArrayList<>(commitIn(session).fields());
+            second.subList(second.size() - 2, second.size()).clear();
+            second.addAll(first.subList(first.size() - 2, first.size())); // As if no second had passed.
+            lost = session.restore(second);
+        }
+        primary.restart();
+        primary.restart();
+        Files.delete(signal);
+        standby.restart();
+        assignIdsAgain();
+        standby.restart();
+
+        assertThat(statusIn(primary, lost)).isEqualTo(Session.Status.COMMITTED);
+        assertThat(statusIn(standby, lost)).isEqualTo(Session.Status.UNKNOWN);
+    }
+
+    private static Session.TransactionId commitIn(Session session) throws SQLException, XAException {
+        Xid xid = Xa.parse("1:" + UUID.randomUUID().toString().replace("-", "") + ":01");
+        session.resource().start(xid, XAResource.TMNOFLAGS);
+        try (Statement statement = session.jdbc().createStatement()) {
+            statement.execute("INSERT INTO orders SELECT gen_random_uuid()");
+        }
+        session.resource().end(xid, XAResource.TMSUCCESS);
+        return session.commit(xid, session.prepare(xid, session.beforePrepare()));
+    }
+
+    private static Session.Status statusIn(PostgreSql host, Session.TransactionId id) throws SQLException {
+        try (Session session = PostgreSqlSession.open(DriverManager.getConnection(Orders.url(host), "app", ""))) {
+            return session.status(id);
+        }
     }
 
     /** The URL is new to this process, so the guard knows only the file. */

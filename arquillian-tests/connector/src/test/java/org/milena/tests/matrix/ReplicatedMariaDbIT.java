@@ -151,8 +151,28 @@ class ReplicatedMariaDbIT {
         assertThat(causesAfterScan()).isEmpty();
 
         replica.sql("SET GLOBAL server_id = 1");
+        replica.sql("FLUSH BINARY LOGS"); // Its file is then the one after the primary's, as if it had only restarted.
+        replica.sql("FLUSH BINARY LOGS");
 
         assertThat(promoteReplica()).singleElement().asString().contains("may lack 1 transaction(s)");
+    }
+
+    @Test
+    void aRestoredCopyIsReportedAlthoughItHasAssignedTheGtidsAgainAndRestarted(@TempDir Path directory) throws Exception {
+        try (MariaDbServer copy = MariaDbServer.startOrSkip(directory, "--log-bin=binlog", "--server-id=1")) {
+            copy.sql("RESET MASTER");
+            commitOne(() -> { });
+            copy.stopCleanly();
+            copy.start();
+            for (int i = 0; i < 10; i++) {
+                copy.sql("INSERT INTO entries VALUES (UUID())");
+            }
+            copy.stopCleanly();
+            copy.start();
+            address.redirect(copy.port());
+
+            assertThat(causesAfterScan()).singleElement().asString().contains("may lack 1 transaction(s)");
+        }
     }
 
     @Test
@@ -160,6 +180,8 @@ class ReplicatedMariaDbIT {
         try (MariaDbServer plain = MariaDbServer.startOrSkip(directory)) {
             address.redirect(plain.port());
             commitOne(() -> { });
+            Wait.until("another start time", () -> !plain.sql("SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
+                    + " WHERE VARIABLE_NAME = 'UPTIME'").equals(List.of("0")));
             plain.stopCleanly();
             plain.start();
 

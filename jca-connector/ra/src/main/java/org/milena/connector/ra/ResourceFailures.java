@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.transaction.xa.XAException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.client.ClientException;
@@ -33,6 +34,13 @@ final class ResourceFailures {
     private static final Set<String> REFUSAL_ROUTINES = Set.of("MarkAsPreparing", "GetNewTransactionId");
     /** PostgreSQL's routine for RAISE, with which an application's trigger can report any SQLState for one record. */
     private static final String RAISE_ROUTINE = "exec_stmt_raise";
+    /** PostgreSQL's routines for temporary files. One query can fill the disk with them, and its failure frees that space. */
+    private static final Pattern TEMPORARY_FILE_ROUTINE = Pattern.compile("BufFile.*|lts.*|.*Temporary(File|Dir).*");
+    /** Likewise MariaDB's temporary tables and sort files, whose names are not translated. */
+    private static final Pattern MARIADB_TEMPORARY_FILE = Pattern.compile("#sql|/MY\\w{6}\\b");
+    /** MariaDB has this code for every option that prevents a statement, such as {@code secure_file_priv}. */
+    private static final String MARIADB_PREVENTED = "HY000:1290";
+    private static final Pattern READ_ONLY_OPTION = Pattern.compile("read[-_]only", Pattern.CASE_INSENSITIVE);
     /**
      * MariaDB's SQLStates are too general, so its errors also need their code: three of a full disk, three of a read-only server or table, two of too
      * many connections, a wrong password, and a Galera node outside its cluster.
@@ -77,12 +85,24 @@ final class ResourceFailures {
 
     /** Whether an exception that {@link #among} has returned shows a failure that no record has caused. */
     static boolean isRefusal(Throwable failure) {
-        String routine = postgreSqlRoutine(failure);
-        if (routine.equals(RAISE_ROUTINE) || postgreSqlRoutine(failure.getCause()).equals(RAISE_ROUTINE)) { // a batch repeats its cause's SQLState
+        if (isOfOneStatement(failure) || isOfOneStatement(failure.getCause())) { // a batch repeats its cause's SQLState
             return false;
         }
-        return REFUSAL_STATES.contains(sqlState(failure)) || REFUSAL_ROUTINES.contains(routine) || MARIADB_REFUSALS.contains(stateAndCode(failure))
-                || isFromPool(failure, POOL_REFUSALS) || isFailedConnect(failure);
+        return REFUSAL_STATES.contains(sqlState(failure)) || REFUSAL_ROUTINES.contains(postgreSqlRoutine(failure))
+                || MARIADB_REFUSALS.contains(stateAndCode(failure)) || isFromPool(failure, POOL_REFUSALS) || isFailedConnect(failure);
+    }
+
+    /** Whether one statement can cause this failure in a database that accepts the writes of others. */
+    private static boolean isOfOneStatement(Throwable failure) {
+        String code = stateAndCode(failure);
+        if (code.equals(MARIADB_PREVENTED)) {
+            return !READ_ONLY_OPTION.matcher(String.valueOf(failure.getMessage())).find();
+        }
+        if (MARIADB_REFUSALS.contains(code)) {
+            return MARIADB_TEMPORARY_FILE.matcher(String.valueOf(failure.getMessage())).find();
+        }
+        String routine = postgreSqlRoutine(failure);
+        return routine.equals(RAISE_ROUTINE) || TEMPORARY_FILE_ROUTINE.matcher(routine).matches();
     }
 
     /** MariaDB's driver has one SQLState for a connection that it cannot open and one that it has lost. */
@@ -97,7 +117,8 @@ final class ResourceFailures {
             return true;
         }
         return REFUSAL_STATES.contains(state) || AMBIGUOUS_STATES.stream().anyMatch(state::startsWith)
-                || MARIADB_AMBIGUOUS.contains(stateAndCode(failure)) || isFromPool(failure, POOL_TIMEOUTS);
+                || MARIADB_REFUSALS.contains(stateAndCode(failure)) || MARIADB_AMBIGUOUS.contains(stateAndCode(failure))
+                || isFromPool(failure, POOL_TIMEOUTS);
     }
 
     /** The message of an exception with an SQLState is not searched, because it may quote the record. */

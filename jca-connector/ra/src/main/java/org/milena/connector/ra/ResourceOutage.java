@@ -35,6 +35,8 @@ final class ResourceOutage {
         private long lastNanos;
         /** Of a record: the time of the failures that it may have caused. */
         private long chargedNanos;
+        /** Of a record: the time of its refusals since they were last logged. */
+        private long refusedNanos;
 
         private Series(long now) {
             firstNanos = now;
@@ -156,7 +158,9 @@ final class ResourceOutage {
         long sinceOwnFailure = extend(ofRecord, begunNanos, now);
         long elapsed = outage == null ? sinceOwnFailure : extend(outage, begunNanos, now);
         boolean isRefusal = ResourceFailures.isRefusal(evidence);
-        if (!isRefusal && charge(record, ofRecord, elapsed, outcome.cause())) {
+        if (isRefusal) {
+            remindOfRefusal(record, ofRecord, sinceOwnFailure, evidence);
+        } else if (charge(record, ofRecord, elapsed, outcome.cause())) {
             outage = null; // the next record shows whether this one was the cause
             reason = null;
             return outcome;
@@ -183,6 +187,17 @@ final class ResourceOutage {
         }
         reason = evidence.toString();
         return new Outcome(Outcome.Kind.PAUSED, outcome.cause());
+    }
+
+    /** A record may select its database, and that database may be gone for good. Only the operator knows that. */
+    private void remindOfRefusal(ConsumedRecord record, Series ofRecord, long nanos, Throwable evidence) {
+        ofRecord.refusedNanos += nanos;
+        if (TimeUnit.NANOSECONDS.toMillis(ofRecord.refusedNanos) >= config.resourceOutageTimeoutMs()) {
+            ofRecord.refusedNanos = 0;
+            LOG.log(Level.ERROR, "A database still refuses the deliveries of " + record + " to group " + groupId() + ", so that record keeps"
+                    + " waiting. Restore the database, or redeploy the bean with resourceOutageTimeoutMs=0 to dead-letter what it refuses: "
+                    + evidence);
+        }
     }
 
     /** Returns whether the record's failures count from now on. */

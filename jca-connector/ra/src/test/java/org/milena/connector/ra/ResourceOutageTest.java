@@ -156,6 +156,8 @@ class ResourceOutageTest {
         Throwable raised = new ServerError("53100", "exec_stmt_raise");
         for (Throwable failure : List.of(state("08006"), state("57P01"), state("25006"), new ServerError("53200", "AllocSetAlloc"), raised,
                 new SQLException("Batch entry 0 was aborted", "53100", raised), new SQLException("Packet too large", "08S01", 1153),
+                new ServerError("53100", "BufFileDumpBuffer"), new SQLException("The table '/tmp/#sql-temptable-1a-5-0' is full", "HY000", 1114),
+                new SQLException("The MariaDB server is running with the --secure-file-priv option", "HY000", 1290),
                 new ResourceException("IJ000453", new ResourceException("IJ000655")))) {
             assertThat(minutesUntilCounted(failure)).as(failure.toString()).isEqualTo(60);
         }

@@ -10,7 +10,7 @@ import org.milena.broker.time.BrokerClock;
 
 /**
  * Keeps a leader's cleaner away from the records that one chain has not copied yet. That makes gaps in them rare; a gap makes the copy begin again,
- * because a tombstone or marker may be gone. The limits lapse if the chain makes no progress, so that a failed bucket cannot fill a disk.
+ * because a tombstone or marker may be gone. The limits lapse if the chain makes no progress, so that a stuck chain cannot fill a disk.
  *
  * <p>A copy that begins may have gaps. Its log is then <em>frozen</em>, and no compaction of it starts until the copy has caught up. One that is
  * running does no harm: a tombstone or marker goes at the earliest in the compaction after the one that has removed its records. Thread-safe.

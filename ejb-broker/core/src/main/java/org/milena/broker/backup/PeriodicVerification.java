@@ -84,8 +84,14 @@ final class PeriodicVerification {
         } else if (check.isDone()) {
             result.complete(check.findings());
         } else {
-            check.step().whenComplete((done, error) -> environment.scheduler().schedule(error == null ? 0 : RETRY.delayMs(failures),
-                    () -> proceed(check, error == null ? 0 : failures + 1, result)));
+            check.step().whenComplete((done, error) -> {
+                if (error == null) {
+                    environment.scheduler().schedule(0, () -> proceed(check, 0, result));
+                    return;
+                }
+                LOG.log(failures == 0 ? Level.WARNING : Level.DEBUG, "The newest recovery point cannot be read back; this is retried: " + error);
+                environment.scheduler().schedule(RETRY.delayMs(failures), () -> proceed(check, failures + 1, result));
+            });
         }
     }
 

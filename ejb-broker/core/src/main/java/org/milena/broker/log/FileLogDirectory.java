@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -33,6 +34,7 @@ final class FileLogDirectory implements LogDirectory {
     private final AtomicBoolean flushCheckRequested = new AtomicBoolean(true);
     private volatile LogCleaner cleaner;
     private volatile Scrub scrub;
+    private volatile LongSupplier keptSinceMs = () -> Long.MAX_VALUE;
     private volatile boolean holdsDamage;
     private volatile boolean closing;
     private volatile Uuid id = Uuid.ZERO_UUID;
@@ -108,6 +110,15 @@ final class FileLogDirectory implements LogDirectory {
     /** From now on {@link LogManager#cleanOnce} compacts. */
     void compactWith(LogCleaner logCleaner) {
         cleaner = logCleaner;
+    }
+
+    /** See {@link FileLogManager#keepWrittenSince}. */
+    void keepWrittenSince(LongSupplier timeMs) {
+        keptSinceMs = timeMs;
+    }
+
+    long keptSinceMs() {
+        return keptSinceMs.getAsLong();
     }
 
     LogCleaner cleaner() {

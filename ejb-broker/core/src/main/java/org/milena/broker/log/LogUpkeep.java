@@ -97,8 +97,8 @@ final class LogUpkeep {
             return false;
         }
         try {
-            return cleaner.cleanOnce(online(directory).stream().map(log -> new LogCompaction(log, directory, isFullyReplicated, compactionLimit))
-                    .toList());
+            ToLongFunction<PartitionLog> limit = log -> Math.min(compactionLimit.applyAsLong(log), Retention.keptFrom((SegmentedLog) log));
+            return cleaner.cleanOnce(online(directory).stream().map(log -> new LogCompaction(log, directory, isFullyReplicated, limit)).toList());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "Compaction in " + directory.path() + " failed and will be retried", e);
             return false;

@@ -203,6 +203,7 @@ public final class RemoteTier {
      */
     public long expiredEnd(LogConfig config, long nowMs, long bound, boolean byTime) throws IOException {
         long expired = log.logStartOffset();
+        long limit = Math.min(bound, Retention.keptFrom(log));
         long surplus = config.retentionBytes() >= 0 ? log.size() - config.retentionBytes() : 0;
         long logEnd = log.logEndOffset();
         List<LogSegment> all = List.copyOf(log.segments());
@@ -212,7 +213,7 @@ public final class RemoteTier {
             boolean tooOld = byTime && config.retentionMs() >= 0
                     && nowMs - Math.max(segment.retentionTimestamp(), segment.modifiedMs()) > config.retentionMs();
             boolean tooMuch = surplus > 0 && surplus >= segment.size();
-            if (segment.size() == 0 || end > bound || end > expired && !tooOld && !tooMuch) {
+            if (segment.size() == 0 || end > limit || end > expired && !tooOld && !tooMuch) {
                 break;
             }
             surplus -= segment.size();

@@ -1,5 +1,7 @@
 package org.milena.broker.replication;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -10,12 +12,14 @@ import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.time.BrokerClock;
+import org.milena.broker.time.ClusterClock;
 import org.milena.broker.time.Timer;
 
 /**
  * Whether this broker may delete records, on its disks or in the bucket. A fenced cluster may not, because it has the only copy of the records that
  * came after the restored point. A cluster that was down during the restore learns of its fence only from the bucket. So with the backup on, the
- * gate is closed from the start until the bucket has answered, or has failed for ten minutes.
+ * gate is closed from the start until the bucket has answered, or has failed for ten minutes. While the bucket fails, the cluster may be replaced
+ * unnoticed, so retention and compaction {@linkplain #keptSinceMs keep what the backup lacks}.
  *
  * <p>The controller puts a fence into the metadata. Each broker also keeps asking the bucket, because the cluster may have been replaced for the very
  * reason that it has no database or no controller. Thread-safe; nothing blocks.
@@ -24,9 +28,12 @@ public final class DeletionGate {
 
     private enum Finding { NONE_YET, FENCED, NOT_FENCED }
 
-    /** A bucket that fails must not fill the disks. */
+    private static final Logger LOG = System.getLogger(DeletionGate.class.getName());
+    /** A bucket that fails must not stop all retention. */
     private static final long PATIENCE_MS = 600_000;
     private static final long POLL_MS = 5_000;
+    /** A response that is older says nothing about a fence. */
+    private static final long TRUSTED_MS = 3 * POLL_MS;
     /** While the gate is closed, something waits for it. */
     private static final long CLOSED_POLL_MS = 1_000;
 
@@ -37,6 +44,8 @@ public final class DeletionGate {
     private volatile Supplier<CompletableFuture<Boolean>> fence;
     private volatile long askingSinceMs;
     private volatile Finding finding = Finding.NONE_YET;
+    private volatile long answeredMs;
+    private volatile boolean isSilenceLogged;
 
     public DeletionGate(Supplier<BrokerConfig> config, Supplier<MetadataImage> metadata, BrokerClock clock) {
         this.config = config;
@@ -68,6 +77,7 @@ public final class DeletionGate {
      */
     public void watch(Supplier<CompletableFuture<Boolean>> isFenced, Timer timer, Runnable onChange) {
         askingSinceMs = clock.monotonicMillis();
+        answeredMs = askingSinceMs;
         fence = isFenced;
         ask(timer, onChange);
     }
@@ -76,13 +86,41 @@ public final class DeletionGate {
         fence.get().whenComplete((isFenced, error) -> {
             Finding before = finding;
             if (error == null) {
+                answeredMs = clock.monotonicMillis();
                 finding = isFenced ? Finding.FENCED : Finding.NOT_FENCED;
             }
+            logSilence(error);
             if (finding != before) {
                 onChange.run();
             }
             timer.schedule(isOpen() ? POLL_MS : CLOSED_POLL_MS, () -> ask(timer, onChange));
         });
+    }
+
+    /** @param error null if the bucket has responded */
+    private void logSilence(Throwable error) {
+        if (error == null && isSilenceLogged) {
+            isSilenceLogged = false;
+            LOG.log(Level.INFO, "The backup's bucket responds again");
+        } else if (error != null && !isSilenceLogged && isSilent()) {
+            isSilenceLogged = true;
+            LOG.log(Level.WARNING, "The backup's bucket does not respond, so another site may take this cluster's place unnoticed. Retention and "
+                    + "compaction keep the records after the newest recovery point, which can fill the disks. Restore the bucket, or turn the backup "
+                    + "off: " + error);
+        }
+    }
+
+    private boolean isSilent() {
+        return clock.monotonicMillis() - answeredMs > TRUSTED_MS;
+    }
+
+    /** Retention and compaction must keep the segments that were written at this time or later; {@link Long#MAX_VALUE} if there are none. */
+    public long keptSinceMs() {
+        if (!canBeFenced() || (finding == Finding.NOT_FENCED && !isSilent())) {
+            return Long.MAX_VALUE;
+        }
+        long pointMs = BackupStatus.of(metadata.get()).newest().timeMs();
+        return pointMs == 0 ? Long.MAX_VALUE : pointMs - ClusterClock.TOLERANCE_MS; // Without a point, no site can take its place.
     }
 
     private boolean canBeFenced() {

@@ -57,6 +57,7 @@ import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.ReplicaRepairs;
 import org.milena.broker.replication.ReplicationQuota;
+import org.milena.broker.replication.TailComparison;
 import org.milena.broker.replication.TransactionPartitionRouter;
 import org.milena.broker.share.CoalescedCall;
 import org.milena.broker.time.Timer;
@@ -256,6 +257,7 @@ final class Clustered implements Topology {
         }));
         housekeeping.everySecond(replicas::reviewReplication);
         housekeeping.everySecondInEachDirectory((directory, thread) -> new ReplicaRepairs(repairs, directory, thread)::step);
+        housekeeping.everySecondInEachDirectory((directory, thread) -> new TailComparison(replicas, repairs.peers(), directory, thread)::step);
         housekeeping.everySecond(health::catchingUp);
         housekeeping.everySecond(unwritable::review);
     }

@@ -110,13 +110,12 @@ final class DamageSimulation {
             case WHILE_RUNNING -> damageSome(node);
             case WHILE_STOPPED -> {
                 stop(node);
+                changeBatch(node);
                 damageAndStart(node);
             }
             case WHILE_KILLED -> {
                 node.kill();
-                if (random.nextInt(3) == 0) {
-                    damage.flipEpoch(node, topics.get(random.nextInt(topics.size())).partition.toString());
-                }
+                changeBatch(node);
                 damageAndStart(node);
             }
             case POWER_CUT -> {
@@ -130,6 +129,14 @@ final class DamageSimulation {
                 work(30);
                 node.clockOffsetMs = 0;
             }
+        }
+    }
+
+    private void changeBatch(SimNode node) {
+        switch (random.nextInt(4)) {
+            case 0 -> damage.flipEpoch(node, topics.get(random.nextInt(topics.size())).partition.toString());
+            case 1 -> damage.forgeBatch(node, events.partition.toString());
+            default -> { }
         }
     }
 
@@ -251,7 +258,7 @@ final class DamageSimulation {
 
     private boolean isScrubbedAndSound(LogDirectory directory, long sinceMs) {
         return directory.scrub().orElseThrow().hasCompletedPassSince(sinceMs) && directory.damage().logs().isEmpty()
-                && directory.damage().unopened().isEmpty();
+                && directory.damage().unopened().isEmpty() && directory.damage().uncompared().isEmpty();
     }
 
     private static LogDirectory directory(SimNode node) {

@@ -12,6 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.log.AppendOrigin;
@@ -37,6 +38,8 @@ final class SimCheckedTopic {
     private final boolean isCompacted;
     private final List<KeyedEntry> committed = new ArrayList<>();
     private final Map<Long, String> acknowledged = new TreeMap<>();
+    /** By base offset, as the first replica that was checked had them. */
+    private final Map<Long, String> batches = new TreeMap<>();
     private long deletableBelow;
     private short producerEpoch;
     /** How the open transaction is to end; null between transactions. */
@@ -217,6 +220,19 @@ final class SimCheckedTopic {
                 continue;
             }
             checkRecords(log, Math.max(log.localStartOffset(), deletableBelow), name);
+            checkBatches(log, name);
+        }
+    }
+
+    /** The checksum covers what the comparison of the records leaves out, and no checksum covers the epoch. */
+    private void checkBatches(PartitionLog log, String name) {
+        for (long offset = Math.max(log.localStartOffset(), deletableBelow); offset < log.logEndOffset();) {
+            for (RecordBatch batch : SimPeers.copy(log.read(offset, 1 << 20, log.logEndOffset(), true)).batches()) {
+                String found = "epoch " + batch.partitionLeaderEpoch() + " and checksum " + batch.checksum();
+                String known = batches.computeIfAbsent(batch.baseOffset(), first -> found);
+                Invariant.DURABILITY.check(found.equals(known), () -> name + " has " + found + " at " + batch.baseOffset() + ", not " + known);
+                offset = batch.nextOffset();
+            }
         }
     }
 

@@ -5,18 +5,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.Crc32C;
 import org.milena.broker.log.SimulatedDisk;
 
 /** Damages the files of simulated brokers, as disks and file systems do. */
@@ -28,6 +25,8 @@ final class SimDiskDamage {
     private static final int MAX_BLOCK_BYTES = 256;
     /** In a batch, after its base offset and length. */
     private static final int EPOCH_POSITION = 12;
+    private static final int ATTRIBUTES_POSITION = 21;
+    private static final int BASE_TIMESTAMP_POSITION = 27;
 
     /** How often each kind of damage, and damage to each type of file, has happened. */
     final Map<String, Long> counts = new TreeMap<>();
@@ -56,21 +55,35 @@ final class SimDiskDamage {
         }
     }
 
-    /** Flips a high bit of a leader epoch in the last segment of a log. No CRC covers it, and a random position hardly ever hits it. */
+    /** Flips a bit of a leader epoch. No CRC covers it, and a random position hardly ever hits it. */
     void flipEpoch(SimNode node, String log) {
+        changeBatch(node, log, "flipped epochs", batch -> batch.putInt(EPOCH_POSITION,
+                batch.getInt(EPOCH_POSITION) ^ 1 << random.nextInt(random.nextBoolean() ? 2 : Integer.SIZE)));
+    }
+
+    /** Replaces a batch by another valid one, as a misplaced block does that comes from a log with the same layout. */
+    void forgeBatch(SimNode node, String log) {
+        changeBatch(node, log, "forged batches", batch -> {
+            batch.putLong(BASE_TIMESTAMP_POSITION, batch.getLong(BASE_TIMESTAMP_POSITION) - 1);
+            batch.putInt(DefaultRecordBatch.CRC_OFFSET, (int) Crc32C.compute(batch, ATTRIBUTES_POSITION, batch.limit() - ATTRIBUTES_POSITION));
+        });
+    }
+
+    /** Changes one batch in the last segment of a log. */
+    private void changeBatch(SimNode node, String log, String kind, Consumer<ByteBuffer> change) {
         Path file = node.disk().files().stream().filter(each -> each.toString().matches(".*/" + log + "/\\d+\\.log")).max(Path::compareTo)
                 .orElse(null);
         byte[] bytes = file == null ? new byte[0] : node.disk().content(file);
         ByteBuffer batches = ByteBuffer.wrap(bytes);
-        List<Integer> positions = new ArrayList<>();
+        List<ByteBuffer> whole = new ArrayList<>();
         for (int at = 0; at + DefaultRecordBatch.RECORD_BATCH_OVERHEAD <= bytes.length; at += EPOCH_POSITION + batches.getInt(at + Long.BYTES)) {
-            positions.add(at + EPOCH_POSITION);
+            whole.add(batches.slice(at, EPOCH_POSITION + batches.getInt(at + Long.BYTES)));
         }
-        if (!positions.isEmpty()) {
-            int position = any(positions);
-            batches.putInt(position, batches.getInt(position) ^ 1 << random.nextInt(Byte.SIZE, Integer.SIZE));
-            cluster.trace(() -> "the epoch at " + position + " becomes " + batches.getInt(position) + " in " + file + " of broker " + node.id);
-            counts.merge("flipped epochs", 1L, Long::sum);
+        if (!whole.isEmpty()) {
+            ByteBuffer batch = any(whole);
+            change.accept(batch);
+            cluster.trace(() -> kind + ": offset " + batch.getLong(0) + " in " + file + " of broker " + node.id);
+            counts.merge(kind, 1L, Long::sum);
             node.disk().corrupt(file, bytes);
         }
     }
@@ -109,30 +122,11 @@ final class SimDiskDamage {
             }
             case MISPLACED_BLOCK -> {
                 List<Path> alike = disk.files().stream().filter(other -> isInUse(other) && type(other).equals(type(file))).toList();
-                byte[] changed = withBlock(bytes.clone(), from, to, disk.content(any(alike)));
-                if (node.running() || !type(file).equals("log") || !replacesWholeBatch(bytes, changed)) {
-                    disk.corrupt(file, changed);
-                }
+                disk.corrupt(file, withBlock(bytes, from, to, disk.content(any(alike))));
             }
             case LOST_FILE -> disk.lose(file);
             case SHORTENED_FILE -> disk.corrupt(file, Arrays.copyOf(bytes, from));
             case READ_ERROR -> disk.makeUnreadable(file, from);
-        }
-    }
-
-    /** A recovery cannot tell an unflushed batch from another valid one at the same offsets. The manual names that limit. */
-    private static boolean replacesWholeBatch(byte[] before, byte[] after) {
-        try {
-            Iterator<MutableRecordBatch> changed = MemoryRecords.readableRecords(ByteBuffer.wrap(after)).batches().iterator();
-            for (RecordBatch original : MemoryRecords.readableRecords(ByteBuffer.wrap(before)).batches()) {
-                RecordBatch other = changed.hasNext() ? changed.next() : original;
-                if (other.checksum() != original.checksum()) {
-                    return other.isValid() && other.baseOffset() == original.baseOffset();
-                }
-            }
-            return false;
-        } catch (CorruptRecordException e) {
-            return false;
         }
     }
 

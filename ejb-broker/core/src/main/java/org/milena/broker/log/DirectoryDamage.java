@@ -18,6 +18,7 @@ public final class DirectoryDamage {
     private final LongAdder findings = new LongAdder();
     private final LongAdder repairs = new LongAdder();
     private final Set<SegmentedLog> logs = ConcurrentHashMap.newKeySet();
+    private final Set<SegmentedLog> uncompared = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> unopened = ConcurrentHashMap.newKeySet();
     private volatile boolean hasLostRecords;
 
@@ -43,6 +44,16 @@ public final class DirectoryDamage {
         logs.removeIf(log -> log.closed() || log.directory().damage() != this);
         return logs.stream().filter(log -> !log.integrity().isSound()).sorted(Comparator.comparing(log -> log.topicPartition().toString()))
                 .map(PartitionLog.class::cast).toList();
+    }
+
+    /** The open logs with batches {@linkplain LogIntegrity#uncomparedFrom to compare}, in the order of their names. */
+    public List<PartitionLog> uncompared() {
+        uncompared.removeIf(log -> log.closed() || log.integrity().uncomparedFrom() == LogIntegrity.ALL_COMPARED);
+        return uncompared.stream().sorted(Comparator.comparing(log -> log.topicPartition().toString())).map(PartitionLog.class::cast).toList();
+    }
+
+    void awaitComparison(SegmentedLog log) {
+        uncompared.add(log);
     }
 
     /** The partitions whose logs were too damaged to open, in the order of their names. */

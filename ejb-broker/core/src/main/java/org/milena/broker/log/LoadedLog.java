@@ -32,7 +32,8 @@ record LoadedLog(TopicPartition partition, Path path, Uuid topicId, ConcurrentSk
      * @param suspicion        see {@link LogIntegrity#isSuspect}; null if there is none
      * @param acceptedLoss     see {@link LogIntegrity#acceptedLoss}
      * @param unconfirmedEpoch the latest leader epoch if only a batch's header has it, where no CRC covers it; otherwise -1
+     * @param uncomparedFrom   see {@link LogIntegrity#uncomparedFrom}
      */
-    record Doubts(boolean hasKeptFiles, String suspicion, OptionalLong acceptedLoss, int unconfirmedEpoch) {
+    record Doubts(boolean hasKeptFiles, String suspicion, OptionalLong acceptedLoss, int unconfirmedEpoch, long uncomparedFrom) {
     }
 }

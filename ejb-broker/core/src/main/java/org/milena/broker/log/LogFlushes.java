@@ -85,6 +85,7 @@ final class LogFlushes {
                 log.epochs().write(true);
                 LogSegment active = log.active();
                 if (active.size() > 0) {
+                    active.notePrefix(log.logEndOffset());
                     active.seal();
                     active.offsets().persist(true, false);
                     active.times().persist(true, false);
@@ -126,6 +127,7 @@ final class LogFlushes {
                 segment = log.active();
                 end = log.logEndOffset();
                 size = segment.size();
+                segment.notePrefix(end);
                 snapshot = producers.snapshot();
             }
             try {

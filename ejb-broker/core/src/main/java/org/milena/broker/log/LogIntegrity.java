@@ -17,6 +17,9 @@ import java.util.OptionalLong;
  */
 public final class LogIntegrity {
 
+    /** The {@link #uncomparedFrom} of a log that needs no comparison. */
+    public static final long ALL_COMPARED = Long.MAX_VALUE;
+
     /** The suffix of the segment files that are kept while the log is copied again. */
     static final String KEPT = ".damaged";
     /** The file by which a log stays {@linkplain #isSuspect suspect} across restarts. It is empty, or has the {@link #acceptedLoss}. */
@@ -41,6 +44,8 @@ public final class LogIntegrity {
     /** Why the log is suspect; null if it is not. */
     private volatile String suspicion;
     private volatile int unconfirmedEpoch;
+    private volatile long uncomparedFrom;
+    private final long endAtStart;
     private volatile boolean hasHadDamage;
     private volatile boolean isUnrepairable;
     private volatile long keptSearchedAt = -1;
@@ -54,6 +59,8 @@ public final class LogIntegrity {
         this.suspicion = doubts.suspicion();
         this.acceptedLoss = doubts.acceptedLoss();
         this.unconfirmedEpoch = doubts.unconfirmedEpoch();
+        this.uncomparedFrom = doubts.uncomparedFrom();
+        this.endAtStart = log.logEndOffset();
         this.coldBelow = log.logEndOffset();
         this.nextColdBelow = coldBelow;
     }
@@ -84,9 +91,35 @@ public final class LogIntegrity {
         int epoch = unconfirmedEpoch;
         unconfirmedEpoch = -1;
         if (epoch > metadataEpoch && !isSuspect()) {
-            suspicion = "its unflushed records have leader epoch " + epoch + ", and the metadata has " + metadataEpoch;
-            reportSuspicion();
+            suspect("its unflushed records have leader epoch " + epoch + ", and the metadata has " + metadataEpoch);
         }
+    }
+
+    public void suspect(String reason) {
+        suspicion = reason;
+        reportSuspicion();
+    }
+
+    /**
+     * The first offset of the batches that a recovery has read without a checksum from before the crash. Only another replica can show whether they
+     * are those that were written.
+     */
+    public long uncomparedFrom() {
+        return uncomparedFrom;
+    }
+
+    public long uncomparedEnd() {
+        return Math.min(endAtStart, log.logEndOffset());
+    }
+
+    /** No batch below this offset needs a comparison any more. */
+    public void setComparedBelow(long offset) {
+        uncomparedFrom = offset >= uncomparedEnd() ? ALL_COMPARED : offset;
+    }
+
+    /** Whether compaction may have changed or removed batches, here or on another replica. */
+    public boolean mayBeCompacted() {
+        return !log.gaps().isDense() || log.config().cleanupCompact();
     }
 
     public Copy copy() {
@@ -134,6 +167,9 @@ public final class LogIntegrity {
         if (isSuspect()) {
             reportSuspicion();
             storeSuspicion();
+        }
+        if (uncomparedFrom != ALL_COMPARED) {
+            log.directory().damage().awaitComparison(log);
         }
         if (copy != Copy.NONE || log.segments().stream().anyMatch(segment -> !segment.damage().isEmpty())) {
             watch();
@@ -332,11 +368,12 @@ public final class LogIntegrity {
     public void beginCopy() {
         log.exclusively(() -> {
             long first = log.segments().iterator().next().baseOffset();
-            boolean keepsBeginning = copy != Copy.REQUIRED && !isSuspect() && log.gaps().isDense() && !log.config().cleanupCompact();
+            boolean keepsBeginning = copy != Copy.REQUIRED && !isSuspect() && !mayBeCompacted();
             long from = log.segments().stream().filter(segment -> keepsBeginning && !segment.damage().isEmpty())
                     .mapToLong(LogSegment::baseOffset).findFirst().orElse(first);
             copy = Copy.RUNNING;
             keptSearchedAt = -1;
+            uncomparedFrom = from <= uncomparedFrom ? ALL_COMPARED : uncomparedFrom;
             log.giveUpFrom(from);
             if (isSuspect()) {
                 log.restartAt(0); // Its start offset may be wrong too.
@@ -353,7 +390,7 @@ public final class LogIntegrity {
      * already looked for. A compacted log takes none, for the reason in {@link #beginCopy}.
      */
     public ByteBuffer keptBatches(int leaderEpoch) {
-        boolean mayHaveAny = copy == Copy.RUNNING && log.gaps().isDense() && !log.config().cleanupCompact();
+        boolean mayHaveAny = copy == Copy.RUNNING && !mayBeCompacted();
         if (!mayHaveAny || keptSearchedAt == log.logEndOffset()) {
             return ByteBuffer.allocate(0);
         }

@@ -17,19 +17,25 @@ import org.apache.kafka.common.Uuid;
  *
  * @param remote          the content of the {@link RemoteMarker}; null if the log has none
  * @param exactEpochsFrom see {@link LeaderEpochs#exactFrom}
+ * @param uncomparedFrom  see {@link LogIntegrity#uncomparedFrom}
  * @param segments        ascending. Only the last may be open
  */
 record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, RemoteMarker remote, EpochHistory epochs, long exactEpochsFrom,
-                   List<Segment> segments) {
+                   long uncomparedFrom, List<Segment> segments) {
 
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int NO_CHECKSUM = -1;
 
     /**
      * @param endOffset the base offset of the next segment; for an open segment, the offset up to which it was on disk
      * @param closed    null for an open segment, whose checksums cover only the beginnings of its indexes
+     * @param prefix    of an open segment; null for a closed one, and if none is known
      */
-    record Segment(long baseOffset, long endOffset, SegmentChecksums checksums, Closed closed) {
+    record Segment(long baseOffset, long endOffset, SegmentChecksums checksums, Closed closed, Prefix prefix) {
+    }
+
+    /** The first {@code size} bytes of an open segment, with their {@link SegmentChecksums#batches}. */
+    record Prefix(int size, long endOffset, long checksum) {
     }
 
     /** @param maxTimestamp may be {@link LogSegment#UNKNOWN} */
@@ -67,12 +73,12 @@ record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, 
             return this;
         }
         List<Segment> shorter = new ArrayList<>(segments);
-        shorter.set(segments.size() - 1, new Segment(last().baseOffset(), last().baseOffset(), last().checksums(), null));
+        shorter.set(segments.size() - 1, new Segment(last().baseOffset(), last().baseOffset(), last().checksums(), null, last().prefix()));
         return with(shorter);
     }
 
     private LogManifest with(List<Segment> others) {
-        return new LogManifest(partition, topicId, logStartOffset, remote, epochs, exactEpochsFrom, others);
+        return new LogManifest(partition, topicId, logStartOffset, remote, epochs, exactEpochsFrom, uncomparedFrom, others);
     }
 
     byte[] encode() throws IOException {
@@ -95,6 +101,7 @@ record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, 
             out.writeLong(entry.startOffset());
         }
         out.writeLong(exactEpochsFrom);
+        out.writeLong(uncomparedFrom);
         out.writeInt(segments.size());
         for (Segment segment : segments) {
             write(segment, out);
@@ -113,6 +120,7 @@ record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, 
         Closed closed = segment.closed();
         out.writeBoolean(closed != null);
         if (closed == null) {
+            write(segment.prefix(), out);
             return;
         }
         out.writeInt(closed.size());
@@ -125,6 +133,15 @@ record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, 
             out.writeLong(range.firstOffset());
             out.writeLong(range.endOffset());
             out.writeUTF(range.cause());
+        }
+    }
+
+    private static void write(Prefix prefix, DataOutputStream out) throws IOException {
+        out.writeBoolean(prefix != null);
+        if (prefix != null) {
+            out.writeInt(prefix.size());
+            out.writeLong(prefix.endOffset());
+            out.writeLong(prefix.checksum());
         }
     }
 
@@ -152,11 +169,13 @@ record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, 
             epochs.add(new EpochHistory.Entry(in.readInt(), in.readLong()));
         }
         long exactEpochsFrom = in.readLong();
+        long uncomparedFrom = in.readLong();
         List<Segment> segments = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
             segments.add(readSegment(in));
         }
-        return Optional.of(new LogManifest(partition, topicId, logStartOffset, remote, new EpochHistory(epochs), exactEpochsFrom, segments));
+        return Optional.of(new LogManifest(partition, topicId, logStartOffset, remote, new EpochHistory(epochs), exactEpochsFrom,
+                uncomparedFrom, segments));
     }
 
     private static Segment readSegment(DataInputStream in) throws IOException {
@@ -167,7 +186,15 @@ record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, 
         FileChecksum timeIndex = readChecksum(in);
         FileChecksum transactionIndex = readChecksum(in);
         Closed closed = in.readBoolean() ? readClosed(baseOffset, in) : null;
-        return new Segment(baseOffset, endOffset, new SegmentChecksums(batches, offsetIndex, timeIndex, transactionIndex), closed);
+        Prefix prefix = closed == null && in.readBoolean() ? readPrefix(in) : null;
+        return new Segment(baseOffset, endOffset, new SegmentChecksums(batches, offsetIndex, timeIndex, transactionIndex), closed, prefix);
+    }
+
+    private static Prefix readPrefix(DataInputStream in) throws IOException {
+        int size = in.readInt();
+        long endOffset = in.readLong();
+        long checksum = in.readLong();
+        return new Prefix(size, endOffset, checksum);
     }
 
     private static Closed readClosed(long baseOffset, DataInputStream in) throws IOException {

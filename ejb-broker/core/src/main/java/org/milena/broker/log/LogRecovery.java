@@ -135,7 +135,7 @@ final class LogRecovery {
         checkForLostFiles(wasCheckpointed || clean && end > 0);
         return new LoadedLog(partition, path, topicId(), segments, epochs, producers, snapshot, start, end,
                 Math.min(unfinishedFrom, clean ? end : Math.min(recoveryPoint, end)), marker != null ? segments.firstKey() : 0,
-                new LoadedLog.Markers(manifest, marker, !mayHaveGaps(), doubts(knownEpoch)));
+                new LoadedLog.Markers(manifest, marker, !mayHaveGaps(), doubts(knownEpoch, end)));
     }
 
     /** Some of Milena's own files have the same suffix, so that earlier releases delete them. */
@@ -156,7 +156,7 @@ final class LogRecovery {
         }
     }
 
-    private LoadedLog.Doubts doubts(int knownEpoch) throws IOException {
+    private LoadedLog.Doubts doubts(int knownEpoch, long end) throws IOException {
         boolean hasKeptFiles = files.keySet().stream().anyMatch(name -> name.endsWith(LogIntegrity.KEPT));
         OptionalLong acceptedLoss = OptionalLong.empty();
         if (files.containsKey(LogIntegrity.SUSPECT)) {
@@ -165,7 +165,22 @@ final class LogRecovery {
             suspicion = acceptedLoss.isPresent() ? "an operator has accepted a loss" : "an earlier start has found it so";
         }
         int latestEpoch = epochs.latest().orElse(-1);
-        return new LoadedLog.Doubts(hasKeptFiles, suspicion, acceptedLoss, !clean && latestEpoch > knownEpoch ? latestEpoch : -1);
+        int unconfirmedEpoch = !clean && latestEpoch > knownEpoch ? latestEpoch : -1;
+        long uncomparedFrom = Math.min(manifest == null ? LogIntegrity.ALL_COMPARED : manifest.uncomparedFrom(), clean ? end : checksummedEnd());
+        return new LoadedLog.Doubts(hasKeptFiles, suspicion, acceptedLoss, unconfirmedEpoch,
+                uncomparedFrom < end ? uncomparedFrom : LogIntegrity.ALL_COMPARED);
+    }
+
+    /** The offset from which the manifest has no checksum of the batches. The flushed part of an earlier release's log is trusted. */
+    private long checksummedEnd() {
+        if (manifest == null) {
+            return recoveryPoint;
+        }
+        if (!manifest.hasOpenSegment()) {
+            return manifest.endOffset();
+        }
+        LogManifest.Segment open = manifest.segments().get(manifest.segments().size() - 1);
+        return open.prefix() == null ? open.baseOffset() : open.prefix().endOffset();
     }
 
     private void readManifest() throws IOException {
@@ -295,6 +310,7 @@ final class LogRecovery {
             segments.put(base, segment);
             if (entry != null) {
                 segment.expect(entry.checksums());
+                segment.expect(entry.prefix());
             }
             if (trusted) {
                 end = openTrusted(segment, later);

@@ -39,6 +39,8 @@ final class LogSegment {
     private volatile boolean retired;
     /** See {@link SegmentChecksums#batches}. */
     private volatile long checksum = SegmentChecksums.UNKNOWN;
+    /** What the manifest says of the batches while the segment is open; null if nothing. */
+    private volatile LogManifest.Prefix prefix;
     private volatile List<DamagedRange> damage = List.of();
     private volatile int truncations;
 
@@ -134,12 +136,32 @@ final class LogSegment {
     }
 
     LogManifest.Segment describeOpen(long flushedOffset) {
-        return new LogManifest.Segment(baseOffset, flushedOffset, checksums(SegmentChecksums.UNKNOWN, flushedOffset), null);
+        LogManifest.Prefix flushed = prefix != null && prefix.endOffset() <= flushedOffset ? prefix : null;
+        return new LogManifest.Segment(baseOffset, flushedOffset, checksums(SegmentChecksums.UNKNOWN, flushedOffset), null, flushed);
+    }
+
+    /** Notes the checksum of the batches so far, for the manifest after the next flush. Under the log's lock. */
+    void notePrefix(long endOffset) {
+        prefix = size == 0 || checksum == SegmentChecksums.UNKNOWN ? null : new LogManifest.Prefix(size, endOffset, checksum);
+    }
+
+    /** The checksum continues from the manifest's, once a recovery has indexed the batches that it covers. */
+    void expect(LogManifest.Prefix written) {
+        prefix = written;
+    }
+
+    private void continueFromPrefix(int position, int bytes) {
+        if (prefix != null && position < prefix.size() && position + bytes >= prefix.size()) {
+            if (checksum != SegmentChecksums.UNKNOWN && checksum != prefix.checksum()) {
+                log.suspect();
+            }
+            checksum = prefix.checksum();
+        }
     }
 
     LogManifest.Segment describeClosed(long endOffset) {
         return new LogManifest.Segment(baseOffset, endOffset, checksums(checksum, endOffset),
-                new LogManifest.Closed(size, maxTimestamp, offsetOfMaxTimestamp, damage));
+                new LogManifest.Closed(size, maxTimestamp, offsetOfMaxTimestamp, damage), null);
     }
 
     private SegmentChecksums checksums(long batches, long endOffset) {
@@ -253,6 +275,7 @@ final class LogSegment {
                 new AbortedTransactions(new LogFile(pool, file(directory, baseOffset, TXN_INDEX))), modifiedMs);
         copy.restore(size, maxTimestamp, offsetOfMaxTimestamp, modifiedMs, true);
         copy.checksum = checksum;
+        copy.prefix = prefix;
         copy.damage = damage;
         copy.aborted.expect(aborted.checksumBelow(Long.MAX_VALUE));
         copy.createdMs = createdMs;
@@ -300,6 +323,7 @@ final class LogSegment {
         if (checksum != SegmentChecksums.UNKNOWN) {
             checksum += SegmentChecksums.ofBatch(batch, at);
         }
+        continueFromPrefix(position, bytes);
         if (timestamp > maxTimestamp) {
             maxTimestamp = timestamp;
             offsetOfMaxTimestamp = lastOffset;
@@ -469,6 +493,7 @@ final class LogSegment {
         int end = first == null ? size : first.position();
         Disk.Handle handle = log.acquire();
         try {
+            long remaining = checksumBefore(handle, end);
             truncations++;
             handle.truncate(end);
             offsets.reset();
@@ -476,10 +501,30 @@ final class LogSegment {
             aborted.truncate(offset);
             restore(0, -1, -1, modifiedMs, false);
             checksum = 0;
+            prefix = prefix != null && prefix.size() <= end ? prefix : null;
             reindex(handle, end, indexInterval);
+            if (remaining != SegmentChecksums.UNKNOWN && remaining != checksum) {
+                checksum = remaining;
+                log.suspect();
+            }
         } finally {
             content.onTruncate(end);
             log.release();
+        }
+    }
+
+    /** Subtracts the later batches, because the earlier ones in the file may not be those that were written. */
+    private long checksumBefore(Disk.Handle handle, int end) {
+        if (end == 0 || checksum == SegmentChecksums.UNKNOWN) {
+            return SegmentChecksums.UNKNOWN;
+        }
+        long[] remaining = {checksum};
+        try {
+            int scanned = new SegmentScanner(handle, 0, baseOffset, false)
+                    .scan(end, size, (b, at, position, bytes) -> remaining[0] -= SegmentChecksums.ofBatch(b, at));
+            return scanned == size && remaining[0] >= 0 ? remaining[0] : SegmentChecksums.UNKNOWN;
+        } catch (IOException e) {
+            return SegmentChecksums.UNKNOWN;
         }
     }
 

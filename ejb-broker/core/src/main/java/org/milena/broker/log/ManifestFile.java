@@ -180,6 +180,7 @@ final class ManifestFile {
         RemoteMarker remote = log.tier().marker();
         long storedEnd = remote == null ? end : Math.max(end, remote.localStartOffset());
         EpochHistory epochs = new EpochHistory(log.epochs().snapshot().entries().stream().filter(entry -> entry.startOffset() < storedEnd).toList());
-        return new LogManifest(log.topicPartition(), log.topicId(), log.logStartOffset(), remote, epochs, log.epochs().exactFrom(), described);
+        return new LogManifest(log.topicPartition(), log.topicId(), log.logStartOffset(), remote, epochs, log.epochs().exactFrom(),
+                log.integrity().uncomparedFrom(), described);
     }
 }

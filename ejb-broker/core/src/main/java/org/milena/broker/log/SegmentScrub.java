@@ -23,6 +23,8 @@ final class SegmentScrub {
     private final LogSegment segment;
     private final int truncations;
     private final int size;
+    /** The checksum of the first {@link #size} bytes. */
+    private final long written;
     private final SegmentCheck.Rules rules;
     private final SegmentCheck check;
     private final boolean isClosed;
@@ -39,6 +41,7 @@ final class SegmentScrub {
         this.segment = segment;
         this.truncations = segment.truncations();
         this.size = segment.size();
+        this.written = segment.checksum();
         this.rules = log.integrity().rules(segment);
         this.check = new SegmentCheck(rules, size, this::onSoundBatch);
         this.isClosed = !segment.offsets().inMemory();
@@ -117,13 +120,13 @@ final class SegmentScrub {
     }
 
     private List<DamagedRange> damage() {
-        if (!check.damage().isEmpty() || !isClosed) {
+        if (!check.damage().isEmpty()) {
             return check.damage();
         }
-        if (segment.checksum() == SegmentChecksums.UNKNOWN) {
+        if (isClosed && segment.checksum() == SegmentChecksums.UNKNOWN) {
             segment.setChecksum(check.checksum());
         }
-        if (segment.checksum() == check.checksum()) {
+        if (written == SegmentChecksums.UNKNOWN || written == check.checksum()) {
             return List.of();
         }
         return List.of(new DamagedRange(segment.baseOffset(), 0, size, segment.baseOffset(), rules.endOffset(),

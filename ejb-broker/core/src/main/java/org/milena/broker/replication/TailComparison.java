@@ -1,0 +1,189 @@
+package org.milena.broker.replication;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.requests.FetchMetadata;
+import org.milena.broker.cluster.InterBrokerSender;
+import org.milena.broker.log.LogDirectory;
+import org.milena.broker.log.LogIntegrity;
+import org.milena.broker.log.LogRead;
+import org.milena.broker.log.PartitionLog;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+
+/**
+ * Compares the batches that {@linkplain LogIntegrity#uncomparedFrom no checksum covers after a crash} with those of the other in-sync replicas. A log
+ * becomes suspect if all of them contradict it, since one that has crashed too may be the wrong one. It fetches committed records as a consumer
+ * does, so the other brokers may run any release, and leaders and followers are treated alike.
+ *
+ * <p>One request is in flight for each log directory. Confined to the directory's housekeeping thread, which calls {@link #step} once a second.
+ */
+public final class TailComparison {
+
+    private static final System.Logger LOG = System.getLogger(TailComparison.class.getName());
+    private static final int MAX_BYTES = 1 << 20;
+    /** A follower serves only consumers that have a rack. */
+    private static final String RACK = "milena-tail-comparison";
+
+    /** What one other replica says of the next batches. */
+    private enum Verdict { CONFIRMED, CONTRADICTED, NONE_YET }
+
+    private final ReplicaManager replicas;
+    private final InterBrokerSender peers;
+    private final LogDirectory directory;
+    private final Executor thread;
+    /** The logs that this round has not finished with. */
+    private final Queue<PartitionLog> round = new ArrayDeque<>();
+
+    public TailComparison(ReplicaManager replicas, InterBrokerSender peers, LogDirectory directory, Executor thread) {
+        this.replicas = replicas;
+        this.peers = peers;
+        this.directory = directory;
+        this.thread = thread;
+    }
+
+    public void step() {
+        if (round.isEmpty()) {
+            round.addAll(directory.damage().uncompared());
+            proceed();
+        }
+    }
+
+    private void proceed() {
+        PartitionLog log = round.peek();
+        if (log == null) {
+            return;
+        }
+        CompletableFuture.completedFuture(log).thenCompose(this::compareNext).whenCompleteAsync((verdict, error) -> {
+            if (error != null) {
+                LOG.log(Level.DEBUG, "The last batches of " + log.topicPartition() + " cannot be compared yet", error);
+            }
+            if (verdict != Verdict.CONFIRMED) {
+                round.remove();
+            }
+            proceed();
+        }, thread);
+    }
+
+    /** A replica outside the ISR may still have records that it is about to truncate. */
+    private CompletableFuture<Verdict> compareNext(PartitionLog log) {
+        LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
+        PartitionImage state = state(log);
+        if (state == null || !integrity.isSound() || !state.isr().contains(replicas.broker())) {
+            return CompletableFuture.completedFuture(Verdict.NONE_YET);
+        }
+        integrity.setComparedBelow(state.replicas().size() == 1 ? LogIntegrity.ALL_COMPARED
+                : Math.max(integrity.uncomparedFrom(), Math.max(log.logStartOffset(), log.localStartOffset())));
+        List<Integer> others = state.isr().stream().filter(broker -> broker != replicas.broker()).toList();
+        if (others.isEmpty() || integrity.uncomparedFrom() >= log.highWatermark()) {
+            return CompletableFuture.completedFuture(Verdict.NONE_YET);
+        }
+        long offset = integrity.uncomparedFrom();
+        return ask(log, state.leaderEpoch(), others).thenApply(verdict -> {
+            if (verdict == Verdict.CONTRADICTED && integrity.isSound()) {
+                integrity.suspect("brokers " + others + " have other batches from offset " + offset + " on than it has had since a crash");
+            }
+            return verdict;
+        });
+    }
+
+    private PartitionImage state(PartitionLog log) {
+        TopicImage topic = replicas.metadata().topic(log.topicId());
+        int index = log.topicPartition().partition();
+        return topic == null || index >= topic.partitions().size() ? null : topic.partitions().get(index);
+    }
+
+    /** Asks one broker after the other, until one does not contradict the log. */
+    private CompletableFuture<Verdict> ask(PartitionLog log, int leaderEpoch, List<Integer> brokers) {
+        LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
+        long offset = integrity.uncomparedFrom();
+        return peers.send(brokers.get(0), ApiKeys.FETCH, ReplicaFetcher.VERSION, request(log, leaderEpoch, offset)).thenComposeAsync(response -> {
+            PartitionImage state = state(log);
+            boolean isCurrent = state != null && state.leaderEpoch() == leaderEpoch && integrity.uncomparedFrom() == offset;
+            Verdict verdict = isCurrent ? compare(log, ((FetchResponseData) response).responses().get(0).partitions().get(0)) : Verdict.NONE_YET;
+            return verdict == Verdict.CONTRADICTED && brokers.size() > 1 ? ask(log, leaderEpoch, brokers.subList(1, brokers.size()))
+                    : CompletableFuture.completedFuture(verdict);
+        }, thread);
+    }
+
+    private static FetchRequestData request(PartitionLog log, int leaderEpoch, long offset) {
+        FetchRequestData.FetchPartition partition = new FetchRequestData.FetchPartition().setPartition(log.topicPartition().partition())
+                .setFetchOffset(offset).setCurrentLeaderEpoch(leaderEpoch).setPartitionMaxBytes(MAX_BYTES);
+        return new FetchRequestData().setMaxWaitMs(0).setMinBytes(0).setMaxBytes(MAX_BYTES).setSessionEpoch(FetchMetadata.FINAL_EPOCH).setRackId(RACK)
+                .setTopics(List.of(new FetchRequestData.FetchTopic().setTopicId(log.topicId()).setPartitions(List.of(partition))));
+    }
+
+    private static Verdict compare(PartitionLog log, PartitionData data) {
+        LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
+        long offset = integrity.uncomparedFrom();
+        if (data.errorCode() != Errors.NONE.code() || !(data.records() instanceof MemoryRecords fetched)) {
+            return Verdict.NONE_YET;
+        }
+        NavigableMap<Long, RecordBatch> theirs = new TreeMap<>();
+        fetched.batches().forEach(batch -> theirs.put(batch.lastOffset(), batch));
+        if (theirs.isEmpty()) {
+            return Verdict.NONE_YET;
+        }
+        long compared = offset;
+        for (RecordBatch own : read(log, offset).batches()) {
+            if (own.baseOffset() > theirs.lastKey()) {
+                compared = own.baseOffset();
+                break;
+            }
+            if (differ(own, theirs.get(own.lastOffset()), integrity.mayBeCompacted())) {
+                return Verdict.CONTRADICTED;
+            }
+            compared = own.nextOffset();
+        }
+        integrity.setComparedBelow(compared);
+        return compared > offset ? Verdict.CONFIRMED : Verdict.NONE_YET;
+    }
+
+    private static MemoryRecords read(PartitionLog log, long offset) {
+        LogRead read = log.read(offset, MAX_BYTES, log.highWatermark(), true);
+        try {
+            ByteBuffer bytes = ByteBuffer.allocate(read.sizeInBytes());
+            int count = 1;
+            while (bytes.hasRemaining() && count > 0) {
+                count = read.read(bytes, bytes.position());
+            }
+            return MemoryRecords.readableRecords(bytes.flip());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            read.release();
+        }
+    }
+
+    /** @param theirs null if the other replica has no batch that ends at the same offset */
+    private static boolean differ(RecordBatch own, RecordBatch theirs, boolean mayBeCompacted) {
+        if (theirs == null) {
+            return !mayBeCompacted;
+        }
+        if (own.partitionLeaderEpoch() != theirs.partitionLeaderEpoch()) {
+            return true;
+        }
+        return isUncompacted(own) && isUncompacted(theirs) && own.checksum() != theirs.checksum();
+    }
+
+    private static boolean isUncompacted(RecordBatch batch) {
+        Integer count = batch.countOrNull();
+        return count != null && count == batch.nextOffset() - batch.baseOffset() && batch.deleteHorizonMs().isEmpty();
+    }
+}

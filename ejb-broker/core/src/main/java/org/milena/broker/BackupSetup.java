@@ -70,7 +70,7 @@ final class BackupSetup {
         Runnable applyFence = () -> fence(partitions.replicas().hold(), context);
         context.deletionGate().watch(() -> FenceWatch.isFenced(bucket, context.metadata().image()), scheduler, applyFence);
         context.observe((before, after) -> applyFence.run());
-        logs.manager().keepWrittenSince(context.deletionGate()::keptSinceMs);
+        logs.manager().directories().forEach(directory -> directory.keepWrittenSince(context.deletionGate()::keptSinceMs));
 
         TopicAdministration topics = partitions.topics();
         BackupMetadata metadata = new BackupMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),

@@ -193,8 +193,9 @@ class RecoveryPointScenariosTest {
     @Test
     void aBrokerThatStartsWithoutItsBucketAppliesRetentionOnlyAfterTenMinutes() {
         start();
-        topics.create(TOPIC, Map.of("retention.ms", "60000"), 1);
+        topics.create(TOPIC, Map.of("retention.ms", "180000"), 1);
         write("k", "v");
+        cluster.world.advance(90_000); // A record that the backup may lack would stay.
         cluster.nodes.forEach(SimNode::kill);
         cluster.bucket.when(call -> true, SimBucket.Outcome.FAILS);
         cluster.nodes.forEach(SimNode::start);

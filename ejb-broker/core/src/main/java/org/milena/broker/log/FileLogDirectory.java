@@ -112,8 +112,8 @@ final class FileLogDirectory implements LogDirectory {
         cleaner = logCleaner;
     }
 
-    /** See {@link FileLogManager#keepWrittenSince}. */
-    void keepWrittenSince(LongSupplier timeMs) {
+    @Override
+    public void keepWrittenSince(LongSupplier timeMs) {
         keptSinceMs = timeMs;
     }
 

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -569,11 +568,6 @@ public final class FileLogManager implements LogManager {
     @Override
     public void removeTombstonesWhile(Predicate<PartitionLog> isFullyReplicated) {
         upkeep.removeTombstonesWhile(isFullyReplicated);
-    }
-
-    /** From now on retention and compaction keep each log from its first segment that was written at that time or later. It must not block. */
-    public void keepWrittenSince(LongSupplier timeMs) {
-        directories.forEach(directory -> directory.keepWrittenSince(timeMs));
     }
 
     /** From now on a compaction that begins covers only the segments that end at or below a log's limit. The function must not block. */

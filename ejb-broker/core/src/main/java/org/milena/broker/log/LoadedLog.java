@@ -1,6 +1,9 @@
 package org.milena.broker.log;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.TopicPartition;
@@ -35,5 +38,17 @@ record LoadedLog(TopicPartition partition, Path path, Uuid topicId, ConcurrentSk
      * @param uncomparedFrom   see {@link LogIntegrity#uncomparedFrom}
      */
     record Doubts(boolean hasKeptFiles, String suspicion, OptionalLong acceptedLoss, int unconfirmedEpoch, long uncomparedFrom) {
+
+        /** Adds what earlier starts have left among the log's files, which are given by name. */
+        static Doubts read(Disk disk, Map<String, Path> files, String suspicion, int unconfirmedEpoch, long uncomparedFrom) throws IOException {
+            boolean hasKeptFiles = files.keySet().stream().anyMatch(name -> name.endsWith(LogIntegrity.KEPT));
+            if (!files.containsKey(LogIntegrity.SUSPECT)) {
+                return new Doubts(hasKeptFiles, suspicion, OptionalLong.empty(), unconfirmedEpoch, uncomparedFrom);
+            }
+            String text = new String(disk.readOrGarbage(files.get(LogIntegrity.SUSPECT)), StandardCharsets.UTF_8);
+            OptionalLong acceptedLoss = text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
+            String reason = acceptedLoss.isPresent() ? "an operator has accepted a loss" : "an earlier start has found it so";
+            return new Doubts(hasKeptFiles, reason, acceptedLoss, unconfirmedEpoch, uncomparedFrom);
+        }
     }
 }

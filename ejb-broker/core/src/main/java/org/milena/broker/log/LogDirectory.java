@@ -2,6 +2,7 @@ package org.milena.broker.log;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 
 /** One of {@code log.dirs}. Fails as a whole: after a failed write or fsync it is offline until the next start. */
@@ -44,6 +45,10 @@ public interface LogDirectory {
     /** Empty for a directory without files. */
     default Optional<Scrub> scrub() {
         return Optional.empty();
+    }
+
+    /** From now on retention and compaction keep each log from its first segment that was written at that time or later. It must not block. */
+    default void keepWrittenSince(LongSupplier timeMs) {
     }
 
     /** Group commit: fsyncs are shared by all who wait. */

@@ -50,6 +50,14 @@ record LogManifest(TopicPartition partition, Uuid topicId, long logStartOffset, 
         return remote == null ? logStartOffset : Math.max(logStartOffset, remote.localStartOffset());
     }
 
+    /** The offset below which this manifest has the checksums of the batches. */
+    long checksummedEnd() {
+        if (!hasOpenSegment()) {
+            return endOffset();
+        }
+        return last().prefix() == null ? last().baseOffset() : last().prefix().endOffset();
+    }
+
     boolean hasOpenSegment() {
         return !segments.isEmpty() && last().closed() == null;
     }

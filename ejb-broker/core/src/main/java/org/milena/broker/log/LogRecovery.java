@@ -2,13 +2,11 @@ package org.milena.broker.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -156,31 +154,13 @@ final class LogRecovery {
         }
     }
 
+    /** The flushed part of an earlier release's log is trusted without a checksum. */
     private LoadedLog.Doubts doubts(int knownEpoch, long end) throws IOException {
-        boolean hasKeptFiles = files.keySet().stream().anyMatch(name -> name.endsWith(LogIntegrity.KEPT));
-        OptionalLong acceptedLoss = OptionalLong.empty();
-        if (files.containsKey(LogIntegrity.SUSPECT)) {
-            String text = new String(disk.readOrGarbage(files.get(LogIntegrity.SUSPECT)), StandardCharsets.UTF_8);
-            acceptedLoss = text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : acceptedLoss;
-            suspicion = acceptedLoss.isPresent() ? "an operator has accepted a loss" : "an earlier start has found it so";
-        }
         int latestEpoch = epochs.latest().orElse(-1);
         int unconfirmedEpoch = !clean && latestEpoch > knownEpoch ? latestEpoch : -1;
-        long uncomparedFrom = Math.min(manifest == null ? LogIntegrity.ALL_COMPARED : manifest.uncomparedFrom(), clean ? end : checksummedEnd());
-        return new LoadedLog.Doubts(hasKeptFiles, suspicion, acceptedLoss, unconfirmedEpoch,
-                uncomparedFrom < end ? uncomparedFrom : LogIntegrity.ALL_COMPARED);
-    }
-
-    /** The offset from which the manifest has no checksum of the batches. The flushed part of an earlier release's log is trusted. */
-    private long checksummedEnd() {
-        if (manifest == null) {
-            return recoveryPoint;
-        }
-        if (!manifest.hasOpenSegment()) {
-            return manifest.endOffset();
-        }
-        LogManifest.Segment open = manifest.segments().get(manifest.segments().size() - 1);
-        return open.prefix() == null ? open.baseOffset() : open.prefix().endOffset();
+        long checksummedEnd = manifest == null ? recoveryPoint : manifest.checksummedEnd();
+        long uncomparedFrom = Math.min(manifest == null ? end : manifest.uncomparedFrom(), clean ? end : checksummedEnd);
+        return LoadedLog.Doubts.read(disk, files, suspicion, unconfirmedEpoch, uncomparedFrom < end ? uncomparedFrom : LogIntegrity.ALL_COMPARED);
     }
 
     private void readManifest() throws IOException {

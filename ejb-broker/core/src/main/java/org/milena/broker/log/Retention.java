@@ -66,7 +66,7 @@ final class Retention {
         return all.subList(0, due);
     }
 
-    /** The offset from which retention and compaction must keep a log for now; see {@link FileLogManager#keepWrittenSince}. */
+    /** The offset from which retention and compaction must keep a log for now; see {@link LogDirectory#keepWrittenSince}. */
     static long keptFrom(SegmentedLog log) {
         long sinceMs = log.directory().keptSinceMs();
         if (sinceMs == Long.MAX_VALUE) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.milena.broker.cluster.Feature;
+import org.milena.broker.group.GroupConfig;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 import org.milena.protocol.DeliveryTime;
@@ -35,7 +36,7 @@ public record QueueOptions(boolean delayed, boolean ordered, boolean passing, bo
     public static final String MAX_BACKOFF_MS = PREFIX + "redelivery.backoff.max.ms";
     public static final String MAX_WAITING_RECORDS = PREFIX + "max.waiting.records";
     /** Read by the group's coordinator, so it is not among the leader's options. */
-    public static final String ALL_PARTITIONS = PREFIX + "assign.all.partitions.enable";
+    public static final String ALL_PARTITIONS = GroupConfig.Share.ALL_PARTITIONS;
     /** A broker key. */
     public static final String MAX_WAITING_BYTES = PREFIX + "waiting.max.bytes";
 

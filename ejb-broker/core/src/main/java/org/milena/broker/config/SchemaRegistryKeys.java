@@ -1,6 +1,7 @@
 package org.milena.broker.config;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
+import org.milena.broker.metadata.SchemaTopic;
 import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 
@@ -8,7 +9,7 @@ import org.milena.common.config.ConfigKeys;
 public final class SchemaRegistryKeys {
 
     public static final String ANONYMOUS_ACCESS = "milena.schema.registry.anonymous.access";
-    public static final String OWNER = "milena.schema.registry.owner";
+    public static final String OWNER = SchemaTopic.OWNER;
 
     private SchemaRegistryKeys() {
     }

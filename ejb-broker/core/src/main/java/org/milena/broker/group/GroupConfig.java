@@ -29,6 +29,7 @@ public record GroupConfig(Classic classic, Consumer consumer, Share share, Strea
         public static final String SESSION_TIMEOUT_MS = "share.session.timeout.ms";
         public static final String HEARTBEAT_INTERVAL_MS = "share.heartbeat.interval.ms";
         public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+        public static final String ALL_PARTITIONS = "milena.share.assign.all.partitions.enable";
     }
 
     /** {@code group.streams.*}. A group's own configs override all but the size. */

@@ -3,7 +3,6 @@ package org.milena.broker.metadata;
 import java.util.Map;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.milena.broker.api.registry.SchemaStorage;
-import org.milena.broker.config.SchemaRegistryKeys;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
@@ -12,11 +11,14 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
  */
 public final class SchemaTopic {
 
+    /** The topic config that names the owning cluster. */
+    public static final String OWNER = "milena.schema.registry.owner";
+
     private SchemaTopic() {
     }
 
     public static boolean isOwned(String topic, Map<String, String> configs, MetadataImage image) {
-        return SchemaStorage.TOPIC.equals(topic) && image.clusterId().equals(configs.getOrDefault(SchemaRegistryKeys.OWNER, "").strip());
+        return SchemaStorage.TOPIC.equals(topic) && image.clusterId().equals(configs.getOrDefault(OWNER, "").strip());
     }
 
     /** Costs any other topic one string comparison. */
@@ -34,7 +36,7 @@ public final class SchemaTopic {
     public static void requireNotOwned(String topic, MetadataImage image, String action) {
         if (isOwned(topic, image)) {
             throw new InvalidTopicException("Cannot " + action + " topic " + topic + ": the built-in schema registry owns it. Use the registry's "
-                    + "REST API, or have an administrator remove the topic config " + SchemaRegistryKeys.OWNER);
+                    + "REST API, or have an administrator remove the topic config " + OWNER);
         }
     }
 }

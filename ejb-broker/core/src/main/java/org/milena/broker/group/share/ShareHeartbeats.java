@@ -20,7 +20,6 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.TopicPartitions;
-import org.milena.broker.config.QueueOptions;
 import org.milena.broker.coordinator.CoordinatorRecord;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.group.GroupConfig;
@@ -36,9 +35,9 @@ import org.milena.protocol.jms.SubscriptionId;
 /**
  * Serves ShareGroupHeartbeat and removes members whose session has expired.
  *
- * <p>A join, a leave, a new subscription, or a change of the subscribed topics or of {@value QueueOptions#ALL_PARTITIONS} raises the group epoch. The
- * first heartbeat that finds the target assignment behind that epoch computes a new one. Members may share partitions, so each takes over its target
- * at once, without revocation.
+ * <p>A join, a leave, a new subscription, or a change of the subscribed topics or of {@value GroupConfig.Share#ALL_PARTITIONS} raises the group
+ * epoch. The first heartbeat that finds the target assignment behind that epoch computes a new one. Members may share partitions, so each takes over
+ * its target at once, without revocation.
  */
 final class ShareHeartbeats {
 
@@ -189,7 +188,7 @@ final class ShareHeartbeats {
 
     private static boolean assignsAll(MetadataImage image, ShareGroup group) {
         Map<String, String> configs = image.groupConfigs().getOrDefault(group.groupId(), Map.of());
-        return Boolean.parseBoolean(configs.getOrDefault(QueueOptions.ALL_PARTITIONS, "false").trim());
+        return Boolean.parseBoolean(configs.getOrDefault(GroupConfig.Share.ALL_PARTITIONS, "false").trim());
     }
 
     private static Collection<ShareMember> membersWith(ShareGroup group, ShareMember updated) {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.apache.kafka.common.internals.Topic;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.NameOwner;
+import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.authorizer.Service;
 import org.milena.common.DeadLetterMarks;
 import org.milena.protocol.jms.ReplyTopics;
@@ -18,7 +19,8 @@ class NameOwnerTest {
     void milenasOwnNamesAreRecognized() {
         assertThat(List.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME, Topic.SHARE_GROUP_STATE_TOPIC_NAME))
                 .map(NameOwner::ofTopic).containsOnly(NameOwner.BROKER);
-        assertThat(List.of("_schemas", Service.CONNECT.prefix() + "-offsets", Service.SQL.prefix() + "-queries", ReplyTopics.PREFIX + "shop-1",
+        assertThat(List.of(SchemaStorage.TOPIC, Service.CONNECT.prefix() + "-offsets", Service.SQL.prefix() + "-queries",
+                ReplyTopics.PREFIX + "shop-1",
                 "mm2-offset-syncs.old_1-0a1b2c3d.internal", "old_1-0a1b2c3d.checkpoints.internal")).map(NameOwner::ofTopic).containsExactly(
                 NameOwner.SCHEMA_REGISTRY, NameOwner.CONNECT, NameOwner.SQL, NameOwner.JMS_REPLIES, NameOwner.MIGRATION, NameOwner.MIGRATION);
         assertThat(List.of(Service.CONNECT.prefix(), Service.SQL.prefix() + "-job-1-in", DeadLetterMarks.group("orders.DLT")))

@@ -2,7 +2,6 @@ package org.milena.broker.api.operation;
 
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.milena.broker.api.registry.SchemaStorage;
 
 /**
  * Tells the topics, groups and transactional ids that Milena creates for itself from those of applications, by their names. Lists hide the former by
@@ -31,6 +30,7 @@ public enum NameOwner {
     public static final NameLimits APPLICATION_GROUPS = new NameLimits(topic -> true, group -> ofGroup(group) == APPLICATION);
 
     private static final Set<String> KAFKA_TOPICS = Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+    private static final String SCHEMA_TOPIC = "_schemas";
     private static final String CONNECT_PREFIX = "_milena-connect";
     private static final String CONNECT_LEADER = "connect-cluster-" + CONNECT_PREFIX;
     private static final String SQL_PREFIX = "_milena-sql";
@@ -45,7 +45,7 @@ public enum NameOwner {
         if (KAFKA_TOPICS.contains(topic)) {
             return BROKER;
         }
-        if (topic.equals(SchemaStorage.TOPIC)) {
+        if (topic.equals(SCHEMA_TOPIC)) {
             return SCHEMA_REGISTRY;
         }
         if (topic.startsWith(REPLY_PREFIX)) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
-import org.milena.broker.metrics.prometheus.GroupSource.GroupSnapshot;
+import org.milena.broker.metrics.GroupSource.GroupSnapshot;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 import org.milena.testing.Wait;

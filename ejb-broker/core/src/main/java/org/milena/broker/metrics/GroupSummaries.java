@@ -26,7 +26,6 @@ import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.group.ShareProgress;
 import org.milena.broker.group.ShareProgress.Position;
 import org.milena.broker.group.share.state.ShareStateFigures;
-import org.milena.broker.metrics.prometheus.GroupSource;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;

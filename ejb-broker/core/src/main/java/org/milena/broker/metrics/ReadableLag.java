@@ -17,7 +17,6 @@ import org.milena.broker.handler.offsets.BacklogHandler;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 import org.milena.broker.handler.offsets.BacklogMessages.Position;
-import org.milena.broker.metrics.prometheus.GroupSource;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;

@@ -28,6 +28,7 @@ import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metrics.FlushListener;
+import org.milena.broker.metrics.GroupSource;
 import org.milena.broker.metrics.IdleRatio;
 import org.milena.broker.metrics.RecentRequestTimes;
 import org.milena.broker.network.Authentication;

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
-import org.milena.broker.metrics.prometheus.GroupSource.GroupSnapshot;
+import org.milena.broker.metrics.GroupSource;
+import org.milena.broker.metrics.GroupSource.GroupSnapshot;
 
 /**
  * Consumer groups: how many in which state, and how far they are behind. Their series are kafka_exporter's, and carry the group's name

@@ -9,8 +9,9 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.milena.broker.metrics.prometheus.GroupSource.GroupSnapshot;
-import org.milena.broker.metrics.prometheus.GroupSource.SharePosition;
+import org.milena.broker.group.share.state.ShareStateFigures;
+import org.milena.broker.metrics.GroupSource.GroupSnapshot;
+import org.milena.broker.metrics.GroupSource.SharePosition;
 import org.milena.broker.share.SharePartitionStatistics;
 
 /**
@@ -33,13 +34,17 @@ record ShareGroupMetrics(Supplier<List<SharePartitionStatistics>> partitions, In
             if (byPartition) {
                 group.states().forEach((partition, position) -> out.gauge("milena_share_group_oldest_not_due",
                         "1 if the record at the start offset waits for a time, so that the offset cannot advance",
-                        position.isOldestNotDue() ? 1 : 0, labels(group.groupId(), partition)));
+                        isOldestNotDue(position) ? 1 : 0, labels(group.groupId(), partition)));
                 group.committed().forEach((partition, offset) -> out.gauge("milena_share_group_start_offset",
                         "Offset of the oldest record that the share group has not finished", offset, labels(group.groupId(), partition)));
                 group.lag().forEach((partition, lag) -> out.gauge("milena_share_group_lag",
                         "Records that the share group has not finished, including those in flight", lag, labels(group.groupId(), partition)));
             }
         }
+    }
+
+    private static boolean isOldestNotDue(SharePosition position) {
+        return ShareStateFigures.isOldestNotDue(position.state(), position.delayed(), position.wallMs());
     }
 
     /** The skipped records are left out while a leader does not respond, because a partial sum would fall and then seem to grow. */
@@ -49,8 +54,9 @@ record ShareGroupMetrics(Supplier<List<SharePartitionStatistics>> partitions, In
         long skipped = 0;
         for (TopicPartition partition : known) {
             SharePosition position = group.states().get(partition);
-            due += Math.max(0, group.lag().get(partition) - position.notDue());
-            skipped += position.skipped();
+            long notDue = ShareStateFigures.notDue(position.state(), position.delayed(), position.logStartOffset(), position.wallMs());
+            due += Math.max(0, group.lag().get(partition) - notDue);
+            skipped += ShareStateFigures.skipped(position.state(), position.logStartOffset());
         }
         if (!known.isEmpty()) {
             out.gauge("milena_share_group_due_lag_sum", "Lag of the share group on the topic, without the records that wait for a time", due,

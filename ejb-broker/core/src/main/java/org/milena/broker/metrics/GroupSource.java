@@ -1,10 +1,9 @@
-package org.milena.broker.metrics.prometheus;
+package org.milena.broker.metrics;
 
 import java.util.Collection;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.group.share.state.ShareState;
-import org.milena.broker.group.share.state.ShareStateFigures;
 
 /** What the group coordinator knows, for metrics. */
 @FunctionalInterface
@@ -34,17 +33,5 @@ public interface GroupSource {
      * @param logStartOffset -1 if the leader has not responded
      */
     record SharePosition(ShareState state, boolean delayed, long logStartOffset, long wallMs) {
-
-        long notDue() {
-            return ShareStateFigures.notDue(state, delayed, logStartOffset, wallMs);
-        }
-
-        boolean isOldestNotDue() {
-            return ShareStateFigures.isOldestNotDue(state, delayed, wallMs);
-        }
-
-        long skipped() {
-            return ShareStateFigures.skipped(state, logStartOffset);
-        }
     }
 }

@@ -13,9 +13,9 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
-import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.validate.RecordValidator;
+import org.milena.broker.log.validate.ValidationMode;
 import org.milena.broker.log.validate.ValidationResult;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -70,7 +70,7 @@ public class RecordValidatorBenchmark {
     @Benchmark
     public ValidationResult validator() {
         batch.putLong(0, 0);
-        return validator.validate(partition, batch, AppendOrigin.CLIENT, config, 5, 1000, NOW);
+        return validator.validate(partition, batch, ValidationMode.CLIENT, config, 5, 1000, NOW);
     }
 
     /** What a broker that only used kafka-clients would do at least: check the CRC, iterate, set offset and epoch. */

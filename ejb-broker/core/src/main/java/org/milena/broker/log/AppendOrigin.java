@@ -1,5 +1,7 @@
 package org.milena.broker.log;
 
+import org.milena.broker.log.validate.ValidationMode;
+
 /** Who appends: decides how much of a batch is checked. */
 public enum AppendOrigin {
     /** A client's produce: everything is validated, offsets and epoch are assigned. */
@@ -11,5 +13,14 @@ public enum AppendOrigin {
     /** The end of a transaction: nothing may refuse it for its size, for quotas or for space (rules 14). */
     TRANSACTION_MARKER,
     /** A leader's bytes on a follower: offsets and epoch are already there and must continue the log. */
-    REPLICATION
+    REPLICATION;
+
+    ValidationMode validationMode() {
+        return switch (this) {
+            case CLIENT -> ValidationMode.CLIENT;
+            case COORDINATOR, TRANSACTION_STATE -> ValidationMode.COORDINATOR;
+            case TRANSACTION_MARKER -> ValidationMode.TRANSACTION_MARKER;
+            case REPLICATION -> ValidationMode.REPLICATION;
+        };
+    }
 }

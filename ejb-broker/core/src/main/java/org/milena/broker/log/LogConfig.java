@@ -2,6 +2,7 @@ package org.milena.broker.log;
 
 import java.util.Map;
 import org.apache.kafka.common.record.TimestampType;
+import org.milena.broker.log.validate.ValidationConfig;
 
 /**
  * The effective configuration of one partition's log, already merged from defaults, broker and topic.
@@ -21,7 +22,7 @@ public record LogConfig(
         int maxMessageBytes, int minInsyncReplicas,
         String compressionType, int gzipLevel, int lz4Level, int zstdLevel,
         TimestampType timestampType, long timestampBeforeMaxMs, long timestampAfterMaxMs,
-        boolean held, int maxDecompressedMessageBytes, RetentionGroups retentionGroups, RemoteLogConfig remote) {
+        boolean held, int maxDecompressedMessageBytes, RetentionGroups retentionGroups, RemoteLogConfig remote) implements ValidationConfig {
 
     /** The default of {@link #maxDecompressedMessageBytes()}: the size of the largest array. */
     public static final int UNLIMITED_RECORD_BYTES = Integer.MAX_VALUE - 8;

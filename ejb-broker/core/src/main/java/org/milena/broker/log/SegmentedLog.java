@@ -24,6 +24,7 @@ import org.milena.broker.log.clean.CleanableLog;
 import org.milena.broker.log.validate.CheckedBatch;
 import org.milena.broker.log.validate.RecordValidator;
 import org.milena.broker.log.validate.RecordValidators;
+import org.milena.broker.log.validate.ValidationMode;
 import org.milena.broker.log.validate.ValidationResult;
 import org.milena.broker.time.BrokerClock;
 
@@ -140,7 +141,8 @@ final class SegmentedLog implements PartitionLog {
                 ensureOpen();
                 appender.admit(leaderEpoch);
                 long nowMs = clock.stampMillis();
-                ValidationResult valid = validator.validate(partition, source, checked, origin, config, leaderEpoch, logEndOffset, nowMs);
+                ValidationResult valid = validator.validate(partition, source, checked, origin.validationMode(), config, leaderEpoch, logEndOffset,
+                        nowMs);
                 ProducerEntry.Batch original = producers.checkAll(valid.records(), origin, guard, logEndOffset);
                 if (original != null) {
                     return new LogAppendInfo(original.firstOffset(), original.lastOffset(), original.timestamp(), logStartOffset, true,
@@ -164,7 +166,7 @@ final class SegmentedLog implements PartitionLog {
                 appender.admit(leaderEpoch);
                 producers.check(end, logEndOffset);
                 long nowMs = clock.stampMillis();
-                return append(validator.validate(partition, end.marker(nowMs), AppendOrigin.TRANSACTION_MARKER, config, leaderEpoch,
+                return append(validator.validate(partition, end.marker(nowMs), ValidationMode.TRANSACTION_MARKER, config, leaderEpoch,
                         logEndOffset, nowMs), AppendOrigin.TRANSACTION_MARKER, nowMs);
             }
         } finally {

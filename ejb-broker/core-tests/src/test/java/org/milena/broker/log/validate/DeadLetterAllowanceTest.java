@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
-import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogConfig;
 
 /** Only the headers of a single dead letter may exceed {@code max.message.bytes} and {@code max.decompressed.message.bytes}. */
@@ -74,7 +73,7 @@ class DeadLetterAllowanceTest {
         ByteBuffer batch = MemoryRecords.withRecords(compression, records).buffer();
         ByteBuffer request = ByteBuffer.allocateDirect(7 + batch.remaining()).position(7).put(batch).position(7);
         try {
-            validator.validate(new TopicPartition("dead", 0), request, AppendOrigin.CLIENT, config, 0, 0, 0);
+            validator.validate(new TopicPartition("dead", 0), request, ValidationMode.CLIENT, config, 0, 0, 0);
             return true;
         } catch (RecordTooLargeException | InvalidRecordException e) {
             assertThat(e).isInstanceOf(config.maxMessageBytes() == LIMIT ? RecordTooLargeException.class : InvalidRecordException.class);

@@ -32,9 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogConfig;
-import org.milena.broker.log.RecordErrors;
 
 /** Each fault, the error a client sees, and that a refused batch is left as it was. */
 class RecordValidatorErrorsTest {
@@ -52,7 +50,7 @@ class RecordValidatorErrorsTest {
     void aRecordOfAnInternalTopicThatDecompressesToMoreThanABatchMayTake() {
         ByteBuffer batch = batch(CompressionType.ZSTD, new SimpleRecord(NOW, "k".getBytes(), new byte[2 << 20]));
         TopicPartition offsets = new TopicPartition("__consumer_offsets", 3);
-        assertThatThrownBy(() -> validator.validate(offsets, batch.duplicate(), AppendOrigin.CLIENT, config(), 0, NEXT_OFFSET, NOW))
+        assertThatThrownBy(() -> validator.validate(offsets, batch.duplicate(), ValidationMode.CLIENT, config(), 0, NEXT_OFFSET, NOW))
             .isInstanceOf(RecordTooLargeException.class)
             .hasMessage("Record 0 of the batch for __consumer_offsets-3 takes 2097162 bytes when it is decompressed; "
                 + "in an internal topic it may take max.message.bytes, which is 1048576");
@@ -284,10 +282,10 @@ class RecordValidatorErrorsTest {
     void replicatedBatchesMustContinueTheLog() {
         ByteBuffer batch = batch(CompressionType.NONE, records(3));
         batch.putLong(batch.position(), NEXT_OFFSET - 1);
-        assertThatThrownBy(() -> validator.validate(PARTITION, batch, AppendOrigin.REPLICATION, config(), 1, NEXT_OFFSET, NOW))
+        assertThatThrownBy(() -> validator.validate(PARTITION, batch, ValidationMode.REPLICATION, config(), 1, NEXT_OFFSET, NOW))
             .hasMessageContaining("expected to start at or above 1000");
         batch.putLong(batch.position(), NEXT_OFFSET);
-        assertThatThrownBy(() -> validator.validate(PARTITION, direct(batch, batch), AppendOrigin.REPLICATION, config(), 1, NEXT_OFFSET, NOW))
+        assertThatThrownBy(() -> validator.validate(PARTITION, direct(batch, batch), ValidationMode.REPLICATION, config(), 1, NEXT_OFFSET, NOW))
             .hasMessageContaining("expected to start at or above 1003");
     }
 

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogConfig;
 
 /** What happens to batches that are right. */
@@ -157,7 +156,7 @@ class RecordValidatorTest {
             new EndTransactionMarker(ControlRecordType.COMMIT, 5)).buffer());
         LogConfig tiny = config("gzip", TimestampType.CREATE_TIME, true, 10, Long.MAX_VALUE, 3_600_000);
 
-        ValidationResult result = validator.validate(PARTITION, marker, AppendOrigin.TRANSACTION_MARKER, tiny, LEADER_EPOCH, NEXT_OFFSET, NOW);
+        ValidationResult result = validator.validate(PARTITION, marker, ValidationMode.TRANSACTION_MARKER, tiny, LEADER_EPOCH, NEXT_OFFSET, NOW);
 
         assertThat(result.recompressed()).isFalse();
         assertThat(only(result.records()).isControlBatch()).isTrue();
@@ -172,7 +171,7 @@ class RecordValidatorTest {
         ByteBuffer batches = direct(first, second);
         byte[] before = bytes(batches);
 
-        ValidationResult result = validator.validate(PARTITION, batches, AppendOrigin.REPLICATION, config(), 99, NEXT_OFFSET, NOW);
+        ValidationResult result = validator.validate(PARTITION, batches, ValidationMode.REPLICATION, config(), 99, NEXT_OFFSET, NOW);
 
         assertThat(bytes(result.records())).isEqualTo(before);
         assertThat(result.firstOffset()).isEqualTo(NEXT_OFFSET);

@@ -10,7 +10,6 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogConfig;
 
 /** Batches and configurations to validate. */
@@ -70,7 +69,7 @@ final class ValidatorFixture {
     }
 
     static ValidationResult validate(RecordValidator validator, ByteBuffer batch, LogConfig config) {
-        return validator.validate(PARTITION, batch, AppendOrigin.CLIENT, config, LEADER_EPOCH, NEXT_OFFSET, NOW);
+        return validator.validate(PARTITION, batch, ValidationMode.CLIENT, config, LEADER_EPOCH, NEXT_OFFSET, NOW);
     }
 
     static byte[] bytes(ByteBuffer buffer) {

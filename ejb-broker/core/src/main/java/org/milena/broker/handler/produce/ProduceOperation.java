@@ -106,7 +106,7 @@ final class ProduceOperation {
 
     private static List<BatchIndexAndErrorMessage> recordErrors(Throwable error) {
         List<BatchIndexAndErrorMessage> errors = new ArrayList<>();
-        if (error instanceof org.milena.broker.log.RecordErrors bad) {
+        if (error instanceof org.milena.broker.log.validate.RecordErrors bad) {
             bad.recordErrors().forEach((index, text) ->
                     errors.add(new BatchIndexAndErrorMessage().setBatchIndex(index).setBatchIndexErrorMessage(text)));
         }

@@ -2,7 +2,6 @@ package org.milena.broker.log.validate;
 
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.TopicPartition;
-import org.milena.broker.log.LogConfig;
 
 /**
  * A client's batch that has passed every check of {@link RecordValidator}, which alone creates it. A log appends it without reading its records
@@ -11,13 +10,13 @@ import org.milena.broker.log.LogConfig;
 public final class CheckedBatch {
 
     final TopicPartition partition;
-    final LogConfig config;
+    final ValidationConfig config;
     /** The source, or the batch in the topic's codec. */
     final ByteBuffer validated;
     final long maxTimestamp;
     private final ByteBuffer source;
 
-    CheckedBatch(TopicPartition partition, LogConfig config, ByteBuffer source, ByteBuffer validated, long maxTimestamp) {
+    CheckedBatch(TopicPartition partition, ValidationConfig config, ByteBuffer source, ByteBuffer validated, long maxTimestamp) {
         this.partition = partition;
         this.config = config;
         this.source = source;

@@ -8,7 +8,6 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
-import org.milena.broker.log.LogConfig;
 
 /**
  * Writes one batch anew with the topic's codec. The records' bytes stay what they are (their deltas refer to the
@@ -27,7 +26,7 @@ final class Recompressor extends OutputStream {
     private CompressionType codec;
 
     /** @param maxBytes how large the new batch may become */
-    void begin(CompressionType codec, LogConfig config, int maxBytes) {
+    void begin(CompressionType codec, ValidationConfig config, int maxBytes) {
         if (buffer == null || buffer.capacity() > KEPT_BYTES) {
             buffer = ByteBuffer.allocate(INITIAL_BYTES);
         }
@@ -38,7 +37,7 @@ final class Recompressor extends OutputStream {
             ? target : compression(codec, config).wrapForOutput(target, RecordBatch.MAGIC_VALUE_V2);
     }
 
-    private static Compression compression(CompressionType codec, LogConfig config) {
+    private static Compression compression(CompressionType codec, ValidationConfig config) {
         return switch (codec) {
             case GZIP -> Compression.gzip().level(config.gzipLevel()).build();
             case LZ4 -> Compression.lz4().level(config.lz4Level()).build();

@@ -9,7 +9,6 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.milena.broker.log.LogConfig;
 
 /**
  * What a topic demands of every record, fed record by record by a walker. Reused from batch to batch; a record without
@@ -32,7 +31,7 @@ final class RecordCheck {
     /** Null unless the batch is being inspected. */
     RecordInspector inspector;
 
-    void begin(TopicPartition partition, LogConfig config, BatchCursor batch, long nowMs) {
+    void begin(TopicPartition partition, ValidationConfig config, BatchCursor batch, long nowMs) {
         this.partition = partition;
         this.maxMessageBytes = config.maxMessageBytes();
         this.maxDecompressedBytes = config.maxDecompressedMessageBytes();

@@ -19,8 +19,6 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.milena.broker.log.AppendOrigin;
-import org.milena.broker.log.LogConfig;
 
 /**
  * Checks record batches before they are appended, and writes into them what the log decides: base offset, leader epoch,
@@ -52,20 +50,20 @@ public final class RecordValidator {
     /**
      * @param batches     position..limit is what the client sent; modified in place only after every check has passed;
      *                    its limit is lowered when an unfinished batch trails the whole ones
-     * @param leaderEpoch written into the batches (not for {@link AppendOrigin#REPLICATION})
+     * @param leaderEpoch written into the batches (not for {@link ValidationMode#REPLICATION})
      * @param nextOffset  the log end: offset of the first record; for replication the lowest that is acceptable
      * @param nowMs       milliseconds since the epoch: bounds timestamps, and is the timestamp for LogAppendTime
      * @return valid until the next call
-     * @throws ApiException nothing but these, with Kafka's error code; {@link org.milena.broker.log.RecordErrors} where single records are at fault
+     * @throws ApiException nothing but these, with Kafka's error code; {@link RecordErrors} where single records are at fault
      */
-    public ValidationResult validate(TopicPartition partition, ByteBuffer batches, AppendOrigin origin, LogConfig config,
+    public ValidationResult validate(TopicPartition partition, ByteBuffer batches, ValidationMode mode, ValidationConfig config,
                                      int leaderEpoch, long nextOffset, long nowMs) {
         result.begin();
-        if (origin == AppendOrigin.REPLICATION) {
+        if (mode == ValidationMode.REPLICATION) {
             validateReplicated(partition, batches, nextOffset);
             return result;
         }
-        ByteBuffer validated = validateBatch(partition, batches, origin, config, nowMs);
+        ByteBuffer validated = validateBatch(partition, batches, mode, config, nowMs);
         assign(batches, validated, check.maxTimestamp(), config, leaderEpoch, nextOffset, nowMs);
         return result;
     }
@@ -75,10 +73,10 @@ public final class RecordValidator {
      *
      * @throws ApiException as for an append, or the inspector's
      */
-    public CheckedBatch inspect(TopicPartition partition, ByteBuffer batches, LogConfig config, long nowMs, RecordInspector inspector) {
+    public CheckedBatch inspect(TopicPartition partition, ByteBuffer batches, ValidationConfig config, long nowMs, RecordInspector inspector) {
         check.inspector = inspector;
         try {
-            ByteBuffer validated = validateBatch(partition, batches, AppendOrigin.CLIENT, config, nowMs);
+            ByteBuffer validated = validateBatch(partition, batches, ValidationMode.CLIENT, config, nowMs);
             ByteBuffer kept = validated == batches ? batches : ByteBuffer.allocate(validated.remaining()).put(validated).flip();
             return new CheckedBatch(partition, config, batches, kept, check.maxTimestamp());
         } finally {
@@ -87,31 +85,32 @@ public final class RecordValidator {
     }
 
     /** @param checked the result of {@link #inspect}, or null. Its checks are repeated only if they were made for another buffer or config */
-    public ValidationResult validate(TopicPartition partition, ByteBuffer batches, CheckedBatch checked, AppendOrigin origin, LogConfig config,
+    public ValidationResult validate(TopicPartition partition, ByteBuffer batches, CheckedBatch checked, ValidationMode mode, ValidationConfig config,
                                      int leaderEpoch, long nextOffset, long nowMs) {
         if (checked == null || checked.source() != batches || checked.config != config || !checked.partition.equals(partition)) {
-            return validate(partition, batches, origin, config, leaderEpoch, nextOffset, nowMs);
+            return validate(partition, batches, mode, config, leaderEpoch, nextOffset, nowMs);
         }
         result.begin();
         assign(batches, checked.validated, checked.maxTimestamp, config, leaderEpoch, nextOffset, nowMs);
         return result;
     }
 
-    private ByteBuffer validateBatch(TopicPartition partition, ByteBuffer batches, AppendOrigin origin, LogConfig config, long nowMs) {
+    private ByteBuffer validateBatch(TopicPartition partition, ByteBuffer batches, ValidationMode mode, ValidationConfig config, long nowMs) {
         frame(partition, batches);
         try {
-            return validateWithin(config.maxMessageBytes(), partition, batches, origin, config, nowMs);
+            return validateWithin(config.maxMessageBytes(), partition, batches, mode, config, nowMs);
         } catch (RecordTooLargeException e) {
             int maxBytes = DeadLetterAllowance.limit(batches, config.maxMessageBytes());
             if (maxBytes == config.maxMessageBytes()) {
                 throw e;
             }
-            return validateWithin(maxBytes, partition, batches, origin, config, nowMs);
+            return validateWithin(maxBytes, partition, batches, mode, config, nowMs);
         }
     }
 
-    private ByteBuffer validateWithin(int maxBytes, TopicPartition partition, ByteBuffer batches, AppendOrigin origin, LogConfig config, long nowMs) {
-        validateHeader(partition, batches, origin, config, maxBytes);
+    private ByteBuffer validateWithin(int maxBytes, TopicPartition partition, ByteBuffer batches, ValidationMode mode, ValidationConfig config,
+                                      long nowMs) {
+        validateHeader(partition, batches, mode, config, maxBytes);
         CompressionType source = codec(partition);
         CompressionType target = targetCodec(config, source);
         check.begin(partition, config, batch, nowMs);
@@ -162,18 +161,18 @@ public final class RecordValidator {
         return length > available - BatchCursor.LOG_OVERHEAD ? 0 : length + BatchCursor.LOG_OVERHEAD;
     }
 
-    private void validateHeader(TopicPartition partition, ByteBuffer batches, AppendOrigin origin, LogConfig config, int maxBytes) {
-        boolean client = origin == AppendOrigin.CLIENT;
+    private void validateHeader(TopicPartition partition, ByteBuffer batches, ValidationMode mode, ValidationConfig config, int maxBytes) {
+        boolean client = mode == ValidationMode.CLIENT;
         if (client && batch.baseOffset() != 0) {
             throw new InvalidRecordException("The baseOffset of the record batch in the append to " + partition
                 + " should be 0, but it is " + batch.baseOffset());
         }
         // a marker must never be refused for its size: an undecided transaction would stay for ever
-        if (batch.sizeInBytes() > maxBytes && origin != AppendOrigin.TRANSACTION_MARKER) {
+        if (batch.sizeInBytes() > maxBytes && mode != ValidationMode.TRANSACTION_MARKER) {
             throw new RecordTooLargeException("The record batch size in the append to " + partition + " is "
                 + batch.sizeInBytes() + " bytes which exceeds the maximum configured value of " + config.maxMessageBytes() + ".");
         }
-        if (batch.isControlBatch() && (origin == AppendOrigin.COORDINATOR || origin == AppendOrigin.TRANSACTION_STATE)) {
+        if (batch.isControlBatch() && mode == ValidationMode.COORDINATOR) {
             throw new InvalidRecordException("A coordinator's records in an append to " + partition + " are marked as control records");
         }
         ensureCrc(partition, batches);
@@ -228,7 +227,7 @@ public final class RecordValidator {
     }
 
     /** Kafka writes control batches as they come. */
-    private CompressionType targetCodec(LogConfig config, CompressionType source) {
+    private CompressionType targetCodec(ValidationConfig config, CompressionType source) {
         String configured = config.compressionType();
         if (configured.equals("producer") || batch.isControlBatch()) {
             return source;
@@ -278,7 +277,7 @@ public final class RecordValidator {
         return new InvalidRecordException("Failed to decompress record stream (" + codec.name + "): " + cause.getMessage(), cause);
     }
 
-    private ByteBuffer walkAndRecompress(ByteBuffer batches, CompressionType source, CompressionType target, LogConfig config, int maxBytes) {
+    private ByteBuffer walkAndRecompress(ByteBuffer batches, CompressionType source, CompressionType target, ValidationConfig config, int maxBytes) {
         try (Recompressor out = recompressor) {
             if (source == CompressionType.NONE) {
                 walkUncompressed(batches);
@@ -307,7 +306,8 @@ public final class RecordValidator {
     }
 
     /** From here on nothing fails: offset and epoch lie outside the CRC, which is computed again only if something else changed. */
-    private void assign(ByteBuffer source, ByteBuffer validated, long maxCreateTime, LogConfig config, int leaderEpoch, long nextOffset, long nowMs) {
+    private void assign(ByteBuffer source, ByteBuffer validated, long maxCreateTime, ValidationConfig config, int leaderEpoch, long nextOffset,
+                        long nowMs) {
         boolean appendTime = config.timestampType() == TimestampType.LOG_APPEND_TIME;
         long maxTimestamp = appendTime ? nowMs : maxCreateTime;
         batch.reset(validated).next();

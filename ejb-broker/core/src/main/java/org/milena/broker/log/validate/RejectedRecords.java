@@ -3,7 +3,6 @@ package org.milena.broker.log.validate;
 import java.util.Map;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
-import org.milena.broker.log.RecordErrors;
 
 /** What refuses a batch because of some of its records (KIP-467). */
 final class RejectedRecords {

@@ -1,4 +1,4 @@
-package org.milena.broker.log;
+package org.milena.broker.log.validate;
 
 import java.util.Map;
 

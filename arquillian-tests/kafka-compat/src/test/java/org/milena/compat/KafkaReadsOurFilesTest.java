@@ -33,6 +33,7 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.KafkaPeer;
 import org.milena.broker.testing.TopicContents;
@@ -89,7 +90,7 @@ class KafkaReadsOurFilesTest {
     @Test
     void compactedSegments() throws Exception {
         try (FileLogManager manager = OurLog.open(directory, OurLog.config(true, 40_000))) {
-            manager.compactWith(() -> CleanerSettings.DEFAULT, Thread::sleep);
+            manager.compactWith(LogCleaner.factory(() -> CleanerSettings.DEFAULT, Thread::sleep));
             write(manager.getOrCreate(COMPACTED, Uuid.randomUuid(), OurLog.config(true, 40_000)));
             assertThat(manager.cleanOnce(manager.directories().get(0))).isTrue();
         }

@@ -35,6 +35,7 @@ import org.milena.broker.log.MachineCrashDetector;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.SimulatedDisk;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
@@ -174,7 +175,7 @@ final class SimNode {
         platform.scheduler("metadata").runsInline = isStandalone; // The start of a standalone broker waits for this thread.
         EmbeddedBroker.startAllStages(broker);
         platform.scheduler("metadata").runsInline = false;
-        broker.logs().compactWith(() -> CLEANER, ms -> { });
+        broker.logs().compactWith(LogCleaner.factory(() -> CLEANER, ms -> { }));
         replicas = broker.replicas();
         topics = broker.topics();
         threads.afterTask = () -> cluster.afterTask.accept(this);

@@ -12,6 +12,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 
 /** The process dies after a compaction and before the next checkpoint, or the power fails. */
 class CompactionCrashTest {
@@ -71,7 +72,7 @@ class CompactionCrashTest {
                 false, true, 86_400_000, 0, Long.MAX_VALUE, 0.1, 1 << 20, 1, "producer", -1, 9, 3,
                 TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE, false);
         fixture.open();
-        fixture.manager.compactWith(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE), ms -> { });
+        fixture.manager.compactWith(LogCleaner.factory(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE), ms -> { }));
     }
 
     private void survives(Map<String, String> before, Map<String, String> after, Runnable meanwhile) throws Exception {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 
 /** Tests how much memory the log needs to search and compact batches of a few kilobytes that decompress to many megabytes. */
 class DecompressionTest {
@@ -49,7 +50,8 @@ class DecompressionTest {
             false, true, 86_400_000, 0, Long.MAX_VALUE, 0, 4 << 20, 1, "producer", -1, 9, 3,
             TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE, false);
         fixture.open();
-        fixture.manager.compactWith(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE), ms -> fixture.now.addAndGet(ms));
+        fixture.manager.compactWith(LogCleaner.factory(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE),
+                ms -> fixture.now.addAndGet(ms)));
     }
 
     @AfterEach

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 
 /**
  * Tests a log in which compaction has removed the record with the largest timestamp, but has retained its empty batch to preserve the producer's
@@ -37,7 +38,8 @@ class LargestTimestampTest {
             true, true, 86_400_000, 0, Long.MAX_VALUE, 0.1, 1 << 20, 1, "producer", -1, 9, 3,
             TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE, false);
         fixture.open();
-        fixture.manager.compactWith(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE), ms -> fixture.now.addAndGet(ms));
+        fixture.manager.compactWith(LogCleaner.factory(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE),
+                ms -> fixture.now.addAndGet(ms)));
         append(1, 0, AHEAD, "k", "by a clock that is ahead");
         append(2, 0, T + 10_000, "k", "newer value");
         append(2, 1, T + 5_000, "m", "other key");

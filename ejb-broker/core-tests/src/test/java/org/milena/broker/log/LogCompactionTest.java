@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.log.validate.BatchCursor;
 
 /** Compaction of a real log, on a real disk. */
@@ -64,7 +65,8 @@ class LogCompactionTest {
 
     private void reopen() {
         fixture.open();
-        fixture.manager.compactWith(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE), ms -> fixture.now.addAndGet(ms));
+        fixture.manager.compactWith(LogCleaner.factory(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE),
+                ms -> fixture.now.addAndGet(ms)));
     }
 
     private static LogConfig compacted(boolean held) {
@@ -300,7 +302,8 @@ class LogCompactionTest {
         fixture.open(); // the cleaner comes later
         fixture.manager.deleteLeftovers(Set.of(LogFixture.TOPIC_ID));
         PartitionLog successor = fixture.manager.getOrCreate(LogFixture.TP, new Uuid(8, 8), fixture.config, true);
-        fixture.manager.compactWith(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE), ms -> fixture.now.addAndGet(ms));
+        fixture.manager.compactWith(LogCleaner.factory(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE),
+                ms -> fixture.now.addAndGet(ms)));
         aDeletedKeyStaysDeleted(successor);
     }
 

@@ -196,18 +196,18 @@ class LogMoveTest {
                 86_400_000, 0, Long.MAX_VALUE, 0.01, 1 << 20, 1, "producer", -1, 9, 3, TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE,
                 false));
         FileLogManager manager = broker.logs.manager;
-        manager.compactWith(() -> new CleanerSettings(1 << 16, 0.9, 8192, Double.MAX_VALUE), ms -> { });
+        manager.compactWith(LogCleaner.factory(() -> new CleanerSettings(1 << 16, 0.9, 8192, Double.MAX_VALUE), ms -> { }));
         appendWithOneKey();
         assertThat(manager.cleanOnce(broker.directory(A))).isTrue();
-        Map<TopicPartition, Long> clean = LogCleaner.compacted(broker.disk, A);
+        Map<TopicPartition, Long> clean = new CleanerCheckpoint(broker.disk, A).all();
         appendWithOneKey();
         broker.bytesPerSecond = 400;
         broker.move(B);
         broker.step();
         assertThat(manager.cleanOnce(broker.directory(A))).isFalse();
         broker.finish();
-        assertThat(LogCleaner.compacted(broker.disk, B)).isEqualTo(clean);
-        assertThat(LogCleaner.compacted(broker.disk, A)).isEmpty();
+        assertThat(new CleanerCheckpoint(broker.disk, B).all()).isEqualTo(clean);
+        assertThat(new CleanerCheckpoint(broker.disk, A).all()).isEmpty();
         assertThat(manager.cleanOnce(broker.directory(B))).isTrue();
         assertSurvivesPowerCutIn(B);
     }

@@ -23,6 +23,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 import org.milena.testing.Seeds;
 
 /** A compacted topic that producers write in transactions: at read_committed its last values are those of committed transactions only. */
@@ -69,7 +70,8 @@ class TransactionCompactionTest {
         fixture.manager.failure(LogFixture.TP).ifPresent(e -> {
             throw e;
         });
-        fixture.manager.compactWith(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE), ms -> fixture.now.addAndGet(ms));
+        fixture.manager.compactWith(LogCleaner.factory(() -> new CleanerSettings(1 << 20, 0.9, 8192, Double.MAX_VALUE),
+                ms -> fixture.now.addAndGet(ms)));
         fixture.log();
     }
 

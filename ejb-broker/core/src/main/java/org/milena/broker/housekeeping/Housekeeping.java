@@ -21,6 +21,7 @@ import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.log.FileLogManager;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.replication.DeletionGate;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
@@ -117,7 +118,7 @@ public final class Housekeeping implements AutoCloseable {
         CompactionPermits permits = new CompactionPermits();
         permits.resize(compactionsAtATime());
         everySecond(() -> permits.resize(compactionsAtATime()));
-        logs.compactWith(this::cleanerSettings, TimeUnit.MILLISECONDS::sleep);
+        logs.compactWith(LogCleaner.factory(this::cleanerSettings, TimeUnit.MILLISECONDS::sleep));
         int number = 0;
         for (LogDirectory directory : logs.directories()) {
             every(thread("cleaner-" + number++), () -> config.get().longValue("log.cleaner.backoff.ms"), online(directory, () -> clean(directory, permits)));

@@ -10,7 +10,6 @@ import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.log.validate.RecordValidators;
 
 /** A log directory with its disk, its open files and its flusher. */
@@ -32,7 +31,7 @@ final class FileLogDirectory implements LogDirectory {
     private final RecordValidators validators = new RecordValidators(8);
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final AtomicBoolean flushCheckRequested = new AtomicBoolean(true);
-    private volatile LogCleaner cleaner;
+    private volatile DirectoryCleaner cleaner;
     private volatile Scrub scrub;
     private volatile LongSupplier keptSinceMs = () -> Long.MAX_VALUE;
     private volatile boolean holdsDamage;
@@ -108,7 +107,7 @@ final class FileLogDirectory implements LogDirectory {
     }
 
     /** From now on {@link LogManager#cleanOnce} compacts. */
-    void compactWith(LogCleaner logCleaner) {
+    void compactWith(DirectoryCleaner logCleaner) {
         cleaner = logCleaner;
     }
 
@@ -121,12 +120,12 @@ final class FileLogDirectory implements LogDirectory {
         return keptSinceMs.getAsLong();
     }
 
-    LogCleaner cleaner() {
+    DirectoryCleaner cleaner() {
         return cleaner;
     }
 
     void truncated(TopicPartition partition, long offset) throws IOException {
-        LogCleaner c = cleaner;
+        DirectoryCleaner c = cleaner;
         if (c != null) {
             c.truncated(partition, offset);
         }
@@ -135,9 +134,9 @@ final class FileLogDirectory implements LogDirectory {
     /** No partition of this name that comes later is taken for compacted, whether there is a cleaner yet or not. */
     void deleted(TopicPartition partition) throws IOException {
         if (cleaner == null) {
-            LogCleaner.forget(disk(), path, partition);
+            new CleanerCheckpoint(disk(), path).remove(partition);
         }
-        LogCleaner c = cleaner; // it may have come meanwhile
+        DirectoryCleaner c = cleaner; // it may have come meanwhile
         if (c != null) {
             c.deleted(partition);
         }

@@ -21,8 +21,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InconsistentTopicIdException;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.milena.broker.log.clean.CleanerSettings;
-import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.time.BrokerClock;
 
 /** All logs of this broker, kept in Kafka's directory layout. */
@@ -125,7 +123,7 @@ public final class FileLogManager implements LogManager {
         directory.checkpoints().load(interrupted.scan(directory, entries));
         Path cleanFile = directory.path().resolve(LogNames.CLEAN_SHUTDOWN);
         boolean clean = disk.exists(cleanFile);
-        Map<TopicPartition, Long> compacted = LogCleaner.compacted(disk, directory.path());
+        Map<TopicPartition, Long> compacted = new CleanerCheckpoint(disk, directory.path()).all();
         for (Path path : entries) {
             Optional<TopicPartition> partition = LogNames.partition(path);
             if (path.getFileName().toString().endsWith(LogNames.DELETE_DIRECTORY)) {
@@ -553,10 +551,10 @@ public final class FileLogManager implements LogManager {
         upkeep.keepSpace((FileLogDirectory) directory, isScarce);
     }
 
-    /** How {@link #cleanOnce} compacts; without it, it never does. {@code settings} may change, {@code sleeper} waits for the throttle. */
-    public void compactWith(Supplier<CleanerSettings> settings, LogCleaner.Sleeper sleeper) {
+    /** How {@link #cleanOnce} compacts; without it, it never does. */
+    public void compactWith(DirectoryCleaner.Factory cleaners) {
         for (FileLogDirectory directory : directories) {
-            directory.compactWith(new LogCleaner(directory.disk(), directory.path(), settings, clock, sleeper));
+            directory.compactWith(cleaners.create(directory.disk(), directory.path(), clock));
         }
     }
 

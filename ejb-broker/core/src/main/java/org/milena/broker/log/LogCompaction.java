@@ -9,11 +9,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
-import org.milena.broker.log.clean.AbortedTransaction;
-import org.milena.broker.log.clean.CleanableLog;
-import org.milena.broker.log.clean.CleanableSegment;
-import org.milena.broker.log.clean.CleanedSegment;
-import org.milena.broker.log.clean.SegmentSwap;
 
 /** A log as compaction sees it. Made for one round; it ends that round if the log is being moved to another log directory. */
 final class LogCompaction implements CleanableLog {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.milena.broker.log.clean.LogCleaner;
 
 /**
  * The move of one log to another log directory of the broker (KIP-113). The log stays the same object, so its leader or follower, its producers'
@@ -171,14 +170,14 @@ final class LogMove {
 
     private void copyCleanerCheckpoint() throws IOException {
         target.deleted(partition);
-        LogCleaner from = source.cleaner();
-        LogCleaner to = target.cleaner();
+        DirectoryCleaner from = source.cleaner();
+        DirectoryCleaner to = target.cleaner();
         if (from != null && to != null) {
             to.movedIn(partition, cleanOffset(from));
         }
     }
 
-    private Long cleanOffset(LogCleaner cleaner) {
+    private Long cleanOffset(DirectoryCleaner cleaner) {
         try {
             return cleaner.cleanOffset(partition);
         } catch (IOException e) {

@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.CorruptRecordException;
-import org.milena.broker.log.clean.SegmentSwap;
 
 /**
  * Opens the directory of one partition. After a clean stop nothing is scanned. After an unclean one the segments from the recovery

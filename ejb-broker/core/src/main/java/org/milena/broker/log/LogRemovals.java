@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.errors.PolicyViolationException;
-import org.milena.broker.log.clean.CleanedSegment;
 
 /**
  * What is taken from a log while it lives: old segments by retention, records by DeleteRecords, the sources of a compaction. Shares the

@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.time.BrokerClock;
 
 /** What the logs of a directory need now and then: retention, flushes, compaction. Run by whoever drives {@link LogManager}. */
@@ -92,7 +91,7 @@ final class LogUpkeep {
 
     /** See {@link LogManager#cleanOnce}. */
     boolean cleanOnce(FileLogDirectory directory) throws InterruptedException {
-        LogCleaner cleaner = directory.cleaner();
+        DirectoryCleaner cleaner = directory.cleaner();
         if (cleaner == null || directory.full()) { // a compaction takes space before it gives any
             return false;
         }

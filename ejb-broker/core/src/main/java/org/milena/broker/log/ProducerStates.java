@@ -21,7 +21,6 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
-import org.milena.broker.log.clean.CleanableLog;
 
 /**
  * The idempotent and transactional producers of one log (KIP-98). {@link #check} judges a batch before it is written and changes

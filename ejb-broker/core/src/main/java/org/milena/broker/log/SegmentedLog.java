@@ -20,7 +20,6 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.log.PartitionLog.EpochEnd;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
-import org.milena.broker.log.clean.CleanableLog;
 import org.milena.broker.log.validate.CheckedBatch;
 import org.milena.broker.log.validate.RecordValidator;
 import org.milena.broker.log.validate.RecordValidators;

@@ -22,6 +22,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.log.AbortedTransaction;
 import org.milena.broker.log.LogConfig;
 import org.milena.testing.Seeds;
 

@@ -19,8 +19,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
+import org.milena.broker.log.AbortedTransaction;
+import org.milena.broker.log.CleanableSegment;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.LogConfig;
+import org.milena.broker.log.SegmentSwap;
 import org.milena.broker.time.BrokerClock;
 
 /** Which logs are compacted, when, and how far. */

@@ -16,8 +16,13 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.milena.broker.log.AbortedTransaction;
+import org.milena.broker.log.CleanableLog;
+import org.milena.broker.log.CleanableSegment;
+import org.milena.broker.log.CleanedSegment;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.LogConfig;
+import org.milena.broker.log.SegmentSwap;
 
 /** The least that can be compacted: segments on a {@link CrashDisk}, opened anew after each crash. Every append is synced. */
 class SimulatedLog implements CleanableLog {

@@ -30,6 +30,7 @@ import org.milena.broker.log.LogManagerOptions;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemoteTier;
 import org.milena.broker.log.clean.CleanerSettings;
+import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.metadata.Reconciliation;
 import org.milena.broker.metadata.Restore;
 
@@ -120,7 +121,7 @@ public final class RestoredNode implements AutoCloseable {
             close();
             throw e;
         }
-        opened.compactWith(() -> new CleanerSettings(32 << 20, 0.9, 512 << 10, Double.MAX_VALUE), context.sleeper());
+        opened.compactWith(LogCleaner.factory(() -> new CleanerSettings(32 << 20, 0.9, 512 << 10, Double.MAX_VALUE), context.sleeper()));
     }
 
     private void ensureOnline() {

@@ -8,9 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.milena.broker.log.AbortedTransaction;
+import org.milena.broker.log.CleanedSegment;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.FileChecksum;
 import org.milena.broker.log.SegmentChecksums;
+import org.milena.broker.log.SegmentSwap;
 
 /** Writes the four {@code .cleaned} files of a compacted segment. Reads back nothing; owned by one cleaning. */
 final class CleanedSegmentWriter implements Closeable {

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.milena.broker.log.AbortedTransaction;
 
 /**
  * Follows transactions through a log that is read from its start: which batches were aborted, and which markers have

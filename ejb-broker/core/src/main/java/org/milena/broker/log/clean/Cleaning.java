@@ -13,6 +13,9 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
+import org.milena.broker.log.CleanableLog;
+import org.milena.broker.log.CleanableSegment;
+import org.milena.broker.log.CleanedSegment;
 import org.milena.broker.log.Disk;
 
 /** One compaction of one log: first the newest offset of every dirty key, then segment group by group into new files. */

@@ -3,6 +3,8 @@ package org.milena.broker.log.clean;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.milena.broker.log.CleanableLog;
+import org.milena.broker.log.CleanableSegment;
 import org.milena.broker.log.LogConfig;
 
 /**

@@ -11,7 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.CorruptRecordException;
+import org.milena.broker.log.CleanableLog;
+import org.milena.broker.log.CleanerCheckpoint;
 import org.milena.broker.log.DamagedLogException;
+import org.milena.broker.log.DirectoryCleaner;
 import org.milena.broker.log.Disk;
 import org.milena.broker.time.BrokerClock;
 
@@ -23,7 +26,7 @@ import org.milena.broker.time.BrokerClock;
  * block on this directory's disk for as long as a log takes to copy. {@link #truncated} and {@link #deleted} may come
  * from other threads.
  */
-public final class LogCleaner {
+public final class LogCleaner implements DirectoryCleaner {
     private static final System.Logger LOG = System.getLogger(LogCleaner.class.getName());
 
     private final Disk disk;
@@ -52,6 +55,11 @@ public final class LogCleaner {
         this.throttle = new Throttle(() -> settings.get().ioMaxBytesPerSecond(), clock, sleeper);
     }
 
+    /** The parameters are those of the constructor. */
+    public static Factory factory(Supplier<CleanerSettings> settings, Sleeper sleeper) {
+        return (disk, logDirectory, clock) -> new LogCleaner(disk, logDirectory, settings, clock, sleeper);
+    }
+
     /** How to let time pass; handed in, because the log has no clock of its own. */
     @FunctionalInterface
     public interface Sleeper {
@@ -65,6 +73,7 @@ public final class LogCleaner {
      * @return true if one was compacted: there may be more
      * @throws IOException the checkpoint of this directory can't be read
      */
+    @Override
     public boolean cleanOnce(Collection<? extends CleanableLog> logs) throws IOException, InterruptedException {
         long mapSize = settings.get().dedupeBufferSize();
         CleaningPlan dirtiest = null;
@@ -150,17 +159,8 @@ public final class LogCleaner {
         return Set.copyOf(uncleanable.keySet());
     }
 
-    /** The partitions of a directory that a cleaner has been through, ours or Kafka's, and up to which offset: their logs may have gaps. */
-    public static Map<TopicPartition, Long> compacted(Disk disk, Path logDirectory) throws IOException {
-        return new CleanerCheckpoint(disk, logDirectory).all();
-    }
-
-    /** As {@link #deleted}, while there is no cleaner. */
-    public static void forget(Disk disk, Path logDirectory, TopicPartition partition) throws IOException {
-        new CleanerCheckpoint(disk, logDirectory).remove(partition);
-    }
-
     /** The log lost its end: offsets from here on will be written anew and are dirty again. */
+    @Override
     public synchronized void truncated(TopicPartition partition, long offset) throws IOException {
         Long clean = checkpoint().get(partition);
         if (clean != null && clean > offset) {
@@ -169,11 +169,13 @@ public final class LogCleaner {
     }
 
     /** The first offset that is not clean, or null if the log has never been compacted. */
+    @Override
     public synchronized Long cleanOffset(TopicPartition partition) throws IOException {
         return checkpoint().get(partition);
     }
 
     /** A log is moved to this directory, with the result of {@link #cleanOffset} in its previous one. */
+    @Override
     public synchronized void movedIn(TopicPartition partition, Long cleanOffset) throws IOException {
         if (cleanOffset != null) {
             checkpoint().put(partition, cleanOffset);
@@ -181,6 +183,7 @@ public final class LogCleaner {
     }
 
     /** The log is gone from this directory. */
+    @Override
     public synchronized void deleted(TopicPartition partition) throws IOException {
         uncleanable.remove(partition);
         checkpoint().remove(partition);

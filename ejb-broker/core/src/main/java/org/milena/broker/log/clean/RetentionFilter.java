@@ -6,6 +6,8 @@ import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.milena.broker.log.CleanableLog;
+import org.milena.broker.log.CleanableSegment;
 
 /**
  * Decides batch by batch and record by record what survives a compaction. Rewriting batches, and stamping them with a

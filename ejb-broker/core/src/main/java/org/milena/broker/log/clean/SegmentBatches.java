@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
+import org.milena.broker.log.CleanableSegment;
 import org.milena.broker.log.validate.BatchCursor;
 
 /** Reads a segment from front to back, as many whole batches at a time as its buffer holds; grows for a larger batch. */

@@ -1,4 +1,4 @@
-package org.milena.broker.log.clean;
+package org.milena.broker.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +24,7 @@ public interface CleanableSegment {
      * Reads the whole segment, and checks what the CRCs of its batches do not cover. Compaction would make such damage look sound.
      *
      * @return the number of bytes that were read
-     * @throws org.milena.broker.log.DamagedLogException the log then repairs the segment
+     * @throws DamagedLogException the log then repairs the segment
      */
     default int verify() throws IOException {
         return 0;

@@ -1,11 +1,10 @@
-package org.milena.broker.log.clean;
+package org.milena.broker.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.milena.broker.log.Disk;
 import org.milena.broker.log.validate.BatchCursor;
 
 /**
@@ -23,18 +22,18 @@ import org.milena.broker.log.validate.BatchCursor;
  * <p>All four files always exist, so that a renamed one can't be mistaken for a source's.
  */
 public final class SegmentSwap {
-    static final String LOG = ".log";
-    static final String INDEX = ".index";
-    static final String TIME_INDEX = ".timeindex";
-    static final String TXN_INDEX = ".txnindex";
-    static final String CLEANED = ".cleaned";
+    public static final String LOG = ".log";
+    public static final String INDEX = ".index";
+    public static final String TIME_INDEX = ".timeindex";
+    public static final String TXN_INDEX = ".txnindex";
+    public static final String CLEANED = ".cleaned";
     static final String SWAP = ".swap";
     private static final List<String> LOG_LAST = List.of(INDEX, TIME_INDEX, TXN_INDEX, LOG);
 
     private SegmentSwap() {
     }
 
-    static Path file(Path directory, long baseOffset, String suffix) {
+    public static Path file(Path directory, long baseOffset, String suffix) {
         return directory.resolve(String.format("%020d", baseOffset) + suffix);
     }
 

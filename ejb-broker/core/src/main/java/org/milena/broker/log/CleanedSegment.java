@@ -1,6 +1,4 @@
-package org.milena.broker.log.clean;
-
-import org.milena.broker.log.SegmentChecksums;
+package org.milena.broker.log;
 
 /**
  * A compacted segment whose files are complete and on disk.

@@ -1,4 +1,4 @@
-package org.milena.broker.log.clean;
+package org.milena.broker.log;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
-import org.milena.broker.log.LogConfig;
 
 /**
  * What compaction needs of a partition's log. Called on the thread that cleans, while the log goes on taking appends,

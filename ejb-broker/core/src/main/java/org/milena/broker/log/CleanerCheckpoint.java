@@ -1,18 +1,16 @@
-package org.milena.broker.log.clean;
+package org.milena.broker.log;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
-import org.milena.broker.log.Disk;
-import org.milena.broker.log.OffsetCheckpoint;
 
 /**
  * {@code cleaner-offset-checkpoint} of one log directory, in Kafka's format: up to which offset each partition is clean.
  * An old entry only costs work, so a file that can't be read counts as empty and is written anew. Not thread-safe.
  */
-final class CleanerCheckpoint {
+public final class CleanerCheckpoint {
     static final String FILE = "cleaner-offset-checkpoint";
     private static final System.Logger LOG = System.getLogger(CleanerCheckpoint.class.getName());
 
@@ -20,7 +18,7 @@ final class CleanerCheckpoint {
     private final Path file;
     private Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
 
-    CleanerCheckpoint(Disk disk, Path logDirectory) throws IOException {
+    public CleanerCheckpoint(Disk disk, Path logDirectory) throws IOException {
         this.disk = disk;
         this.file = logDirectory.resolve(FILE);
         try {
@@ -32,15 +30,16 @@ final class CleanerCheckpoint {
     }
 
     /** First offset that is not clean, or null when the partition never was cleaned. */
-    Long get(TopicPartition partition) {
+    public Long get(TopicPartition partition) {
         return offsets.get(partition);
     }
 
+    /** The partitions that have been compacted, by Milena or Kafka, and up to which offset: their logs may have gaps. */
     Map<TopicPartition, Long> all() {
         return Map.copyOf(offsets);
     }
 
-    void put(TopicPartition partition, long offset) throws IOException {
+    public void put(TopicPartition partition, long offset) throws IOException {
         Long before = offsets.get(partition);
         if (before == null || before != offset) {
             Map<TopicPartition, Long> next = new LinkedHashMap<>(offsets);
@@ -49,7 +48,7 @@ final class CleanerCheckpoint {
         }
     }
 
-    void remove(TopicPartition partition) throws IOException {
+    public void remove(TopicPartition partition) throws IOException {
         if (offsets.containsKey(partition)) {
             Map<TopicPartition, Long> next = new LinkedHashMap<>(offsets);
             next.remove(partition);

@@ -1,4 +1,4 @@
-package org.milena.broker.log.clean;
+package org.milena.broker.log;
 
 /**
  * An entry of a segment's {@code .txnindex}.

@@ -4,13 +4,11 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.milena.tests.architecture.Rule.forbid;
 import static org.milena.tests.architecture.Rule.forbidCalls;
 import static org.milena.tests.architecture.Rule.in;
 import static org.milena.tests.architecture.Rule.isA;
 import static org.milena.tests.architecture.Rule.named;
-import static org.milena.tests.architecture.Rule.noCycles;
 import static org.milena.tests.architecture.Rule.ofMilenaOnly;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -54,10 +52,6 @@ final class BrokerRules {
 
     static List<Rule> core() {
         return List.of(
-                noCycles("~broker.(*)..", "~broker.log.clean.A > ~broker.group.B, ~broker.group.B > ~broker.log.C, ~broker.log.C > a.D"),
-                new Rule(slices().matching("org.milena.broker.(**)")
-                        .that(describe("belong to the controller", slice -> slice.getNamePart(1).startsWith("controller"))).should().beFreeOfCycles(),
-                        "~broker.controller.A > ~broker.controller.b.B, ~broker.controller.b.B > ~broker.controller.A"),
                 ofMilenaOnly("~broker.api.. ~csv", "", "~broker.api.A > ~broker.log.B"),
                 forbid(CORE, in("org.milena..").and(not(CORE.or(in("~schema.wire")))), "~broker.metadata.A > ~persistence.B"),
                 forbid(in("~broker.*..").and(not(BEANS)), in("~broker"), "~broker.log.A > ~broker.Broker"),

@@ -10,7 +10,8 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Generates classes from a notation: {@code a.A > b.B} calls a method of {@code b.B}, {@code a.A > b.B run ()V} calls the method with that name
- * and descriptor, and {@code a.A @ b.B} is annotated with {@code b.B}. Commas separate several classes.
+ * and descriptor, {@code a.A @ b.B} is annotated with {@code b.B}, and {@code a.A # b.B} has inlined a constant of {@code b.B}. Commas separate
+ * several classes.
  */
 final class Counterexample {
 
@@ -24,6 +25,8 @@ final class Counterexample {
             writer.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, words[0], null, "java/lang/Object", null);
             if (words[1].equals("@")) {
                 writer.visitAnnotation("L" + words[2] + ";", true).visitEnd();
+            } else if (words[1].equals("#")) {
+                writer.newClass(words[2]);
             } else {
                 boolean named = words.length > 3;
                 writer.visitMethod(Opcodes.ACC_STATIC, "run", "()V", null, null)

@@ -40,7 +40,7 @@ class DependencyRulesIT {
     }
 
     static Stream<Rule> rules() {
-        return Stream.of(BrokerRules.core(), BrokerRules.simulation(), BrokerRules.beans(), ModuleRules.cycles(), ModuleRules.libraries(),
+        return Stream.of(BrokerRules.core(), BrokerRules.simulation(), BrokerRules.beans(), CycleRules.all(), ModuleRules.libraries(),
                 ModuleRules.clients(), ModuleRules.persistence(), ModuleRules.console(), ModuleRules.ecosystem()).flatMap(List::stream);
     }
 

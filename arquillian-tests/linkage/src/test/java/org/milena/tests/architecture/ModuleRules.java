@@ -1,8 +1,6 @@
 package org.milena.tests.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.milena.tests.architecture.Rule.forbid;
 import static org.milena.tests.architecture.Rule.forbidCalls;
 import static org.milena.tests.architecture.Rule.in;
@@ -22,12 +20,6 @@ import java.util.function.Consumer;
 final class ModuleRules {
 
     private ModuleRules() {
-    }
-
-    static List<Rule> cycles() {
-        return List.of(new Rule(slices().matching("org.milena.(**)")
-                .that(describe("are outside the broker", slice -> !slice.getNamePart(1).startsWith("broker"))).should().beFreeOfCycles(),
-                "~web.rest.A > ~web.rest.view.B, ~web.rest.view.B > ~web.rest.A"));
     }
 
     static List<Rule> libraries() {

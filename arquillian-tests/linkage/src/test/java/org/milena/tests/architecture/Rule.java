@@ -2,7 +2,6 @@ package org.milena.tests.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
@@ -38,10 +37,6 @@ record Rule(ArchRule check, String counterexample) {
 
     static Rule forbidCalls(DescribedPredicate<JavaClass> origins, String description, Predicate<JavaCall<?>> calls, String counterexample) {
         return new Rule(noClasses().that(origins).should().callCodeUnitWhere(describe(description, calls)), counterexample);
-    }
-
-    static Rule noCycles(String pattern, String counterexample) {
-        return new Rule(slices().matching(expand(pattern)).should().beFreeOfCycles(), counterexample);
     }
 
     /** Takes ArchUnit's package patterns, separated by spaces, and matches each package only once. */

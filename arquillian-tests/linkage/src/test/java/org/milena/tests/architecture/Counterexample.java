@@ -10,8 +10,8 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Generates classes from a notation: {@code a.A > b.B} calls a method of {@code b.B}, {@code a.A > b.B run ()V} calls the method with that name
- * and descriptor, {@code a.A @ b.B} is annotated with {@code b.B}, and {@code a.A # b.B} has inlined a constant of {@code b.B}. Commas separate
- * several classes.
+ * and descriptor, {@code a.A @ b.B} is annotated with {@code b.B}, {@code a.A # b.B} has {@code b.B} only in its constant pool, and
+ * {@code a.A imports b.B} has it only in its source. Commas separate several classes.
  */
 final class Counterexample {
 
@@ -27,13 +27,21 @@ final class Counterexample {
                 writer.visitAnnotation("L" + words[2] + ";", true).visitEnd();
             } else if (words[1].equals("#")) {
                 writer.newClass(words[2]);
+            } else if (words[1].equals("imports")) {
+                Files.writeString(createParents(directory.resolve("src/main/java/" + words[0] + ".java")),
+                        "import " + words[2].replace('/', '.') + ";\n");
             } else {
                 boolean named = words.length > 3;
                 writer.visitMethod(Opcodes.ACC_STATIC, "run", "()V", null, null)
                         .visitMethodInsn(Opcodes.INVOKESTATIC, words[2], named ? words[3] : "run", named ? words[4] : "()V", false);
             }
-            Files.write(directory.resolve(words[0].replace('/', '_') + ".class"), writer.toByteArray());
+            Files.write(createParents(directory.resolve("target/classes/" + words[0] + ".class")), writer.toByteArray());
         }
         return new ClassFileImporter().importPath(directory);
+    }
+
+    private static Path createParents(Path file) throws IOException {
+        Files.createDirectories(file.getParent());
+        return file;
     }
 }

@@ -25,6 +25,7 @@ final class CycleRules {
         return List.of(
                 new Rule(packages, "~web.rest.A > ~web.rest.view.B, ~web.rest.view.B > ~web.rest.A"),
                 new Rule(packages, "~broker.log.A # ~broker.log.clean.B, ~broker.log.clean.B > ~broker.log.A"),
+                new Rule(packages, "~protocol.jms.A imports ~protocol.B, ~protocol.B > ~protocol.jms.A"),
                 new Rule(packages, "~broker.api.A @ ~broker.api.operation.B, ~broker.api.operation.B > ~broker.api.A"),
                 new Rule(brokerTrees, "~broker.log.clean.A # ~broker.group.B, ~broker.group.B > ~broker.log.C, ~broker.log.C > a.D"));
     }

@@ -12,6 +12,9 @@ import com.tngtech.archunit.library.cycle_detection.Edge;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,17 +24,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Type;
 
 /**
  * Finds cycles between packages, including those through inlined constants. ArchUnit misses such a use, because no instruction refers to the
- * constant's class, but javac lists that class in the constant pool. It does not for a constant in an annotation or a case label.
+ * constant's class, but javac lists that class in the constant pool. It does not for a constant in an annotation or a case label, so
+ * the imports of the source count as well.
  */
 final class PackageCycles extends ArchCondition<JavaClass> {
 
     /** The tag of {@code CONSTANT_Class} in a class file. */
     private static final int CLASS_ENTRY = 7;
+    private static final Pattern IMPORTED_CLASS = Pattern.compile("(?m)^import (?:static )?((?:[a-z]\\w*\\.)+[A-Z]\\w*)");
 
     private final UnaryOperator<String> sliceOf;
     private final BiPredicate<JavaClass, String> isExempt;
@@ -78,11 +84,26 @@ final class PackageCycles extends ArchCondition<JavaClass> {
         }
     }
 
-    /** Both sources are needed: a type that occurs only in a signature or an annotation has no class entry in the constant pool. */
+    /** ArchUnit adds the types that occur only in signatures or annotations, which have no class entry in the constant pool. */
     private static Set<String> classesUsedBy(JavaClass origin) {
         Set<String> names = classesInConstantPool(origin);
+        names.addAll(importedClasses(origin));
         origin.getDirectDependenciesFromSelf().forEach(dependency -> names.add(dependency.getTargetClass().getBaseComponentType().getName()));
         return names;
+    }
+
+    /** Empty for a nested or a generated class, which has no file of its name among the module's sources. */
+    private static List<String> importedClasses(JavaClass origin) {
+        String classFile = origin.getSource().orElseThrow().getUri().toString();
+        Path source = Path.of(URI.create(classFile.replace("/target/classes/", "/src/main/java/").replaceFirst("\\.class$", ".java")));
+        if (!Files.exists(source)) {
+            return List.of();
+        }
+        try {
+            return IMPORTED_CLASS.matcher(Files.readString(source)).results().map(match -> match.group(1)).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Set<String> classesInConstantPool(JavaClass origin) {

@@ -12,6 +12,7 @@ import org.milena.benchmarks.artemis.Jms;
 import org.milena.benchmarks.artemis.Xa;
 import org.milena.benchmarks.controller.LargeCluster;
 import org.milena.benchmarks.kafka.Backup;
+import org.milena.benchmarks.kafka.FullHeap;
 import org.milena.benchmarks.kafka.IdlePartitions;
 import org.milena.benchmarks.kafka.OneBroker;
 import org.milena.benchmarks.kafka.PreviousRelease;
@@ -32,8 +33,8 @@ import org.milena.testing.server.FileTrees;
 record Suite(Method method, Path work, ResultFile output, Map<String, Result> stored, PrintStream out) {
 
     static List<Scene> scenes() {
-        return List.of(new OneBroker(), new Secured(), new ThreeBrokers(), new IdlePartitions(), new LargeCluster(), new Tiered(), new Backup(),
-                new PreviousRelease(), new Xa(), new Jms());
+        return List.of(new OneBroker(), new Secured(), new ThreeBrokers(), new FullHeap(), new IdlePartitions(), new LargeCluster(), new Tiered(),
+                new Backup(), new PreviousRelease(), new Xa(), new Jms());
     }
 
     /** Returns the workloads that have failed, and the ratios that have become worse. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.milena.benchmarks.method.Metric;
 import org.milena.benchmarks.method.Workload;
 import org.milena.benchmarks.server.Cluster;
 import org.milena.benchmarks.server.MilenaCluster;
@@ -21,7 +22,9 @@ public final class IdlePartitions extends TwoClusters {
 
     @Override
     public List<Workload> workloads() {
-        return List.of(workload("beside-idle", "one 100-byte record at a time", LATENCY, Producing.UNBATCHED.oneAtATime(1)));
+        return List.of(
+                workload("beside-idle", "one 100-byte record at a time", LATENCY, Producing.UNBATCHED.oneAtATime(1)),
+                workload("beside-heap", "a broker without load", List.of(Metric.LIVE_HEAP), (cluster, meter) -> meter.liveHeap()));
     }
 
     @Override

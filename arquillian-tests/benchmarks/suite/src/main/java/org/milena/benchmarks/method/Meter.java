@@ -65,6 +65,15 @@ public final class Meter {
         values.put(Metric.MEMORY, processes.residentMebibytes());
     }
 
+    public void peakMemory() throws IOException {
+        values.put(Metric.PEAK_MEMORY, processes.highestPeakMebibytes());
+    }
+
+    /** Causes a full collection in each server. */
+    public void liveHeap() {
+        values.put(Metric.LIVE_HEAP, processes.averageLiveHeapMebibytes());
+    }
+
     /** For a load whose preparations alternate with it, and do not count. */
     public void measureParts(Callable<?> preparation, Load part) throws Exception {
         long count = 0;

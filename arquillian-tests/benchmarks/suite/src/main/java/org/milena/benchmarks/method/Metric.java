@@ -13,7 +13,11 @@ public enum Metric {
     /** How long an event takes, such as a failover. */
     TIME("time", " ms", false),
     /** Resident, of all the servers' JVMs. */
-    MEMORY("memory", " MiB", false);
+    MEMORY("memory", " MiB", false),
+    /** The most that one of the servers' JVMs has had resident since its start. */
+    PEAK_MEMORY("peak memory", " MiB", false),
+    /** The reachable objects of one of the servers' JVMs, on average. */
+    LIVE_HEAP("live heap", " MiB", false);
 
     private final String label;
     private final String unit;

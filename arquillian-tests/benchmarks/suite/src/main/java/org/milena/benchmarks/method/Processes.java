@@ -10,14 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.milena.testing.process.ExternalProcess;
 
-/** Reads what Linux has counted for some JVMs. */
+/** Reads what Linux has counted for some JVMs, and the size of their heaps. */
 public record Processes(List<Long> pids) {
 
     /** The suite's own JVM, in which the clients run. */
     public static final Processes CLIENT = new Processes(List.of(ProcessHandle.current().pid()));
 
     private static final Path PROC = Path.of("/proc");
+    private static final String JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     private static final double TICKS_PER_SECOND = 100;
     private static final Pattern COMPILER = Pattern.compile("\\(C[12] CompilerThre\\)");
     /** The columns of user and system time, counted from the one after the name. */
@@ -36,11 +38,35 @@ public record Processes(List<Long> pids) {
     double residentMebibytes() throws IOException {
         long kibibytes = 0;
         for (long pid : pids) {
-            List<String> status = Files.readAllLines(PROC.resolve(pid + "/status"));
-            String line = status.stream().filter(each -> each.startsWith("VmRSS:")).findAny().orElseThrow();
-            kibibytes += Long.parseLong(line.replaceAll("\\D", ""));
+            kibibytes += kibibytes(pid, "VmRSS:");
         }
         return kibibytes / 1024.0;
+    }
+
+    double highestPeakMebibytes() throws IOException {
+        long kibibytes = 0;
+        for (long pid : pids) {
+            kibibytes = Math.max(kibibytes, kibibytes(pid, "VmHWM:"));
+        }
+        return kibibytes / 1024.0;
+    }
+
+    private static long kibibytes(long pid, String field) throws IOException {
+        List<String> status = Files.readAllLines(PROC.resolve(pid + "/status"));
+        String line = status.stream().filter(each -> each.startsWith(field)).findAny().orElseThrow();
+        return Long.parseLong(line.replaceAll("\\D", ""));
+    }
+
+    double averageLiveHeapMebibytes() {
+        return pids.stream().mapToLong(Processes::liveHeapBytes).average().orElseThrow() / (1 << 20);
+    }
+
+    /** The histogram ends with the line "Total INSTANCES BYTES". */
+    private static long liveHeapBytes(long pid) {
+        try (ExternalProcess jcmd = ExternalProcess.start(List.of(JCMD, Long.toString(pid), "GC.class_histogram"), Map.of())) {
+            String total = jcmd.awaitSuccess(ExternalProcess.PATIENCE).stream().filter(line -> line.startsWith("Total")).findAny().orElseThrow();
+            return Long.parseLong(total.split(" +")[2]);
+        }
     }
 
     /** By thread, because a JVM ends compiler threads that it no longer needs. */

@@ -1,5 +1,6 @@
 package org.milena.benchmarks.method;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -12,6 +13,6 @@ public record Workload(String name, String description, List<Metric> metrics, Si
 
     /** Whether a turn is a load of a given length. Otherwise it is one event or sample. */
     boolean isLoad() {
-        return !metrics.contains(Metric.TIME) && !metrics.contains(Metric.MEMORY);
+        return Collections.disjoint(metrics, List.of(Metric.TIME, Metric.MEMORY, Metric.PEAK_MEMORY, Metric.LIVE_HEAP));
     }
 }

@@ -3,6 +3,7 @@ package org.milena.benchmarks.server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.milena.persistence.testing.PostgreSql;
@@ -12,6 +13,7 @@ import org.milena.testing.Ports;
 public final class MilenaCluster extends Cluster {
 
     private final Callable<Path> archive;
+    private final Map<String, String> environment = new HashMap<>();
     private Path launcher;
     private PostgreSql database;
 
@@ -28,6 +30,12 @@ public final class MilenaCluster extends Cluster {
     public MilenaCluster(String name, int size, Callable<Path> archive) {
         super(name, size);
         this.archive = archive;
+    }
+
+    /** Replaces the distribution's options for the heap, before the start. */
+    public MilenaCluster withJavaOptions(String options) {
+        environment.put("JAVA_OPTS", options);
+        return this;
     }
 
     @Override
@@ -48,6 +56,7 @@ public final class MilenaCluster extends Cluster {
                 "-Djboss.management.http.port=" + Ports.reserve());
         builder.environment().keySet().removeIf(name -> name.startsWith("MILENA_") || name.equals("JAVA_OPTS"));
         builder.environment().putAll(Map.of("JAVA_HOME", System.getProperty("java.home"), "MILENA_BASE", directory.toString()));
+        builder.environment().putAll(environment);
         return builder;
     }
 

@@ -50,6 +50,24 @@ class CoordinatorFailoverTest {
         assertThat(f.end(p, true, V2)).as("the client tries again").isEqualTo(p.plus(1));
     }
 
+    /** KAFKA-21181: the partition leaders have begun the transaction at the new coordinator, and the producer still uses the old one. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReplacedCoordinatorDoesNotRefuseTheCommitOfATransactionThatItMissed(boolean isFirstTransaction) {
+        Producer producer = p;
+        if (!isFirstTransaction) {
+            f.add(p, V2, A);
+            producer = f.end(p, true, V2);
+        }
+        f.log.stall(); // its followers fetch from the new leader
+        var commit = f.endLater(producer, true, V2);
+        f.world.run();
+
+        f.resign();
+
+        assertThat(f.world.get(commit).error()).isEqualTo(Errors.NOT_COORDINATOR);
+    }
+
     @Test
     void aDecisionWhoseOutcomeIsOpenIsReadFromTheLog() {
         f.add(p, V2, A);

@@ -252,8 +252,23 @@ public final class TransactionCoordinator implements TransactionAdmission {
             return CompletableFuture.completedFuture(new EndTxnResponseData().setErrorCode(Errors.INVALID_REQUEST.code()));
         }
         return end(request, transactionVersion, Set.of())
+                .exceptionallyCompose(failure -> repeatIfPossiblyStale(request, transactionVersion, failure))
                 .thenApply(after -> new EndTxnResponseData().setProducerId(after.producerId()).setProducerEpoch(after.producerEpoch()))
                 .exceptionally(e -> new EndTxnResponseData().setErrorCode(error(e).code()));
+    }
+
+    /**
+     * With transaction version 2 the partition leaders begin a transaction, possibly at a successor that this coordinator does not know of yet
+     * (KAFKA-21181). INVALID_TXN_STATE is fatal for the producer, so it is returned only after an append has proved the leadership. Kafka commits an
+     * empty transaction instead, which would also acknowledge a transaction that a power failure has lost.
+     */
+    private CompletableFuture<TransactionMetadata> repeatIfPossiblyStale(EndTxnRequestData request, short version, Throwable failure) {
+        boolean isPossiblyStale = version >= TransactionMetadata.EPOCH_BUMP && request.committed() && error(failure) == Errors.INVALID_TXN_STATE;
+        if (!isPossiblyStale) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        String id = request.transactionalId();
+        return write(id, shard -> shard.rewriteIfIdle(id)).thenCompose(confirmed -> end(request, version, Set.of()));
     }
 
     /**

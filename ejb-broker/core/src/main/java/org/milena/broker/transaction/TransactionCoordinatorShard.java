@@ -254,6 +254,16 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         return change(transactionalId, to, to.state().isDecided() ? to.completed(now()) : to);
     }
 
+    /** Appends the id's state unchanged. A coordinator that has been replaced cannot commit that record. */
+    Result<Void> rewriteIfIdle(String transactionalId) {
+        pending.exclude(transactionalId);
+        TransactionMetadata current = transactions.get(transactionalId);
+        if (current == null || !current.state().isIdle()) {
+            return Result.of(null);
+        }
+        return Result.of(null, List.of(new TransactionRecord(transactionalId, current)));
+    }
+
     // ---- XA branches
 
     ShardBranches branches() {

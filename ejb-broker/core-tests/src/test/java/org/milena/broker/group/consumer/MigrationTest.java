@@ -279,6 +279,25 @@ class MigrationTest {
                 .hasMessage("Cannot join the consumer group h with the classic protocol because the group migration is disabled.");
     }
 
+    /** KAFKA-21458: only a group's leader watches the topics, and the classic members of a consumer group have no leader. */
+    @Test
+    void classicMembersAloneGetAddedPartitions() {
+        shard.set("group.consumer.migration.policy", "upgrade");
+        n.join();
+        rejoin(a);
+        n.leave();
+        turn(a);
+        assertThat(a.owned).hasSize(4);
+        shard.restart();
+        assertThat(a.beat()).as("the topics are unchanged").isEqualTo(Errors.NONE);
+
+        shard.topic("foo", 6);
+        turn(a);
+
+        assertThat(a.owned).hasSize(6);
+        assertThat(a.beat()).isEqualTo(Errors.NONE);
+    }
+
     @Test
     void downgradeMayBeForbiddenAlone() {
         shard.set("group.consumer.migration.policy", "upgrade");

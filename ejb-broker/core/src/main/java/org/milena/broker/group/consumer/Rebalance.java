@@ -85,7 +85,14 @@ final class Rebalance {
 
     /** The member's next step leads to a newer target assignment than its last: there is one already, or that step will make one. */
     boolean hasNewerTarget(ConsumerGroup group, ConsumerMember member) {
-        return group.assignmentEpoch() > member.current().epoch() || due(group, group.epoch());
+        int nextEpoch = haveTopicsChanged(group) ? group.epoch() + 1 : group.epoch();
+        return group.assignmentEpoch() > member.current().epoch() || due(group, nextEpoch);
+    }
+
+    /** Whether a subscribed topic was created, deleted or given more partitions since the group's epoch began. */
+    private boolean haveTopicsChanged(ConsumerGroup group) {
+        return group.metadataExpired(context.clock().millis())
+                && TopicMetadata.hash(context.metadata().get(), group.subscribedTopics()) != group.metadataHash();
     }
 
     /** The members as they will be. */

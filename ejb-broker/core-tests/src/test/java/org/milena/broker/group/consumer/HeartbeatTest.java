@@ -226,6 +226,21 @@ class HeartbeatTest {
     }
 
     @Test
+    void aMemberCannotRejoinWithAnotherInstanceId() {
+        member("a").instance("i").join();
+        member("dynamic").join();
+        TestMember stopped = member("stopped").instance("j");
+        stopped.join();
+        shard.beat(stopped.request().setMemberEpoch(-2));
+
+        assertThatThrownBy(member("a").instance("unused")::join).isInstanceOf(InvalidRequestException.class);
+        assertThatThrownBy(member("a").instance("j")::join).isInstanceOf(InvalidRequestException.class);
+        assertThatThrownBy(member("dynamic").instance("unused")::join).isInstanceOf(InvalidRequestException.class);
+
+        assertThat(shard.group("g").members().values()).extracting(ConsumerMember::instanceId).containsExactly("i", null, "j");
+    }
+
+    @Test
     void aStaticMemberThatWasPutOutLearnsThatAnotherTookItsInstanceId() {
         TestMember a = member("a").instance("i");
         a.join();

@@ -178,6 +178,16 @@ class StreamsMembershipTest {
     }
 
     @Test
+    void aMemberCannotRejoinWithAnotherInstanceId() {
+        f.send(join("a").setInstanceId("i"));
+        f.send(join("dynamic"));
+
+        assertThat(f.error(join("a").setInstanceId("unused"))).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(f.error(join("dynamic").setInstanceId("unused"))).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(f.send(join("a").setInstanceId("i")).errorCode()).isZero();
+    }
+
+    @Test
     void aShutdownRequestReachesEveryMemberAndEndsWithTheLast() {
         int epoch = f.send(join("a")).memberEpoch();
         f.send(join("b"));

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.FencedMemberEpochException;
 import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -84,11 +85,17 @@ final class Membership {
      * @param records gets what replaces the old member
      * @throws UnreleasedInstanceIdException the old one has not left
      * @throws FencedInstanceIdException     another one has the instance id
+     * @throws InvalidRequestException       the group knows the member id, but not with this instance id
      */
     Entrant byInstance(ConsumerGroup group, String memberId, String instanceId, boolean join, boolean classicJoin, List<GroupRecord> records) {
         ConsumerMember holder = group.staticMember(instanceId);
         if (!join) {
             return new Entrant(holder(group, memberId, instanceId), null);
+        }
+        ConsumerMember known = group.member(memberId);
+        if (known != null && !instanceId.equals(known.instanceId())) {
+            throw new InvalidRequestException("Member " + memberId + " cannot change its instance id to " + instanceId
+                    + ". Join with a new member id.");
         }
         boolean again = holder != null && !holder.classic() && !classicJoin && holder.memberId().equals(memberId)
                 && holder.current().epoch() != LEAVE_STATIC_EPOCH;

@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.FencedMemberEpochException;
 import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
@@ -37,9 +38,13 @@ final class StreamsMembership {
     /** Returns the member whose place the sender takes: itself, the stopped instance of a static member, or a blank one. */
     StreamsMember admit(StreamsGroup group, StreamsGroupHeartbeatRequestData request) {
         StreamsMember known = group.member(request.memberId());
+        if (known != null && request.instanceId() != null && !request.instanceId().equals(known.metadata().instanceId())) {
+            throw new InvalidRequestException("Member " + request.memberId() + " cannot change its instance id to " + request.instanceId()
+                    + ". Join with a new member id.");
+        }
         StreamsMember holder = request.instanceId() == null ? null : group.staticMember(request.instanceId());
         if (holder != null && holder != known) {
-            if (holder.epoch() != StreamsMember.STATIC_LEAVE_EPOCH || known != null) {
+            if (holder.epoch() != StreamsMember.STATIC_LEAVE_EPOCH) {
                 throw new UnreleasedInstanceIdException("Instance id " + request.instanceId() + " is in use by member " + holder.memberId() + ".");
             }
             return holder;

@@ -18,6 +18,7 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.CopartitionGroup;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.Endpoint;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -175,6 +176,35 @@ class StreamsMembershipTest {
         assertThat(tasks(f.send(stateless))).isEqualTo(active(0, 1));
         f.failOver();
         assertThat(f.describe().topology().subtopologies().get(0).stateChangelogTopics()).isEmpty();
+    }
+
+    /** KAFKA-21370. */
+    @Test
+    void aTopologyEpochAheadOfTheGroupsIsInvalid() {
+        f.send(join("a"));
+        StreamsGroupHeartbeatRequestData ahead = join("b");
+        ahead.topology().setEpoch(1);
+
+        assertThat(f.error(ahead)).isEqualTo(Errors.STREAMS_INVALID_TOPOLOGY_EPOCH);
+    }
+
+    /** KAFKA-21302: Kafka Streams sorts every list of its topology except these. */
+    @Test
+    void theOrderOfCopartitionedTopicsIsNoDifferenceBetweenTopologies() {
+        f.send(joinCopartitioned("a", copartitioned(0, 1), copartitioned(2, 3)));
+        f.failOver();
+
+        assertThat(f.send(joinCopartitioned("b", copartitioned(1, 0), copartitioned(2, 3))).errorCode()).isZero();
+        assertThat(f.send(joinCopartitioned("c", copartitioned(2, 3), copartitioned(0, 1))).errorCode()).isZero();
+        assertThat(f.error(joinCopartitioned("d", copartitioned(0, 2), copartitioned(1, 3)))).isEqualTo(Errors.INVALID_REQUEST);
+    }
+
+    private static StreamsGroupHeartbeatRequestData joinCopartitioned(String memberId, CopartitionGroup... groups) {
+        return Topologies.join(GROUP, memberId, Topologies.reading("0", "t", "u", "v", "w").setCopartitionGroups(List.of(groups)));
+    }
+
+    private static CopartitionGroup copartitioned(int first, int second) {
+        return new CopartitionGroup().setSourceTopics(List.of((short) first, (short) second));
     }
 
     @Test

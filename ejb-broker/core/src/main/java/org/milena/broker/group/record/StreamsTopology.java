@@ -27,6 +27,12 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) implem
         public boolean isStateful() {
             return !changelogTopics.isEmpty();
         }
+
+        private Subtopology normalized() {
+            List<CopartitionGroup> sorted = copartitionGroups.stream().map(CopartitionGroup::normalized)
+                    .sorted(Comparator.comparing(CopartitionGroup::toString)).toList();
+            return new Subtopology(id, sourceTopics, sourceTopicRegex, changelogTopics, repartitionSinkTopics, repartitionSourceTopics, sorted);
+        }
     }
 
     /**
@@ -40,6 +46,23 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) implem
 
     /** Topics that must have the same number of partitions, as indexes into the lists of their subtopology. */
     public record CopartitionGroup(List<Short> sourceTopics, List<Short> sourceTopicRegex, List<Short> repartitionSourceTopics) {
+
+        private CopartitionGroup normalized() {
+            return new CopartitionGroup(sourceTopics.stream().sorted().toList(), sourceTopicRegex.stream().sorted().toList(),
+                    repartitionSourceTopics.stream().sorted().toList());
+        }
+    }
+
+    /**
+     * Whether the topologies are equal apart from the order of the copartition groups and of their topics, which can differ between the instances
+     * of one application. A topology is stored in the order that it was sent in, because brokers of 0.5 and earlier compare that order too.
+     */
+    public boolean isEquivalentTo(StreamsTopology other) {
+        return epoch == other.epoch && normalizedSubtopologies().equals(other.normalizedSubtopologies());
+    }
+
+    private List<Subtopology> normalizedSubtopologies() {
+        return subtopologies.stream().map(Subtopology::normalized).toList();
     }
 
     /** All topics that the topology names, sorted. */

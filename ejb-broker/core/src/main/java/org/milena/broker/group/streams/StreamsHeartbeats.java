@@ -16,6 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.StreamsInvalidTopologyEpochException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
@@ -184,15 +185,25 @@ final class StreamsHeartbeats {
         /** Unlike in Kafka, a group without members accepts a new topology, so that an upgraded application keeps its offsets. */
         private StreamsTopology updateTopology() {
             StreamsTopology sent = heartbeat.topology();
-            if (!group.isEmpty() && sent != null && !sent.equals(group.topology())) {
-                throw new InvalidRequestException("The topology differs from that of the running members of Streams group " + groupId
-                        + ". Stop all instances before you start one with a new topology.");
+            if (!group.isEmpty() && sent != null) {
+                checkSameTopology(sent, group.topology());
             }
             if (sent == null || !group.isEmpty()) {
                 return group.topology();
             }
             records.add(StreamsRecords.topology(groupId, sent));
             return sent;
+        }
+
+        private void checkSameTopology(StreamsTopology sent, StreamsTopology running) {
+            if (sent.epoch() > running.epoch()) {
+                throw new StreamsInvalidTopologyEpochException("The members of Streams group " + groupId + " run topology epoch " + running.epoch()
+                        + ". Stop all instances before you start one with epoch " + sent.epoch() + ".");
+            }
+            if (!sent.isEquivalentTo(running)) {
+                throw new InvalidRequestException("The topology differs from that of the running members of Streams group " + groupId
+                        + ". Stop all instances before you start one with a new topology.");
+            }
         }
 
         private int updateGroupEpoch(Member member, ResolvedTopology resolved) {

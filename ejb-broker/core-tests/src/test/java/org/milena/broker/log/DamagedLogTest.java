@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -223,6 +226,43 @@ class DamagedLogTest {
 
         assertThat(log().directory().online()).isTrue();
         assertThat(log().integrity().damage()).first().satisfies(range -> assertThat(range.firstOffset()).isEqualTo(10));
+    }
+
+    /** KAFKA-16304: a fetch reads its records only while its response is sent, and copies them if the connection has TLS. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBadSectorThatFailsAResponseIsFoundWithoutWaitingForTheScrub(boolean isCopied) {
+        fixture.open();
+        LogRead read = log().read(10, 1 << 20, 35, true);
+        Path file = segment(10, LogSegment.LOG);
+        disk.makeUnreadable(file, positionOf(file, "value 15"));
+
+        if (isCopied) {
+            assertThatThrownBy(() -> read.read(ByteBuffer.allocate(read.sizeInBytes()), 0)).isInstanceOf(IOException.class);
+        } else {
+            assertThatThrownBy(() -> read.transferTo(0, read.sizeInBytes(), discardingChannel())).isInstanceOf(IOException.class);
+        }
+        read.release();
+        log().integrity().checkSuspects();
+
+        assertThat(log().integrity().damage()).isNotEmpty();
+    }
+
+    @Test
+    void aClientThatDisconnectsDuringAResponseCausesNoCheckOfTheSegment() throws IOException {
+        fixture.open();
+        LogRead read = log().read(10, 1 << 20, 35, true);
+        WritableByteChannel client = discardingChannel();
+        client.close();
+
+        assertThatThrownBy(() -> read.transferTo(0, read.sizeInBytes(), client)).isInstanceOf(IOException.class);
+        read.release();
+
+        assertThat(log().segments()).noneMatch(LogSegment::takeSuspicion);
+    }
+
+    private static WritableByteChannel discardingChannel() {
+        return Channels.newChannel(OutputStream.nullOutputStream());
     }
 
     @Test

@@ -10,6 +10,9 @@ import org.apache.kafka.common.record.internal.RecordsSend;
 /** A {@link LogRead} over a part of one segment file. The file is acquired at construction, so it can't vanish before it is sent. */
 final class SegmentRead implements LogRead {
 
+    /** How much of the file is read again after a failed send: what Linux's sendfile reads in one step. */
+    private static final int PROBE_BYTES = 64 * 1024;
+
     private final LogIntegrity integrity;
     private final LogSegment segment;
     private final LogFile file;
@@ -107,6 +110,9 @@ final class SegmentRead implements LogRead {
                 file.suspect();
             }
             return read;
+        } catch (IOException e) {
+            file.suspect();
+            throw e;
         } finally {
             into.limit(limit);
         }
@@ -119,13 +125,28 @@ final class SegmentRead implements LogRead {
             return 0;
         }
         ensureHeld();
-        long sent = content.transferTo(handle, from + (int) position, wanted, target);
+        long sent;
+        try {
+            sent = content.transferTo(handle, from + (int) position, wanted, target);
+        } catch (IOException e) {
+            suspectIfUnreadable(from + position, wanted);
+            throw e;
+        }
         if (sent == 0 && handle.size() < from + (long) length) {
             file.suspect();
             // Else whoever sends would take it for a target that is full, and try for ever.
             throw new IOException("Segment " + file + " ends before position " + (from + (long) length) + ", where a batch was expected to end");
         }
         return sent;
+    }
+
+    /** A failed send does not tell whether the socket or the disk has failed, and a disconnect must not cost a check of the whole segment. */
+    private void suspectIfUnreadable(long position, long bytes) {
+        try {
+            handle.read(ByteBuffer.allocate((int) Math.min(bytes, PROBE_BYTES)), position);
+        } catch (IOException e) {
+            file.suspect();
+        }
     }
 
     @Override

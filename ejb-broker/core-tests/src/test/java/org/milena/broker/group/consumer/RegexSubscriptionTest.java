@@ -78,6 +78,31 @@ class RegexSubscriptionTest {
     }
 
     @Test
+    void aMemberWhoseNewExpressionMatchesNothingLeavesItsPartitionsToTheOthers() {
+        TestMember stays = member("stays", "foo-.*");
+        TestMember switches = member("switches", "foo-.*");
+        stays.join();
+        switches.join();
+        resolve();
+        settle(stays, switches);
+        assertThat(stays.wanted.get(foo1)).hasSize(1);
+
+        switches.regex("bar-.*");
+        settle(stays, switches);
+
+        assertThat(stays.wanted.get(foo1)).hasSize(2);
+    }
+
+    private void settle(TestMember... members) {
+        for (int round = 0; round < 6; round++) {
+            shard.advance(Regexes.BACK_OFF_MS / 2);
+            List.of(members).forEach(TestMember::beatFull);
+            List.of(members).forEach(TestMember::apply);
+            resolve();
+        }
+    }
+
+    @Test
     void anUnreadableExpressionIsRefused() {
         assertThatThrownBy(() -> member("m", "foo[").join()).isInstanceOf(InvalidRegularExpression.class)
                 .hasMessage("SubscribedTopicRegex `foo[` is not a valid regular expression: missing closing ].");

@@ -67,9 +67,11 @@ final class Regexes {
         }
         if (subscribers(group, after.regex()) == 0) {
             resolver.check(after.regex());
-            return new Change(true, false);
         }
-        return new Change(true, group.resolved().containsKey(after.regex()));
+        // The new expression may match nothing, and its resolution then changes no assignment.
+        boolean leavesPartitionsToOthers = before.hasRegex() && group.members().size() > 1;
+        boolean isResolved = subscribers(group, after.regex()) > 0 && group.resolved().containsKey(after.regex());
+        return new Change(true, leavesPartitionsToOthers || isResolved);
     }
 
     /** Adds tombstones of the expressions that nobody but the leaving members was subscribed to. */

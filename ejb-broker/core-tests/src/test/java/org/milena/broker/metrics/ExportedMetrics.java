@@ -165,7 +165,7 @@ final class ExportedMetrics {
 
     private static void use(EmbeddedBroker broker) throws Exception {
         limit(broker, "client-id", "limited", Map.of(QuotaType.PRODUCER_BYTE_RATE, 1.0, QuotaType.REQUEST_PERCENTAGE, 1e4,
-                QuotaType.CONTROLLER_MUTATION_RATE, 1e4));
+                QuotaType.CONTROLLER_MUTATION_RATE, 0.001)); // A budget that has filled up again is forgotten.
         limit(broker, "ip", "127.0.0.1", Map.of(QuotaType.CONNECTION_CREATION_RATE, 1e4));
         try (Admin admin = Admin.create(broker.properties("client.id", "limited"))) {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
